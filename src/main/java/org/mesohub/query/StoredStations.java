@@ -178,7 +178,11 @@ public final class StoredStations {
     Map<StationKey, StationSummary> byId =
         commit >= state.commit()
             ? of(state, ids, unreadable)
-            : select(state, asOf(listing.of(state, scope, unreadable), commit), scope, unreadable);
+            : select(
+                state,
+                asOf(state, listing.of(state, scope, unreadable), commit),
+                scope,
+                unreadable);
     if (renames.isEmpty()) {
       return byId;
     }
@@ -206,8 +210,13 @@ public final class StoredStations {
     return merged;
   }
 
-  private static List<Entry> asOf(List<Entry> entries, long commit) {
-    return entries.stream().map(entry -> entry.asOf(commit)).toList();
+  /** The same list if no later commit has changed its rows, so that its total is found. */
+  private static List<Entry> asOf(CatalogueState state, List<Entry> entries, long commit) {
+    if (commit >= state.commit()) {
+      return entries;
+    }
+    List<Entry> past = entries.stream().map(entry -> entry.asOf(state, commit)).toList();
+    return past.equals(entries) ? entries : past;
   }
 
   /** The summaries of each chunk of some runs, with deleted rows; null if they have many rows. */
@@ -255,7 +264,7 @@ public final class StoredStations {
     KeyScope scope = KeyScope.of(Selection.ALL.withStations(named));
     var parts = new ArrayList<StationSummary>();
     for (Unit unit :
-        SegmentPlan.units(asOf(listing.of(state, scope, unreadable), commit), segments)) {
+        SegmentPlan.units(asOf(state, listing.of(state, scope, unreadable), commit), segments)) {
       StationSegment segment = unit.segment();
       if (segment != null
           && addUnlessCut(stored, add -> segment.forEach(stored.id()::equals, add), parts)) {
@@ -298,15 +307,19 @@ public final class StoredStations {
     return whole;
   }
 
-  /** As {@link #of}; null unless all stations were summed, and few chunks have changed since. */
+  /**
+   * As {@link #of}, at a commit; null unless all stations were summed, and few chunks have changed
+   * since.
+   */
   @Internal
-  public @Nullable Collection<StationSummary> ifSummed(CatalogueState state, Selection selection) {
+  public @Nullable Collection<StationSummary> ifSummed(
+      CatalogueState state, long commit, Selection selection) {
     if (total == null) {
       return null;
     }
     KeyScope scope = KeyScope.of(selection);
     try {
-      List<Entry> entries = listing.of(state, scope, RETHROW);
+      List<Entry> entries = asOf(state, listing.of(state, scope, RETHROW), commit);
       // Without the summaries, the search for a station that has no such row reads every chunk.
       long rowsMax = Math.max(UNSUMMED_ROWS_MAX, state.rows() / 8);
       return totalOf(entries) == null && unsummedRows(entries) > rowsMax
@@ -319,8 +332,10 @@ public final class StoredStations {
 
   private long unsummedRows(List<Entry> entries) {
     return SegmentPlan.units(entries, segments).stream()
-        .filter(unit -> unit.segment() == null && !saved.has(unit.entries().get(0)))
-        .mapToLong(Unit::rows)
+        .filter(unit -> unit.segment() == null)
+        .map(unit -> unit.entries().get(0))
+        .filter(entry -> !saved.has(entry) || entry.run().commit() > entry.commit())
+        .mapToLong(Entry::rows)
         .sum();
   }
 

@@ -157,6 +157,12 @@ class TileValidityTest {
         assertThat(tiles.build(at)).as("seed %d", seed).isEmpty();
         check(engine, world, at);
         check(engine, world, before);
+        for (long commit = Math.max(1, at.commit() - 3); commit < at.commit(); commit++) {
+          Query past = ALL.toBuilder().asOfCommit(commit).build();
+          assertThat(read(engine, at, past))
+              .as("seed %d as of %d", seed, commit)
+              .isEqualTo(read(new QueryEngine(world), at, past));
+        }
       }
     }
     assertThat(compactions).isGreaterThan(3);
@@ -216,6 +222,34 @@ class TileValidityTest {
     assertThat(read(engine, world.state(), one)).hasSize(24);
     assertThat(opened).isEmpty();
     check(engine, world, world.state());
+  }
+
+  @Test
+  void anAsOfReadTakesOnlyTheDaysThatLaterCommitsChangedFromChunks() throws IOException {
+    World world = sixDays(0);
+    QueryEngine engine = tiled(world, Set.of());
+    Query first =
+        Query.builder(Selection.ALL.withStations(List.of(StationSelector.parse("A"))))
+            .asOfCommit(world.commit)
+            .build();
+    List<Object> expected = read(engine, world.state(), first);
+    world.put(new RowKey(STATION, FIRST_DAY * Day.MICROS + 1));
+    world.put(new RowKey(new StationKey("1", "Z9"), (FIRST_DAY + 2) * Day.MICROS));
+    world.tombstones.add(
+        new Tombstone(++world.commit, new Day(FIRST_DAY + 4).range(), Set.of(), List.of()));
+    world.tombstones.add(
+        new Tombstone(
+            ++world.commit, TimeRange.ALL, Set.of(), List.of(StationSelector.parse("Z9"))));
+    tiles.build(world.state());
+    var counts = new HashMap<ReadProfile.Count, Long>();
+
+    QueryEngine counting =
+        engine.counting((count, amount) -> counts.merge(count, amount, Long::sum));
+
+    assertThat(read(counting, world.state(), first)).hasSize(24).isEqualTo(expected);
+    assertThat(counts)
+        .containsEntry(ReadProfile.Count.TILE_DAYS, 4L)
+        .containsEntry(ReadProfile.Count.CHUNK_DAYS, 2L);
   }
 
   @Test

@@ -63,7 +63,9 @@ class TiledQueriesTest {
 
   private static Query query(World world) {
     var random = new RandomQueries(world);
-    return new Query(random.selection(), random.variables(), random.units(), 0, false, 0)
+    long asOf =
+        world.random.nextInt(3) > 0 ? 0 : Math.max(1, world.commit - world.random.nextInt(4));
+    return new Query(random.selection(), random.variables(), random.units(), asOf, false, 0)
         .with(world.pick(List.of(Quality.KEEP, Quality.KEEP, Quality.MARK, Quality.REMOVE)))
         .hinting(world.random.nextBoolean() ? ScanHint.NONE : ScanHint.BY_STATION);
   }

@@ -76,9 +76,12 @@ public final class ListedChunks {
       int rank,
       long commit) {
     /** This chunk without the versions and deletions of later commits. */
-    public Entry asOf(long last) {
+    public Entry asOf(CatalogueState state, long last) {
       List<Tombstone> earlier = deletions.stream().filter(one -> one.commit() <= last).toList();
-      return run.commit() <= last && earlier.size() == deletions.size()
+      boolean isOlder =
+          run.commit() <= last
+              || days.toSet().stream().allMatch(day -> state.dayVersion(day) <= last);
+      return isOlder && earlier.size() == deletions.size()
           ? this
           : new Entry(run, id, rows, days, earlier, variant("@" + last), rank, last);
     }

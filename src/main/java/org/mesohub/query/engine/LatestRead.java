@@ -118,7 +118,7 @@ public final class LatestRead {
     for (RenamedIds.Part others : renamed.others()) {
       ScanContext keys = all.withScope(others.scope());
       long wanted = stationsWanted(others.selection());
-      StoredStations summed = commit == at.commit() ? scans.stations() : null;
+      StoredStations summed = scans.stations();
       Function<KeyScope, QueryPlan> plans =
           part -> !backwards && part.equals(keys.scope()) ? plan : scans.plan(at, part);
       var search =
@@ -129,7 +129,7 @@ public final class LatestRead {
                   ? lastRows(keys, plans)
                   : lastMatches(others.selection(), plan, keys, plans),
               predicate.isTrue(),
-              () -> summed == null ? null : summed.ifSummed(at, others.selection()));
+              () -> summed == null ? null : summed.ifSummed(at, commit, others.selection()));
       found = backwards ? search.named(wanted) : search.any();
     }
     if (!renamed.isEmpty()) {
@@ -151,9 +151,9 @@ public final class LatestRead {
       ScanContext keys,
       Function<KeyScope, QueryPlan> plans) {
     var scan = new LatestScan(keys, stationsWanted(selection));
-    Query rows = Query.of(selection).hinting(ScanHint.BY_STATION);
+    Query rows = Query.builder(selection).asOfCommit(commit).hint(ScanHint.BY_STATION).build();
     Projection none = Projection.identity(List.of());
-    SeriesPlanner tiles = commit == at.commit() ? scans.series() : null;
+    SeriesPlanner tiles = scans.series();
     return part ->
         tiles != null && !part.equals(keys.scope()) && tiles.suits(at, rows, part)
             ? scan.find(

@@ -124,7 +124,10 @@ record ResultShapes(Scans scans, CatalogueState at) {
     }
     if (scope.stations() != StationMatcher.EVERY) {
       Query keys =
-          Query.of(query.selection().filteredBy(null, List.of())).hinting(ScanHint.BY_STATION);
+          Query.builder(query.selection().filteredBy(null, List.of()))
+              .asOfCommit(query.asOfCommit())
+              .hint(ScanHint.BY_STATION)
+              .build();
       return new ColumnProbe(some, 0)
           .empty(uncounted.seriesTasks(tiles, at, keys, scope, columns, RowPredicate.TRUE, stored));
     }

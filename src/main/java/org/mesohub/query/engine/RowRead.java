@@ -118,7 +118,8 @@ public final class RowRead {
             some -> shapes.emptyInSeries(tiles, scope, query, columns, predicate, some));
     Projection projection = shape.projection();
     PartialSums sums = PartialSums.of(query, projection);
-    AnswerHeader header = shape.header(at.commit());
+    long commit = Scans.commit(at, query.asOfCommit());
+    AnswerHeader header = shape.header(commit);
     if (renamed.isEmpty()) {
       List<ScanTask> tasks =
           scans.seriesTasks(tiles, at, query, scope, columns, predicate, projection);
@@ -135,8 +136,7 @@ public final class RowRead {
                     columns,
                     tested,
                     returned);
-    ScanContext scan =
-        scans.folded(at, scope, columns, predicate, projection.stored(), at.commit());
+    ScanContext scan = scans.folded(at, scope, columns, predicate, projection.stored(), commit);
     Cursor<AnswerBatch> rows =
         new RenamedRead(scans, at, renamed, scan)
             .series(

@@ -294,7 +294,8 @@ public record Scans(
       RowPredicate predicate,
       Projection projection) {
     Set<Column> returned = projection.stored();
-    ScanContext scan = folded(at, scope, columns, predicate, returned, at.commit());
+    ScanContext scan =
+        folded(at, scope, columns, predicate, returned, commit(at, query.asOfCommit()));
     Function<KeyScope, List<ScanTask>> fromChunks =
         part -> {
           QueryPlan plan = countedPlan(at, part);

@@ -71,7 +71,8 @@ final class DayStamps {
     return one == other;
   }
 
-  private static long[] deletions(List<Tombstone> tombstones, TimeRange range) {
+  /** Per day of a range, a hash of the tombstones that cover it; 0 for none. */
+  static long[] deletions(List<Tombstone> tombstones, TimeRange range) {
     var hashes = new long[TilePeriod.days(range)];
     for (Tombstone tombstone : tombstones) {
       TimeRange covered = tombstone.range().intersect(range);
@@ -127,6 +128,14 @@ final class DayStamps {
       hash = hash(hash, all.get(known++));
     }
     return all.stream().skip(known).mapToLong(RunRef::commit).min();
+  }
+
+  /** Whether a day may have versions of later commits. A compacted run has its newest input's. */
+  boolean hasVersionsAfter(int day, long commit) {
+    List<RunRef> all = runs.get(day);
+    return all != null
+        && versions[day] > commit
+        && all.stream().anyMatch(run -> run.commit() > commit);
   }
 
   /** The finalizer of SplitMix64. */

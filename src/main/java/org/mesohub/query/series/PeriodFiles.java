@@ -4,22 +4,26 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.Selection;
 import org.mesohub.query.TileSettings;
 import org.mesohub.query.TileStore;
+import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.plan.Planner;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.tile.TileIndex;
 import org.mesohub.query.tile.TileReader;
+import org.mesohub.segment.Tombstone;
 
 /**
- * Finds the tile files that hold the current rows of a scan, and requests those that are missing.
- * No query waits for a build. Thread-safe.
+ * Finds the tile files that hold the rows of a scan, and requests those that are missing. No query
+ * waits for a build. Thread-safe.
  */
 public final class PeriodFiles {
   private final TileStore store;
@@ -51,7 +55,7 @@ public final class PeriodFiles {
 
   /**
    * What tiles hold of some periods, in ascending and disjoint ranges. Chunks hold the rest, which
-   * includes the days that have changed since the build.
+   * includes the days that have changed since the build, or since the scan's commit.
    */
   List<PeriodRead> reads(
       CatalogueState at, List<TilePeriod> wanted, ScanContext scan, Selection selection) {
@@ -95,17 +99,28 @@ public final class PeriodFiles {
     int daysMin = Math.min(settings.queryDaysMin(), TilePeriod.days(set.range()));
     TileSet.Reader late =
         (day, fromCommit) ->
-            selection.stations().isEmpty()
+            (selection.stations().isEmpty() && selection.networks().isEmpty())
                 || !planner
                     .plan(at, scan.scope().within(day.range()), fromCommit - 1)
                     .units()
                     .isEmpty();
-    for (TimeRange valid : set.validRanges(at, late)) {
+    long commit = scan.existence().asOfCommit();
+    for (TimeRange valid :
+        set.validRanges(at, commit, one -> mayCover(one, scan.scope(), selection), late)) {
       ScanContext within = scan.withScope(scan.scope().within(valid));
       if (TilePeriod.days(valid) >= daysMin && !within.scope().range().isEmpty()) {
         into.add(new PeriodRead(reader, within, keys, indexes, tiles));
       }
     }
+  }
+
+  private static boolean mayCover(Tombstone deletion, KeyScope scope, Selection selection) {
+    Set<String> ids =
+        selection.stations().stream().map(StationSelector::station).collect(Collectors.toSet());
+    return (deletion.networks().isEmpty() || scope.mayMatchNetworks(deletion.networks()))
+        && (deletion.stations().isEmpty()
+            || ids.isEmpty()
+            || deletion.stations().stream().anyMatch(one -> ids.contains(one.station())));
   }
 
   private static List<Integer> tiles(TileIndex index, Selection selection) {

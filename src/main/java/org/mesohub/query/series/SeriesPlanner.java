@@ -14,6 +14,7 @@ import org.mesohub.query.ScanHint;
 import org.mesohub.query.TileSettings;
 import org.mesohub.query.filter.RowPredicate;
 import org.mesohub.query.plan.KeyScope;
+import org.mesohub.query.plan.RenamedIds;
 import org.mesohub.query.plan.StationMatcher;
 import org.mesohub.query.result.HitCursor;
 import org.mesohub.query.result.PartialSums;
@@ -40,8 +41,7 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
 
   /** Whether tiles can answer some of a query, and faster than chunks. */
   public boolean suits(CatalogueState at, Query query, KeyScope scope) {
-    boolean current =
-        !query.history() && query.asOfCommit() == 0 && !query.stamped() && query.versions() == null;
+    boolean isFolded = !query.history() && !query.stamped() && query.versions() == null;
     boolean isSelective =
         query.selection().hasFilter()
             || !scope.networks().isEmpty()
@@ -52,8 +52,8 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
             ? isSelective || !query.hint().equals(ScanHint.NONE)
             : (isNarrow(scope) || query.selection().hasFilter())
                 && query.hint().equals(ScanHint.NONE)
-                && query.selection().renamed(at.edits().ledger().renames()).isEmpty();
-    if (!current || !gains || TilePeriod.days(scope.range()) < settings.queryDaysMin()) {
+                && RenamedIds.of(at, query).isEmpty();
+    if (!isFolded || !gains || TilePeriod.days(scope.range()) < settings.queryDaysMin()) {
       return false;
     }
     return periods(at, scope).stream().mapToInt(period -> days(period, scope)).sum()

@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.tile.PeriodManifest;
+import org.mesohub.segment.Tombstone;
 
 /** The files of one build of a period, and the days for which they are still valid. Thread-safe. */
 final class TileSet {
@@ -75,20 +77,27 @@ final class TileSet {
 
   /** The ranges of the days whose current rows the files hold, ascending. */
   List<TimeRange> validRanges(CatalogueState at) {
-    return validRanges(at, (day, fromCommit) -> true);
+    return validRanges(at, at.commit(), any -> true, (day, fromCommit) -> true);
   }
 
-  /** Includes the days that have only received rows which a reader does not need. */
-  List<TimeRange> validRanges(CatalogueState at, Reader reader) {
+  /**
+   * The same for the rows as of a commit. Includes the days that differ only in rows which a reader
+   * does not need.
+   *
+   * @param concerns whether a deletion may cover rows that the reader needs
+   */
+  List<TimeRange> validRanges(
+      CatalogueState at, long commit, Predicate<Tombstone> concerns, Reader reader) {
     long[] held = manifest.stamps();
     DayStamps now = stamps(at);
+    List<Tombstone> later =
+        at.tombstones().stream().filter(one -> one.commit() > commit).filter(concerns).toList();
+    long[] deletedLater = DayStamps.deletions(later, range());
     var ranges = new ArrayList<TimeRange>();
     for (int from = 0, next = 0; next <= held.length; next++) {
-      int equal = Arrays.mismatch(held, next, held.length, now.stamps, next, held.length);
-      next = equal < 0 ? held.length : next + equal;
-      OptionalLong appended =
-          equal < 0 ? OptionalLong.empty() : now.appendedSince(next, held[next]);
-      if (appended.isEmpty() || reader.mayNeed(day(next), appended.getAsLong())) {
+      if (next == held.length
+          || deletedLater[next] != 0
+          || !holds(now, next, held[next], commit, reader)) {
         if (next > from) {
           ranges.add(new TimeRange(day(from).startMicros(), day(next).startMicros()));
         }
@@ -96,6 +105,16 @@ final class TileSet {
       }
     }
     return ranges;
+  }
+
+  private boolean holds(DayStamps now, int day, long stamp, long commit, Reader reader) {
+    if (stamp != now.stamps[day]) {
+      OptionalLong appended = now.appendedSince(day, stamp);
+      if (appended.isEmpty() || reader.mayNeed(day(day), appended.getAsLong())) {
+        return false;
+      }
+    }
+    return !now.hasVersionsAfter(day, commit) || !reader.mayNeed(day(day), commit + 1);
   }
 
   private Day day(int position) {
