@@ -35,6 +35,7 @@ final class Normals {
   private final double[] sums;
   private final int[] counts;
   private final Set<String> bases = new TreeSet<>();
+  private String lastBasis = "";
   private boolean adjusted;
   private double min = Double.NaN;
   private double minTime = Double.NaN;
@@ -94,9 +95,12 @@ final class Normals {
     } else {
       return;
     }
-    String basis = AdjustedPeriods.unmarked(row.basis());
-    bases.addAll(List.of(basis.split(" ", -1)));
-    adjusted |= !basis.equals(row.basis());
+    if (!row.basis().equals(lastBasis)) {
+      lastBasis = row.basis();
+      String basis = AdjustedPeriods.unmarked(row.basis());
+      bases.addAll(List.of(basis.split(" ", -1)));
+      adjusted |= !basis.equals(row.basis());
+    }
     if (complete) {
       years++;
       coverage += row.coverage();

@@ -9,7 +9,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
@@ -27,9 +26,10 @@ public final class OverStations implements Stage {
   public static final Statistic STATIONS = new Statistic("stations", Measure.COUNT, 0);
 
   private static final int GROUP_BYTES = 300;
-  private static final int COLUMN_BYTES = 20;
+  private static final int COLUMN_BYTES = 24;
 
   private final List<Statistic> pooled;
+  private final boolean onlyCounts;
   private final boolean byNetwork;
   private final boolean byInstant;
   private final Comparator<Group> order;
@@ -61,11 +61,13 @@ public final class OverStations implements Stage {
     void add(StatisticsRow row) {
       pool.add(row.values());
       zone = zone.equals(row.zone()) ? zone : "";
-      range =
-          new TimeRange(
-              Math.min(range.fromMicros(), row.range().fromMicros()),
-              Math.max(range.toMicros(), row.range().toMicros()));
-      if (!basis.equals(row.basis())) {
+      if (!range.equals(row.range())) {
+        range =
+            new TimeRange(
+                Math.min(range.fromMicros(), row.range().fromMicros()),
+                Math.max(range.toMicros(), row.range().toMicros()));
+      }
+      if (!row.basis().isEmpty() && !basis.equals(row.basis())) {
         String[] words = (basis + " " + row.basis()).strip().split(" ", -1);
         basis = String.join(" ", Stream.of(words).distinct().toList());
       }
@@ -92,6 +94,7 @@ public final class OverStations implements Stage {
   /** Throws {@link InvalidQueryException} for a request that cannot be pooled. */
   public OverStations(StatisticsRequest request, String by) {
     this.pooled = request.columns();
+    this.onlyCounts = pooled.stream().allMatch(one -> one.measure() == Measure.COUNT);
     this.byNetwork = by.equals("network");
     this.byInstant = request.timing().every().unit() == Every.Unit.SECONDS;
     this.order =
@@ -135,10 +138,13 @@ public final class OverStations implements Stage {
   }
 
   private boolean hasValue(StatisticsRow row) {
-    boolean onlyCounts = pooled.stream().allMatch(one -> one.measure() == Measure.COUNT);
-    return IntStream.range(0, pooled.size())
-        .filter(i -> onlyCounts || pooled.get(i).measure() != Measure.COUNT)
-        .anyMatch(i -> !Double.isNaN(row.values()[i]));
+    for (int i = 0; i < pooled.size(); i++) {
+      if (!Double.isNaN(row.values()[i])
+          && (onlyCounts || pooled.get(i).measure() != Measure.COUNT)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private Iterator<StatisticsRow> result() {

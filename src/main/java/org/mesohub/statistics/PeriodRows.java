@@ -1,5 +1,6 @@
 package org.mesohub.statistics;
 
+import java.util.Arrays;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import java.util.function.Supplier;
@@ -37,10 +38,9 @@ final class PeriodRows implements Iterator<StatisticsRow> {
     this.variable = variable;
     this.unit = unit;
     this.results = results;
-    this.nothing =
-        request.computed().stream()
-            .mapToDouble(one -> one.measure() == Measure.COUNT ? 0 : Double.NaN)
-            .toArray();
+    this.nothing = new double[request.computed().size()];
+    Arrays.setAll(
+        nothing, i -> request.computed().get(i).measure() == Measure.COUNT ? 0 : Double.NaN);
     this.listsEmpty = request.listsEmpty() || request.isNormals();
     this.minCoverage = request.isNormals() ? 0 : request.minCoverage();
     this.time = periods.hasStart() ? periods.range().fromMicros() : Long.MAX_VALUE;

@@ -19,6 +19,9 @@ public final class Pool {
 
   private final int[] counts;
 
+  /** By column, {@link #extremeOf}. */
+  private final int[] extremes;
+
   /**
    * @param addsSums whether sums are added, and not averaged
    * @param ofDirections whether the mean is a direction
@@ -30,14 +33,16 @@ public final class Pool {
     this.values = new double[columns.size()];
     this.northward = new double[columns.size()];
     this.counts = new int[columns.size()];
+    this.extremes = new int[columns.size()];
+    Arrays.setAll(extremes, i -> extremeOf(columns, i));
   }
 
   /** The position of the extreme that a column describes, such as max for max_time; else -1. */
   static int extremeOf(List<Statistic> columns, int position) {
     Statistic own = columns.get(position);
-    String name = own.name().replaceFirst("_(time|hours)$", "");
+
     for (int i = 0; describesExtreme(own.measure()) && i < columns.size(); i++) {
-      if (columns.get(i).name().equals(name)) {
+      if (columns.get(i).name().equals(own.name().substring(0, own.name().lastIndexOf('_')))) {
         return i;
       }
     }
@@ -51,7 +56,7 @@ public final class Pool {
   /** A NaN is left out. */
   public void add(double[] more) {
     for (int i = 0; i < values.length; i++) {
-      int extreme = describesExtreme(columns.get(i).measure()) ? extremeOf(columns, i) : -1;
+      int extreme = extremes[i];
       if (extreme >= 0 && prevails(extreme, more[extreme])) {
         values[i] = more[i];
         counts[i] = 1;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.math.BigDecimal;
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -63,6 +64,7 @@ class AggregationTest {
         "var=TMPF&every=week&stat=min,max,min_time,max_time,mean,std,p25,time_weighted_mean",
         "var=TMPF&every=month&stat=mean_min,mean_max,hdd,days&zone=America/Denver&units=metric",
         "var=TMPF,SKNT&every=6h&stat=count,first_time,last_time,run_start,run_end&from=2020-03-01&to=2020-03-05",
+        "var=TMPF,DRCT&every=hour-of-day&zone=America/Denver&from=2020-03-01T05:30",
         "var=TMPF&normals=1&min-coverage=0.1",
         "var=wind&every=5d&from=2020-02-27&stat=mean,vector_speed,calms,rose&speeds=2,5",
         "var=precipitation&stat=sum,trace,count,max,days&zone=America/Denver&day-starts=07:00",
@@ -83,6 +85,35 @@ class AggregationTest {
       data.bufferBytes = List.of(300, 1 << 20, 300, 20_000).get(threads - 1);
 
       assertThat(lines(data, query)).as("%d threads", threads).isEqualTo(expected);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"UTC", "America/Denver", "America/Havana", "Asia/Kathmandu"})
+  void anHourOfTheDayHasTheStatisticsOfItsRowsAlone(String zone) {
+    Observations data = observations(new Random(zone.hashCode()));
+    data.byStation = true;
+    data.batchRows = 300;
+    String query =
+        "var=TMPF,SKNT,DRCT&from=2020-02-27T05:30&to=2020-03-11&zone="
+            + zone
+            + "&stat=count,mean,std,p25,min,max_time,first_time,last_time,vector_speed,rose&every=";
+    List<StatisticsRow> cycle = data.run(query + "hour-of-day");
+
+    for (int hour = 0; hour < 24; hour++) {
+      var alone = new Observations();
+      for (Observations.Row row : data.rows) {
+        if (Micros.local(row.time(), ZoneId.of(zone)).getHour() == hour) {
+          alone.rows.add(row);
+        }
+      }
+      String label = "%02d:00".formatted(hour);
+      assertThat(
+              cycle.stream().filter(row -> row.period().equals(label)).map(StatisticsRow::values))
+          .as(label)
+          .hasSize(15)
+          .containsExactlyElementsOf(
+              alone.run(query + "all").stream().map(StatisticsRow::values).toList());
     }
   }
 

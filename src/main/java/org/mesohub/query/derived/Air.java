@@ -1,6 +1,5 @@
 package org.mesohub.query.derived;
 
-import java.util.Arrays;
 import java.util.Set;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Compass;
@@ -42,29 +41,38 @@ final class Air {
     }
   }
 
-  private final double[] values = new double[Input.values().length];
+  private final double[][] values;
+  private int row;
 
-  Air() {
-    Arrays.fill(values, Double.NaN);
+  /**
+   * @param values by input and row
+   */
+  Air(double[][] values) {
+    this.values = values;
+  }
+
+  /** Moves to a row. */
+  Air at(int next) {
+    row = next;
+    return this;
   }
 
   /** A sample row that has only the inputs among some variables. */
   static Air sample(Set<String> variables, boolean hot) {
-    var air = new Air();
+    var air = new Air(new double[Input.values().length][1]);
     for (Input input : Input.values()) {
-      if (variables.contains(input.variable)) {
-        air.set(input, hot ? input.hot : input.cold);
-      }
+      double value = hot ? input.hot : input.cold;
+      air.set(input, variables.contains(input.variable) ? value : Double.NaN);
     }
     return air;
   }
 
   void set(Input input, double value) {
-    values[input.ordinal()] = value;
+    values[input.ordinal()][row] = value;
   }
 
   double get(Input input) {
-    return values[input.ordinal()];
+    return values[input.ordinal()][row];
   }
 
   /** A cardinal direction is an index into {@link Compass#POINTS}. */
@@ -76,17 +84,21 @@ final class Air {
     return switch (variable) {
       case DEW_POINT -> Formulas.dewPoint(temperature, get(Input.HUMIDITY));
       case HUMIDITY -> humidity();
-      case WET_BULB ->
-          Formulas.wetBulb(
-              temperature, humidity(), or(pressure(), Formulas.standardPressure(elevation)));
+      case WET_BULB -> {
+        double pressure = pressure();
+        yield Formulas.wetBulb(
+            temperature,
+            humidity(),
+            Double.isNaN(pressure) ? Formulas.standardPressure(elevation) : pressure);
+      }
       case HEAT_INDEX -> Formulas.heatIndex(temperature, humidity());
       case VAPOUR_PRESSURE_DEFICIT -> Formulas.deficit(temperature, humidity()) / 1_000;
       case WIND_CHILL -> Formulas.windChill(temperature, speed);
       case SEA_LEVEL_PRESSURE -> pressure() * Formulas.reduction(temperature, elevation);
       case ALTIMETER -> Formulas.altimeter(pressure(), elevation);
       case STATION_PRESSURE -> pressure();
-      case EASTWARD_WIND -> speed == 0 ? 0 : -speed * Math.sin(Math.toRadians(direction));
-      case NORTHWARD_WIND -> speed == 0 ? 0 : -speed * Math.cos(Math.toRadians(direction));
+      case EASTWARD_WIND -> speed == 0 ? 0 : -speed * Compass.east(direction);
+      case NORTHWARD_WIND -> speed == 0 ? 0 : -speed * Compass.north(direction);
       case CARDINAL_DIRECTION ->
           speed == 0 || Double.isNaN(direction)
               ? Double.NaN
@@ -103,13 +115,12 @@ final class Air {
 
   private double pressure() {
     double elevation = get(Input.ELEVATION);
-    double reduced = get(Input.SEA_LEVEL) / Formulas.reduction(get(Input.TEMPERATURE), elevation);
-    return or(
-        get(Input.PRESSURE),
-        or(Formulas.stationPressure(get(Input.ALTIMETER), elevation), reduced));
-  }
-
-  private static double or(double value, double otherwise) {
-    return Double.isNaN(value) ? otherwise : value;
+    double pressure = get(Input.PRESSURE);
+    if (Double.isNaN(pressure)) {
+      pressure = Formulas.stationPressure(get(Input.ALTIMETER), elevation);
+    }
+    return Double.isNaN(pressure)
+        ? get(Input.SEA_LEVEL) / Formulas.reduction(get(Input.TEMPERATURE), elevation)
+        : pressure;
   }
 }

@@ -2,7 +2,7 @@ package org.mesohub.query.derived;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
@@ -62,6 +63,9 @@ public final class Derivation {
   /** Whether failed inputs are already missing, so that one out of range was flagged as good. */
   private final boolean checked;
 
+  /** Whether some input is stored in another unit than that of the formulas. */
+  private final boolean converts;
+
   /** Per column, its position among those that are read followed by those that are derived. */
   private final int[] positions;
 
@@ -88,6 +92,16 @@ public final class Derivation {
     this.elevations = elevations;
     this.inputs = derived.stream().flatMap(one -> one.inputs().stream()).distinct().toList();
     this.inputCells = Channels.withPlainNames(header, inputs.stream().map(Input::column).toList());
+    this.converts =
+        inputCells.columns().stream()
+            .anyMatch(
+                input ->
+                    header.stream()
+                        .map(Column::unit)
+                        .anyMatch(
+                            unit ->
+                                !unit.equals(input.unit())
+                                    && Units.convertible(unit, input.unit())));
     UnitChoice units = UnitChoice.parse(query.units());
     List<Column> targets = derived.stream().map(one -> target(one, header, units)).toList();
     this.observedCells = Channels.withPlainNames(header, targets);
@@ -174,6 +188,9 @@ public final class Derivation {
           ? new ScanHint.Filtered(filtered.tests(), rows)
           : rows;
     }
+    if (hint instanceof ScanHint.Order) {
+      return hint;
+    }
     return hint.isOrdered() ? ScanHint.NONE : ScanHint.BY_STATION;
   }
 
@@ -257,53 +274,70 @@ public final class Derivation {
   /** The columns that were read, then the derived ones, then {@link #MARKS}. */
   private ObservationBatch fill(ObservationBatch batch) {
     int rows = batch.rows();
-    List<ColumnVector> given =
-        inputCells.applyPrecisely(batch).columns().stream()
-            .map(cells -> checked ? cells : ValueChecks.inRange(cells, rows))
-            .toList();
+    double[][] given =
+        values(converts ? inputCells.applyPrecisely(batch) : inputCells.apply(batch));
     List<ColumnVector> observed = observedCells.apply(batch).columns();
     var outputs = new DerivedCells[derived.size()];
     Arrays.setAll(outputs, i -> new DerivedCells(derived.get(i), observed.get(i), rows));
-    var marks = new ColumnBuilder(MARKS, rows);
-    var texts = new HashMap<Integer, String>();
+    var filled = new int[rows];
     var adjustedCells = new ColumnBuilder(Quality.ADJUSTED, adjusted == null ? 1 : rows);
-    var air = new Air();
-    for (int row = 0; row < rows; row++) {
-      read(air, given, batch, row);
-      int filled = 0;
-      for (int i = 0; i < outputs.length; i++) {
-        filled |= outputs[i].fill(row, air) ? 1 << i : 0;
-      }
-      if (filled != 0) {
-        marks.text(row, texts.computeIfAbsent(filled, this::names));
-      }
-      if (adjusted != null) {
-        adjusted.write(batch, row, air, filled, adjustedCells);
-      }
+    var air = new Air(given);
+    for (int i = 0; i < outputs.length; i++) {
+      outputs[i].fill(air, filled, 1 << i);
+    }
+    for (int row = 0; adjusted != null && row < rows; row++) {
+      adjusted.write(batch, row, air.at(row), filled[row], adjustedCells);
     }
     var available = new ArrayList<>(batch.columns());
     if (adjusted != null) {
       available.set(adjusted.position, adjustedCells.vector(rows));
     }
     Stream.of(outputs).forEach(output -> available.add(output.vector(rows)));
-    available.add(marks.vector(rows));
+    available.add(marks(filled));
     return batch.withColumns(available);
   }
 
-  private void read(Air air, List<ColumnVector> given, ObservationBatch batch, int row) {
+  /** By input and row; NaN for no value, and for all inputs that are not needed. */
+  private double[][] values(ObservationBatch given) {
+    int rows = given.rows();
+    var none = new double[rows];
+    Arrays.fill(none, Double.NaN);
+    var all = new double[Input.values().length][];
+    Arrays.fill(all, none);
     for (int i = 0; i < inputs.size(); i++) {
-      var cells = (ColumnVector.Decimals) given.get(i);
-      Input input = inputs.get(i);
-      if (cells.isPresent(row)) {
-        air.set(input, Decimal.toDouble(cells.unscaled()[row], cells.states()[row]));
-      } else {
-        air.set(
-            input,
-            input == Input.ELEVATION
-                ? elevations.metres(batch.stationAt(row), batch.timeMicros()[row])
-                : Double.NaN);
+      ColumnVector stored = given.columns().get(i);
+      var cells = (ColumnVector.Decimals) (checked ? stored : ValueChecks.inRange(stored, rows));
+      double[] values = inputs.get(i) == Input.ELEVATION ? elevations.metres(given) : none.clone();
+      for (int row = 0; row < rows; row++) {
+        if (cells.states()[row] >= 0) {
+          values[row] = Decimal.toDouble(cells.unscaled()[row], cells.states()[row]);
+        }
       }
+      all[inputs.get(i).ordinal()] = values;
     }
+    return all;
+  }
+
+  /**
+   * @param filled by row, a bit for each variable that was derived
+   */
+  private ColumnVector marks(int[] filled) {
+    var states = new byte[filled.length];
+    var codes = new int[filled.length];
+    var distinct = new LinkedHashMap<Integer, Integer>();
+    for (int row = 0, bits = 0, code = 0; row < filled.length; row++) {
+      if (filled[row] == 0) {
+        states[row] = CellState.ABSENT;
+        continue;
+      }
+      if (filled[row] != bits) {
+        bits = filled[row];
+        code = distinct.computeIfAbsent(bits, absent -> distinct.size());
+      }
+      codes[row] = code;
+    }
+    String[] texts = distinct.keySet().stream().map(this::names).toArray(String[]::new);
+    return new ColumnVector.Texts(MARKS, filled.length, states, codes, texts);
   }
 
   private String names(int bits) {

@@ -14,6 +14,7 @@ import org.mesohub.observation.VariableDictionary;
 final class DerivedCells {
   private final Derived variable;
   private final ColumnVector observed;
+  private final byte[] observedStates;
   private final ColumnBuilder cells;
   private final Units.Conversion conversion;
   private final @Nullable ValueRange possible;
@@ -23,6 +24,7 @@ final class DerivedCells {
     String unit = observed.column().unit();
     this.variable = variable;
     this.observed = observed;
+    this.observedStates = observed.states();
     this.cells = new ColumnBuilder(observed.column(), rows);
     this.conversion = Units.conversion(variable.column().unit(), unit);
     this.possible = VariableDictionary.range(variable.column()).orElse(null);
@@ -34,20 +36,26 @@ final class DerivedCells {
         };
   }
 
+  /** Sets all cells, and a bit of {@code filled} in the rows in which they were derived. */
+  void fill(Air air, int[] filled, int bit) {
+    for (int row = 0; row < filled.length; row++) {
+      filled[row] |= fill(row, air.at(row)) ? bit : 0;
+    }
+  }
+
   /** Sets a cell, and returns whether it was derived. */
-  boolean fill(int row, Air air) {
-    if (observed.isPresent(row)) {
+  private boolean fill(int row, Air air) {
+    if (observedStates[row] >= 0) {
       if (observed instanceof ColumnVector.Texts texts) {
         cells.text(row, texts.dictionary()[texts.codes()[row]]);
       } else {
-        cells.decimal(
-            row, ((ColumnVector.Decimals) observed).unscaled()[row], observed.states()[row]);
+        cells.decimal(row, ((ColumnVector.Decimals) observed).unscaled()[row], observedStates[row]);
       }
       return false;
     }
     double value = air.derive(variable);
     if (!Double.isFinite(value) || (possible != null && !possible.contains(value))) {
-      if (observed.states()[row] == CellState.MISSING) {
+      if (observedStates[row] == CellState.MISSING) {
         cells.missing(row);
       }
       return false;

@@ -1,12 +1,15 @@
 package org.mesohub.query.derived;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.mesohub.Internal;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.StationTimeline;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.station.Period;
 
 /** The elevations of stations over time, for rows without one. Its text is a cache key. */
@@ -35,6 +38,20 @@ public final class Elevations {
       constant.put(station, steps.get(0).metres);
     }
     return this;
+  }
+
+  /** By row; NaN if unknown. */
+  double[] metres(ObservationBatch rows) {
+    var metres = new double[rows.rows()];
+    for (int from = 0, to; from < metres.length; from = to) {
+      StationKey station = rows.stationAt(from);
+      to =
+          varying.containsKey(station)
+              ? from + 1
+              : RunBounds.end(rows.station(), from, metres.length);
+      Arrays.fill(metres, from, to, metres(station, rows.timeMicros()[from]));
+    }
+    return metres;
   }
 
   /** NaN if unknown. */

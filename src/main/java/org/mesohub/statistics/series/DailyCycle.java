@@ -17,7 +17,7 @@ import org.mesohub.statistics.time.Periods;
  * amounts are totalled by the hour first. The coverage is the share of the days that have the hour.
  */
 public abstract class DailyCycle implements Series {
-  private static final int HOURS = 24;
+  private static final int HOURS = HourOrder.HOURS;
 
   final Periods whole;
   final Periods hours;
@@ -25,8 +25,8 @@ public abstract class DailyCycle implements Series {
   /** By hour of the day, the hours with data. */
   final double[] covered = new double[HOURS];
 
-  private long first = Long.MAX_VALUE;
-  private long last = Long.MIN_VALUE;
+  long first = Long.MAX_VALUE;
+  long last = Long.MIN_VALUE;
 
   private DailyCycle(Periods whole) {
     this.whole = whole;
@@ -90,20 +90,18 @@ public abstract class DailyCycle implements Series {
 
   private static final class Values extends DailyCycle {
     private final ValueInput input;
-    private final String storedUnit;
+    private final ValuePlan plan;
     private final ValueSeries[] series = new ValueSeries[HOURS];
 
-    /** From the time of a row back to the instant that decides its hour. */
-    private final long shift;
-
+    /** The start of the last hour that has a value. */
     private long counted = Long.MIN_VALUE;
+
     private long bytes;
 
     Values(ValueInput input, String storedUnit, Periods whole, PeriodStore store) {
       super(whole);
       this.input = input;
-      this.storedUnit = storedUnit;
-      this.shift = -Micros.anchor(-input.cells.column().intervalSeconds() * Micros.SECOND, 0);
+      this.plan = input.plan(storedUnit);
       Arrays.setAll(
           series, hour -> new ValueSeries(input, storedUnit, whole, store.new Log(), false));
     }
@@ -111,19 +109,32 @@ public abstract class DailyCycle implements Series {
     @Override
     public void add(int from, int to) {
       long[] times = input.cells.times();
-      ColumnVector cells = input.cells.in(storedUnit);
-      for (int row = from, end; row < to; row = end) {
-        TimeRange period = hours.at(times[row] - shift);
-        end = RunBounds.after(times, row + 1, to, period.toMicros() + shift - 1);
-        boolean has = false;
-        for (int i = row; i < end; i++) {
-          has |= cells.isPresent(i) && whole.range().contains(times[i] - shift);
-        }
-        boolean isNew = has && period.fromMicros() != counted;
-        counted = isNew ? period.fromMicros() : counted;
-        series[cover(period, isNew ? 1 : 0)].add(row, end);
+      ColumnVector.Decimals cells = input.cells.in(plan.column.unit());
+      int end = RunBounds.after(times, from, to, whole.range().toMicros() + plan.shift - 1);
+      int start = RunBounds.after(times, from, end, whole.range().fromMicros() + plan.shift - 1);
+      HourOrder order = input.byHour;
+      order.sort(times, start, end, plan.shift, hours);
+      countHours(order, cells.states(), start, end);
+      bytes = 0;
+      for (int hour = 0, at = 0; hour < HOURS; at = order.ends[hour++]) {
+        series[hour].addPicked(cells, order.rows, at, order.ends[hour]);
+        bytes += series[hour].bytes();
       }
-      bytes = Arrays.stream(series).mapToLong(Series::bytes).sum();
+    }
+
+    private void countHours(HourOrder order, byte[] states, int from, int to) {
+      for (int row = from; row < to; row++) {
+        if (states[row] >= 0 && order.start[row] != counted) {
+          counted = order.start[row];
+          first = Math.min(first, counted);
+          covered[order.hour[row]]++;
+        }
+      }
+    }
+
+    @Override
+    void complete() {
+      last = counted == Long.MIN_VALUE ? last : hours.at(counted).toMicros();
     }
 
     @Override
@@ -138,7 +149,7 @@ public abstract class DailyCycle implements Series {
 
     @Override
     public String unit() {
-      return series[0].unit();
+      return plan.unit;
     }
   }
 

@@ -68,6 +68,15 @@ final class ReportTimes {
     }
   }
 
+  /** For a series that needs neither coverage nor runs. */
+  void addWithoutGaps(Samples samples) {
+    if (samples.from < samples.to) {
+      first = count == 0 ? samples.times[samples.from] : first;
+      last = samples.times[samples.to - 1];
+      count += samples.to - samples.from;
+    }
+  }
+
   /** A value whose gap to the one before lies in no period, but shows the cadence. */
   void addOutside(long time) {
     long before = Math.max(last, lastOutside);

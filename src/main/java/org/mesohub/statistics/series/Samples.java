@@ -1,6 +1,7 @@
 package org.mesohub.statistics.series;
 
 import java.util.Arrays;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
@@ -68,11 +69,7 @@ final class Samples {
 
   /** Reads the rows {@code first} to {@code end - 1}; the current period is empty. */
   void read(long[] rowTimes, ColumnVector.Decimals cells, int first, int end) {
-    if (times.length < end - first) {
-      times = new long[Math.max(end - first, 2 * times.length)];
-      states = new byte[times.length];
-      digits = new long[times.length];
-    }
+    reserve(end - first);
     byte[] rowStates = cells.states();
     long[] rowDigits = cells.unscaled();
     long[] ownTimes = times;
@@ -91,6 +88,47 @@ final class Samples {
     to = 0;
   }
 
+  /**
+   * Reads the rows that {@code rows} lists from {@code first} to {@code end - 1}, as the current
+   * period.
+   *
+   * @param other the cells for {@link #companions}; null for none
+   */
+  void pick(
+      long[] rowTimes,
+      ColumnVector.Decimals cells,
+      ColumnVector.@Nullable Decimals other,
+      int[] rows,
+      int first,
+      int end) {
+    reserve(end - first);
+    byte[] rowStates = cells.states();
+    long[] rowDigits = cells.unscaled();
+    int count = 0;
+    for (int i = first; i < end; i++) {
+      int row = rows[i];
+      times[count] = rowTimes[row];
+      digits[count] = rowDigits[row];
+      states[count] = rowStates[row];
+      if (other != null) {
+        companions[count] = toDouble(other.unscaled()[row], other.states()[row]);
+      }
+      count += oneIfPresent(rowStates[row]);
+    }
+    size = count;
+    from = 0;
+    to = count;
+  }
+
+  private void reserve(int count) {
+    if (times.length < count) {
+      times = new long[Math.max(count, 2 * times.length)];
+      states = new byte[times.length];
+      digits = new long[times.length];
+      companions = new double[times.length];
+    }
+  }
+
   /** Makes the next values, up to a time, the current period. */
   void advance(long lastTime) {
     from = to;
@@ -106,7 +144,7 @@ final class Samples {
 
   /** Reads another column in the rows that were read. */
   void readCompanions(ColumnVector.Decimals own, ColumnVector.Decimals other, int first, int end) {
-    companions = companions.length < times.length ? new double[times.length] : companions;
+
     byte[] ownStates = own.states();
     byte[] otherStates = other.states();
     long[] otherDigits = other.unscaled();

@@ -2,27 +2,17 @@ package org.mesohub.statistics.series;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
-import org.mesohub.observation.Trace;
-import org.mesohub.observation.Units;
 import org.mesohub.query.aggregate.Percentiles;
 import org.mesohub.query.aggregate.Sums;
-import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.Statistic;
-import org.mesohub.statistics.StatisticsRequest;
 
 /** The extremes, moments and percentiles of one period. */
 final class Scalars {
-  private final Units.Conversion conversion;
-  private final @Nullable Trace storedTrace;
-  private final @Nullable Trace shownTrace;
+  private final ValuePlan plan;
   private final Sums exact;
   private final @Nullable Percentiles percentiles;
-  private final boolean needsSum;
-  private final boolean needsMoments;
-  private final boolean needsTimes;
   private long count;
   private double min = Double.NaN;
   private double max = Double.NaN;
@@ -35,35 +25,30 @@ final class Scalars {
   private double deviations;
   private double squares;
 
-  Scalars(StatisticsRequest request, String variable, String storedUnit, String unit) {
-    this.conversion = Units.conversion(storedUnit, unit);
-    this.storedTrace = Trace.of(variable, storedUnit);
-    this.shownTrace = Trace.of(variable, unit);
-    this.exact = Sums.of(Column.decimal(variable, 0, storedUnit), 0);
-    this.percentiles = request.has(one -> one == Measure.PERCENTILE) ? new Percentiles() : null;
-    this.needsSum = request.computes(one -> one == Measure.MEAN || one == Measure.SUM);
-    this.needsMoments = request.has(one -> one == Measure.STD);
-    this.needsTimes = request.computes(one -> one == Measure.MIN_TIME || one == Measure.MAX_TIME);
+  Scalars(ValuePlan plan) {
+    this.plan = plan;
+    this.exact = Sums.of(plan.storedTrace == null ? null : plan.column, 1);
+    this.percentiles = plan.needsPercentiles ? new Percentiles() : null;
   }
 
   /** Makes sum and mean exact; to be called for all values or for none. */
   void addToSum(ColumnVector.Decimals cells, int from, int to) {
-    if (needsSum) {
+    if (plan.needsSum) {
       exact.add(0, cells.states(), cells.unscaled(), from, to);
     }
   }
 
   /** Whether {@link #add(Samples)} needs {@link Samples#values}. */
   boolean needsValues() {
-    return needsMoments || percentiles != null;
+    return plan.needsMoments || percentiles != null;
   }
 
   /** Adds at least one value to all statistics but the extremes. */
   void add(Samples samples) {
-    if (needsSum) {
+    if (plan.needsSum) {
       exact.add(0, samples.states, samples.digits, samples.from, samples.to);
     }
-    if (needsMoments) {
+    if (plan.needsMoments) {
       addMoments(samples.values, samples.from, samples.to);
     }
     for (int i = samples.from; percentiles != null && i < samples.to; i++) {
@@ -90,11 +75,11 @@ final class Scalars {
   void addExtremes(Samples samples, int first) {
     if (samples.min < min || Double.isNaN(min)) {
       min = samples.min;
-      minTime = needsTimes ? samples.minTime(first) : 0;
+      minTime = plan.needsExtremeTimes ? samples.minTime(first) : 0;
     }
     if (samples.max > max || Double.isNaN(max)) {
       max = samples.max;
-      maxTime = needsTimes ? samples.maxTime(first) : 0;
+      maxTime = plan.needsExtremeTimes ? samples.maxTime(first) : 0;
     }
   }
 
@@ -112,7 +97,7 @@ final class Scalars {
   }
 
   boolean hasTraces() {
-    return storedTrace != null;
+    return plan.storedTrace != null;
   }
 
   /** A stored value, with a trace as zero. */
@@ -121,13 +106,13 @@ final class Scalars {
   }
 
   private boolean isTrace(double value) {
-    return storedTrace != null && storedTrace.matches(value);
+    return plan.storedTrace != null && plan.storedTrace.matches(value);
   }
 
   private double shown(double value) {
-    return shownTrace != null && isTrace(value)
-        ? shownTrace.code().toDouble()
-        : conversion.apply(value);
+    return plan.shownTrace != null && isTrace(value)
+        ? plan.shownTrace.code().toDouble()
+        : plan.conversion.apply(value);
   }
 
   /** Candidates for the extremes alone; either may be NaN. */
@@ -157,8 +142,8 @@ final class Scalars {
       case MIN_TIME -> Double.isNaN(min) ? Double.NaN : (double) minTime;
       case MAX_TIME -> Double.isNaN(max) ? Double.NaN : (double) maxTime;
       case SUM -> shown(sum());
-      case MEAN -> isTrace(sum()) ? shown(sum()) : conversion.apply(sum() / count);
-      case STD -> conversion.apply(Math.sqrt(variance())) - conversion.apply(0);
+      case MEAN -> isTrace(sum()) ? shown(sum()) : plan.conversion.apply(sum() / count);
+      case STD -> plan.conversion.apply(Math.sqrt(variance())) - plan.conversion.apply(0);
       case PERCENTILE -> shown(Objects.requireNonNull(percentiles).at(statistic.argument()));
       default -> throw new IllegalArgumentException(statistic.name());
     };

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
@@ -39,6 +38,8 @@ final class ValueInput implements SeriesInput {
   final boolean holdsMeans;
 
   final Samples samples = new Samples();
+  final HourOrder byHour = new HourOrder();
+  private final Map<String, ValuePlan> plans = new HashMap<>();
   private final Subject subject;
   private final LoneExtremes lone;
   private final boolean holdsMaxima;
@@ -149,15 +150,27 @@ final class ValueInput implements SeriesInput {
 
   /** The unit in which the companion is stored in some rows; null if they have no value of it. */
   @Nullable String companionUnit(int from, int to) {
-    return companions.stream()
-        .map(one -> one.unitOfFirst(from, to))
-        .filter(Objects::nonNull)
-        .findFirst()
-        .orElse(null);
+    for (QuantityCells companion : companions) {
+      String unit = companion.unitOfFirst(from, to);
+      if (unit != null) {
+        return unit;
+      }
+    }
+    return null;
+  }
+
+  ValuePlan plan(String storedUnit) {
+    return plans.computeIfAbsent(
+        storedUnit, unit -> new ValuePlan(request, subject, cells.column(), unit));
+  }
+
+  /** Whether the current batch has any derived value. */
+  boolean mayBeDerived() {
+    return marks != null && marks.dictionary().length > 0;
   }
 
   boolean hasDerived(int from, int to) {
-    return hasDerived(marks, subject.variable(), from, to);
+    return mayBeDerived() && hasDerived(marks, subject.variable(), from, to);
   }
 
   static boolean hasDerived(ColumnVector.@Nullable Texts texts, String variable, int from, int to) {
@@ -183,13 +196,28 @@ final class ValueInput implements SeriesInput {
     }
     Periods own = periods.get();
     var byTime = new ValueSeries(this, stored, own, store.new Log(), false);
-    int first = IntStream.range(from, to).filter(hasValue(stored)).findFirst().orElse(from);
+
     return cells.column().intervalSeconds() == 0
             && own.usualMicros() >= 23 * Micros.HOUR
-            && dates.times()[first] % Micros.DAY == 0
+            && hasOnlyDates(stored, from, to)
         ? new DatedSeries(
             this, own, byTime, new ValueSeries(this, stored, own, store.new Log(), true))
         : byTime;
+  }
+
+  /** Whether the values of some rows, or without any the first row, are all at 00 UTC. */
+  private boolean hasOnlyDates(String unit, int from, int to) {
+    IntPredicate hasValue = hasValue(unit);
+    boolean any = false;
+    for (int row = from; row < to; row++) {
+      if (hasValue.test(row)) {
+        if (dates.times()[row] % Micros.DAY != 0) {
+          return false;
+        }
+        any = true;
+      }
+    }
+    return any || dates.times()[from] % Micros.DAY == 0;
   }
 
   /** Which rows of the current batch have a value, or one of the daily extremes. */

@@ -10,11 +10,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
-import org.mesohub.observation.Compass;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.Units;
 import org.mesohub.query.aggregate.RunBounds;
-import org.mesohub.query.derived.Derived;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsRequest;
@@ -28,15 +25,9 @@ final class ValueSeries implements Series {
   private static final int BYTES = 900;
 
   private final ValueInput input;
-  private final Subject.Kind kind;
-  private final String storedUnit;
-  private final String unit;
-  private final Units.Conversion conversion;
+  private final ValuePlan plan;
   private final Periods periods;
   private final PeriodStore.Log log;
-
-  /** From the time of a row back to the instant that decides its period. */
-  private final long shift;
 
   private final ReportTimes times;
   private final @Nullable LongestRun run;
@@ -51,8 +42,6 @@ final class ValueSeries implements Series {
 
   /** Whether a value stands for much more than a period, so that it is no total of one. */
   private final boolean exceedsPeriods;
-
-  private final boolean needsExtremes;
 
   /** Whether the extremes of the current samples can be found from their keys. */
   private boolean hasKeys;
@@ -71,21 +60,17 @@ final class ValueSeries implements Series {
     Column column = input.cells.column();
     long interval = column.intervalSeconds() * Micros.SECOND;
     this.input = input;
-    this.kind = Compass.isDirection(column) ? Subject.Kind.DIRECTION : input.subject().kind();
-    this.storedUnit = storedUnit;
-    this.unit = request.units().unit(Derived.unitVariable(column.variable()), storedUnit);
-    this.conversion = Units.conversion(storedUnit, unit);
+    this.plan = input.plan(storedUnit);
     this.periods = periods;
     this.log = log;
-    this.shift = -Micros.anchor(-interval, 0);
-    this.run = request.has(Measure::isRun) ? new LongestRun() : null;
+    this.run = plan.needsRuns ? new LongestRun() : null;
     this.times = new ReportTimes(request.cadence(), interval, run);
-    this.scalars = new Scalars(request, column.variable(), storedUnit, unit);
+    this.scalars = new Scalars(plan);
     var own = new ArrayList<Accumulator>();
     for (Statistic statistic : request.computed()) {
-      Accumulator.Factory factory = statistic.measure().accumulator(kind);
+      Accumulator.Factory factory = statistic.measure().accumulator(plan.kind);
       if (factory != null) {
-        own.add(factory.create(column.variable(), storedUnit, conversion));
+        own.add(factory.create(column.variable(), storedUnit, plan.conversion));
       }
     }
     this.accumulators = own.toArray(Accumulator[]::new);
@@ -97,16 +82,8 @@ final class ValueSeries implements Series {
         new DailyExtremes.Single(
             isDaily && (summarized || input.holdsMinima()),
             isDaily && (summarized || input.holdsMaxima()));
-    this.days =
-        request.has(one -> one.isDaily() && !one.isDegreeDays())
-            ? new DailyExtremes(periods, conversion, single)
-            : null;
-    this.wind =
-        kind == Subject.Kind.DIRECTION
-                || (kind == Subject.Kind.WIND_SPEED && request.has(Measure::isWind))
-            ? new WindVectors(request, kind)
-            : null;
-    this.needsExtremes = request.computes(Measure::needsExtremes);
+    this.days = plan.needsDays ? new DailyExtremes(periods, plan.conversion, single) : null;
+    this.wind = plan.needsWind ? new WindVectors(request, plan.kind) : null;
   }
 
   @Override
@@ -117,7 +94,7 @@ final class ValueSeries implements Series {
       return;
     }
     long[] moved = input.scratchTimes();
-    IntPredicate hasValue = input.hasValue(storedUnit);
+    IntPredicate hasValue = input.hasValue(storedUnit());
     long last = Long.MIN_VALUE / 2;
     for (int row = from; row < to; row++) {
       // Times must ascend, also in the rows of other series.
@@ -132,22 +109,28 @@ final class ValueSeries implements Series {
 
   /** With other times for the rows of the batch. */
   void add(long[] time, int from, int to) {
-    ColumnVector.Decimals cells = input.cells.in(storedUnit);
+    ColumnVector.Decimals cells = input.cells.in(storedUnit());
     int end = firstAt(time, from, to, periods.range().toMicros());
     int start = firstAt(time, from, end, periods.range().fromMicros());
     addMargin(time, cells, from, start);
-    if (kind != Subject.Kind.DIRECTION && summaries == null) {
-      readSamples(time, cells, start, end);
+    if (plan.kind != Subject.Kind.DIRECTION && summaries == null) {
+      input.samples.read(time, cells, start, end);
+      if (wind != null) {
+        input.samples.readCompanions(cells, input.companion("deg"), start, end);
+      }
+      prepare(input.samples);
     }
     for (int row = start, next; row < end; row = next) {
-      if (time[row] - shift >= period.toMicros()) {
+      if (time[row] - plan.shift >= period.toMicros()) {
         close();
-        period = periods.at(time[row] - shift);
+        period = periods.at(time[row] - plan.shift);
       }
       next = firstAt(time, row + 1, end, period.toMicros());
-      if (kind == Subject.Kind.DIRECTION) {
+      if (plan.kind == Subject.Kind.DIRECTION) {
         addDirections(time, cells, row, next);
       } else if (summaries == null) {
+        input.samples.advance(period.toMicros() + plan.shift - 1);
+        times.add(input.samples);
         addSamples(input.samples);
       } else {
         addSummaries(summaries, time, cells, row, next);
@@ -155,6 +138,31 @@ final class ValueSeries implements Series {
       derived = derived || input.hasDerived(row, next);
     }
     addMargin(time, cells, end, to);
+  }
+
+  /**
+   * Adds some rows of the range, in time order, to a series whose only period is that range. Its
+   * coverage is then meaningless.
+   *
+   * @param rows has them at the positions {@code from} to {@code to - 1}
+   */
+  void addPicked(ColumnVector.Decimals cells, int[] rows, int from, int to) {
+    long[] time = input.cells.times();
+    period = periods.range();
+    if (plan.kind == Subject.Kind.DIRECTION) {
+      for (int i = from; i < to; i++) {
+        addDirections(time, cells, rows[i], rows[i] + 1);
+      }
+    } else {
+      Samples samples = input.samples;
+      samples.pick(time, cells, wind == null ? null : input.companion("deg"), rows, from, to);
+      prepare(samples);
+      times.addWithoutGaps(samples);
+      addSamples(samples);
+    }
+    for (int i = from; input.mayBeDerived() && !derived && i < to; i++) {
+      derived = input.hasDerived(rows[i], rows[i] + 1);
+    }
   }
 
   private void addMargin(long[] time, ColumnVector.Decimals cells, int from, int to) {
@@ -166,39 +174,32 @@ final class ValueSeries implements Series {
   }
 
   private int firstAt(long[] time, int from, int to, long instant) {
-    return RunBounds.after(time, from, to, instant + shift - 1);
+    return RunBounds.after(time, from, to, instant + plan.shift - 1);
   }
 
   /** Reads only what the requested statistics need. */
-  private void readSamples(long[] time, ColumnVector.Decimals cells, int from, int to) {
-    Samples samples = input.samples;
-    samples.read(time, cells, from, to);
+  private void prepare(Samples samples) {
     // A trace keeps its code in the extremes of a period, and is zero in those of a day.
-    hasKeys = needsExtremes && (days == null || !scalars.hasTraces()) && samples.readKeys();
-    if ((needsExtremes && !hasKeys)
+    hasKeys = plan.needsExtremes && (days == null || !scalars.hasTraces()) && samples.readKeys();
+    if ((plan.needsExtremes && !hasKeys)
         || scalars.needsValues()
         || accumulators.length > 0
         || wind != null) {
       samples.readValues();
     }
-    if (wind != null) {
-      samples.readCompanions(cells, input.companion("deg"), from, to);
-    }
   }
 
   /** Adds those of the open period. */
   private void addSamples(Samples samples) {
-    samples.advance(period.toMicros() + shift - 1);
     if (samples.from == samples.to) {
       return;
     }
-    times.add(samples);
     scalars.add(samples);
-    if (needsExtremes && !hasKeys) {
+    if (plan.needsExtremes && !hasKeys) {
       addExtremesSingly(samples);
     } else if (days != null) {
       addDays(days, samples);
-    } else if (needsExtremes) {
+    } else if (plan.needsExtremes) {
       samples.findExtremes(samples.from, samples.to);
       scalars.addExtremes(samples, samples.from);
     }
@@ -206,15 +207,15 @@ final class ValueSeries implements Series {
       one.add(samples.times, samples.values, samples.from, samples.to);
     }
     if (wind != null) {
-      wind.add(samples, conversion);
+      wind.add(samples, plan.conversion);
     }
   }
 
   private void addDays(DailyExtremes daily, Samples samples) {
     for (int from = samples.from, to; from < samples.to; from = to) {
-      long time = samples.times[from] - shift;
+      long time = samples.times[from] - plan.shift;
       to = firstAt(samples.times, from + 1, samples.to, daily.open(time));
-      if (needsExtremes) {
+      if (plan.needsExtremes) {
         samples.findExtremes(from, to);
         scalars.addExtremes(samples, from);
         daily.add(time, samples.min, samples.max, to - from);
@@ -229,7 +230,8 @@ final class ValueSeries implements Series {
       double value = samples.values[i];
       scalars.addExtremes(samples.times[i], value, value);
       if (days != null) {
-        days.add(samples.times[i] - shift, scalars.measured(value), scalars.measured(value), 1);
+        days.add(
+            samples.times[i] - plan.shift, scalars.measured(value), scalars.measured(value), 1);
       }
     }
   }
@@ -237,9 +239,9 @@ final class ValueSeries implements Series {
   private void addSummaries(
       SummaryExtremes extremes, long[] time, ColumnVector.Decimals means, int from, int to) {
     scalars.addToSum(means, from, to);
-    IntToDoubleFunction minima = input.reported.minima(storedUnit);
-    IntToDoubleFunction maxima = input.reported.maxima(storedUnit);
-    IntPredicate hasValue = input.hasValue(storedUnit);
+    IntToDoubleFunction minima = input.reported.minima(storedUnit());
+    IntToDoubleFunction maxima = input.reported.maxima(storedUnit());
+    IntPredicate hasValue = input.hasValue(storedUnit());
     for (int row = from; row < to; row++) {
       if (!hasValue.test(row)) {
         continue;
@@ -250,7 +252,7 @@ final class ValueSeries implements Series {
       times.add(time[row]);
       extremes.add(time[row], minimum, mean, maximum);
       if (days != null) {
-        days.add(time[row] - shift, minimum, maximum, 1);
+        days.add(time[row] - plan.shift, minimum, maximum, 1);
       }
       if (!Double.isNaN(mean)) {
         hasMeans = true;
@@ -259,7 +261,7 @@ final class ValueSeries implements Series {
           one.addSummary(time[row], mean);
         }
         if (wind != null) {
-          wind.add(QuantityCells.value(input.companion("deg"), row), conversion.apply(mean));
+          wind.add(QuantityCells.value(input.companion("deg"), row), plan.conversion.apply(mean));
         }
       }
     }
@@ -291,7 +293,7 @@ final class ValueSeries implements Series {
       values[statistics.size() + 1] = summaries.basisCode(statistics);
     }
     for (int i = 0, next = 0; i < statistics.size(); i++) {
-      boolean hasOwn = statistics.get(i).measure().accumulator(kind) != null;
+      boolean hasOwn = statistics.get(i).measure().accumulator(plan.kind) != null;
       values[i] = Digits.round(hasOwn ? accumulators[next++].finish() : value(statistics.get(i)));
     }
     values[statistics.size()] = present / (double) times.count();
@@ -311,10 +313,10 @@ final class ValueSeries implements Series {
 
   private double value(Statistic statistic) {
     Measure measure = statistic.measure();
-    if (!measure.appliesTo(kind)
+    if (!measure.appliesTo(plan.kind)
         || measure.isDegreeDays()
         || measure.is(Measure.Trait.LONG)
-        || (measure == Measure.SUM && (exceedsPeriods || Units.convertible(unit, "K")))) {
+        || (measure == Measure.SUM && (exceedsPeriods || plan.isTemperature))) {
       return Double.NaN;
     }
     if (summaries != null && summaries.means() == 0) {
@@ -330,7 +332,7 @@ final class ValueSeries implements Series {
     if (run != null && measure.isRun()) {
       return (double) (measure == Measure.RUN_START ? run.start() : run.end());
     }
-    if (wind != null && (measure.isWind() || kind == Subject.Kind.DIRECTION)) {
+    if (wind != null && (measure.isWind() || plan.kind == Subject.Kind.DIRECTION)) {
       return wind.value(statistic);
     }
     if (days != null && measure.isDaily()) {
@@ -350,12 +352,12 @@ final class ValueSeries implements Series {
   }
 
   String storedUnit() {
-    return storedUnit;
+    return plan.column.unit();
   }
 
   @Override
   public String unit() {
-    return unit;
+    return plan.unit;
   }
 
   @Override

@@ -42,9 +42,13 @@ public final class Gaps {
 
   /** Gaps are rounded, so that jitter does not hide the reporting interval. */
   public void add(long micros, long count) {
-    long step =
-        Micros.SECOND * (micros < 45 * Micros.SECOND ? 1 : micros < 165 * Micros.SECOND ? 30 : 60);
-    long gap = Math.max(1, (micros + step / 2) / step) * step;
+    // Constant divisors are several times faster.
+    long gap =
+        micros < 45 * Micros.SECOND
+            ? rounded(micros, Micros.SECOND)
+            : micros < 165 * Micros.SECOND
+                ? rounded(micros, 30 * Micros.SECOND)
+                : rounded(micros, Micros.MINUTE);
     int at = 0;
     while (at < size && pairs[at] != gap) {
       at += 2;
@@ -56,6 +60,10 @@ public final class Gaps {
       pairs[at + 1] = 0;
     }
     pairs[at + 1] += count;
+  }
+
+  private static long rounded(long micros, long step) {
+    return Math.max(1, (micros + step / 2) / step) * step;
   }
 
   /** Returns the content and starts again. */
@@ -74,6 +82,9 @@ public final class Gaps {
   /** That of one period, because stations change theirs over the years. */
   public long cadence(long ofSeries) {
     long own = estimate(1, Math.max(ofSeries, 3 * Micros.HOUR), ofSeries);
+    if (own == ofSeries) {
+      return own;
+    }
     boolean isBurst = own < ofSeries && sum(gap -> gap) < Math.min(ofSeries, 3 * Micros.HOUR);
     return !isBurst && (near(own) >= REGULAR || sum(gap -> 1) >= MANY) ? own : ofSeries;
   }

@@ -1,5 +1,6 @@
 package org.mesohub.statistics.time;
 
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
 import java.time.LocalDateTime;
 import java.time.LocalTime;
@@ -15,6 +16,7 @@ import java.util.NavigableMap;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Timestamps;
 
 /** Divides time into periods and days in one zone. Not thread-safe. */
 public final class Periods {
@@ -38,6 +40,8 @@ public final class Periods {
   private TimeRange steady = new TimeRange(0, 0);
 
   private long dayOffset;
+  private ZoneOffset steadyOffset = ZoneOffset.UTC;
+  private final byte[] text = new byte[Timestamps.BYTES_MAX];
 
   /**
    * @param fromStart whether periods count from the start of the range, and not from midnight,
@@ -272,6 +276,7 @@ public final class Periods {
             after == null
                 ? Long.MAX_VALUE
                 : after.toEpochSecond() * Micros.SECOND - 2 * Micros.DAY);
+    steadyOffset = clock.getOffset();
     dayOffset = (dayStart.toSecondOfDay() - clock.getOffset().getTotalSeconds()) * Micros.SECOND;
   }
 
@@ -288,8 +293,8 @@ public final class Periods {
     long start = period.fromMicros();
     return switch (every.unit()) {
       case ALL -> "all";
-      case SECONDS -> Micros.local(start, zone).toOffsetDateTime().toString();
-      case DAYS -> date(start).toString();
+      case SECONDS -> timeLabel(start);
+      case DAYS -> dateLabel(start);
       case SEASON -> {
         LocalDate middle = date(start).plusMonths(1);
         yield middle.getYear() + "-" + SEASONS.get((middle.getMonthValue() - 1) / 3);
@@ -297,8 +302,29 @@ public final class Periods {
       case MONTHS -> {
         boolean years = every.count() % 12 == 0 && firstDate.getDayOfYear() == 1;
         int months = firstDate.getDayOfMonth() == 1 ? 7 : 10;
-        yield date(start).toString().substring(0, years ? 4 : months);
+        yield dateLabel(start).substring(0, years ? 4 : months);
       }
     };
+  }
+
+  private String dateLabel(long time) {
+    return steady.contains(time) && TimeRange.ALL.contains(time)
+        ? iso(time - dayOffset, "yyyy-mm-dd".length())
+        : date(time).toString();
+  }
+
+  private String timeLabel(long time) {
+    long local = time + steadyOffset.getTotalSeconds() * Micros.SECOND;
+    if (steady.contains(time) && TimeRange.ALL.contains(time) && local % Micros.MINUTE == 0) {
+      return iso(local, "yyyy-mm-ddThh:mm".length()).concat(steadyOffset.getId());
+    }
+    ZonedDateTime clock = Micros.local(time, zone);
+    findSteady(clock);
+    return clock.toOffsetDateTime().toString();
+  }
+
+  private String iso(long localMicros, int length) {
+    Timestamps.writeIso(text, 0, localMicros);
+    return new String(text, 0, length, StandardCharsets.ISO_8859_1);
   }
 }
