@@ -55,6 +55,20 @@ final class FixedPeriods implements ReportDecoder {
     heldAmount = millimetres;
   }
 
+  @Override
+  public int addSteady(RegularRun run) {
+    if (run.step() != interval || interval == Micros.DAY || run.size() < 2) {
+      return 0;
+    }
+    int last = run.to() - 1;
+    add(run.first(), run.millimetres()[run.from()]);
+    out.addRun(run.slice(run.from(), last));
+    previousTime = run.time(last - 1);
+    heldTime = run.time(last);
+    heldAmount = run.millimetres()[last];
+    return run.size();
+  }
+
   private boolean closesDay(long time) {
     long end = boundary();
     return time > end && time - end <= Micros.LAG && end - heldTime > Micros.LAG;

@@ -70,6 +70,19 @@ public final class Gauge {
   /** The readings of other gauges since the last one of {@link #gauge}. */
   private final List<Reading> waiting = new ArrayList<>(0);
 
+  private final class Decoded implements Amounts {
+    @Override
+    public void add(long start, long end, double millimetres) {
+      emit(start, end, millimetres);
+    }
+
+    /** Runs come only from {@link Gauge#addRun}, where no rule applies. */
+    @Override
+    public void addRun(RegularRun run) {
+      out.addRun(run);
+    }
+  }
+
   /** Aligned with the days of a zone. */
   public Gauge(Column kind, ZoneId zone, Amounts out) {
     this(kind, new Periods(Every.DAY, zone, LocalTime.MIDNIGHT, TimeRange.ALL, false), out);
@@ -81,7 +94,7 @@ public final class Gauge {
     this.interval = kind.intervalSeconds() * Micros.SECOND;
     this.periods = periods;
     this.out = out;
-    this.decoder = ReportDecoder.of(kind, periods, this::emit);
+    this.decoder = ReportDecoder.of(kind, periods, new Decoded());
   }
 
   /**
@@ -101,6 +114,26 @@ public final class Gauge {
         .anyMatch(one -> one.cell.endsWith(from))) {
       followWaiting();
     }
+    return true;
+  }
+
+  /**
+   * Takes reports without rules that continue the last one at their step; false if they must be
+   * added one by one.
+   */
+  @Internal
+  public boolean addRun(RegularRun run) {
+    if (counts || !cell.isEmpty() || !rules.isEmpty() || run.first() - run.step() != lastTime) {
+      return false;
+    }
+    for (int i = run.from(); i < run.to(); i++) {
+      i += decoder.addSteady(run.slice(i, run.to()));
+      if (i < run.to()) {
+        decoder.add(run.time(i), run.millimetres()[i]);
+      }
+    }
+    lastTime = run.time(run.to() - 1);
+    lastRow = lastTime;
     return true;
   }
 
@@ -131,7 +164,7 @@ public final class Gauge {
       first = time;
     } else if (counts && !rules.isEmpty() && rules.hasBad(lastRow, rowTime)) {
       decoder.finish();
-      decoder = ReportDecoder.of(kind, periods, this::emit);
+      decoder = ReportDecoder.of(kind, periods, new Decoded());
       first = time;
     }
     decoder.add(time, counts ? reading(time, millimetres) : millimetres);
@@ -147,7 +180,7 @@ public final class Gauge {
     }
     if (!gauge.isEmpty() && lastRow != NEVER) {
       decoder.finish();
-      decoder = ReportDecoder.of(kind, periods, this::emit);
+      decoder = ReportDecoder.of(kind, periods, new Decoded());
       replaced = lastTime;
       lastRow = NEVER;
     }

@@ -14,6 +14,8 @@ final class HourlyCycles implements ReportDecoder {
   /** How much the time between hourly reports may vary. */
   private static final long DRIFT = 10 * Micros.MINUTE;
 
+  private static final int HOURS = 24;
+
   private final Amounts out;
   private final ReportQueue reports = new ReportQueue();
   private final RoutineMinute routine = new RoutineMinute();
@@ -33,6 +35,28 @@ final class HourlyCycles implements ReportDecoder {
       dayEnd = time + Math.floorMod(-time, Micros.DAY);
     }
     reports.add(time, millimetres);
+  }
+
+  /** Takes whole days, once the first report of a day is the only one that waits. */
+  @Override
+  public int addSteady(RegularRun run) {
+    int days = run.size() / HOURS;
+    if (days == 0
+        || run.step() != Micros.HOUR
+        || reports.size() != 1
+        || lastTime != reports.time(0) - Micros.HOUR
+        || lastTime > dayEnd - Micros.DAY) {
+      return 0;
+    }
+    int last = run.from() + days * HOURS - 1;
+    routine.learnDays(run.first(), days);
+    out.add(lastTime, reports.time(0), reports.value(0));
+    out.addRun(run.slice(run.from(), last));
+    reports.remove(1);
+    reports.add(run.time(last), run.millimetres()[last]);
+    lastTime = run.time(last - 1);
+    dayEnd += days * Micros.DAY;
+    return days * HOURS;
   }
 
   @Override

@@ -51,6 +51,21 @@ final class Increments implements ReportDecoder {
     heldAmount = millimetres;
   }
 
+  /** Takes the rest of the UTC day, once the step has settled. */
+  @Override
+  public int addSteady(RegularRun run) {
+    int last = run.indexAt((Day.epochDayOf(heldTime) + 1) * Micros.DAY) - 1;
+    if (gap != run.step() || earlierGap != gap || last <= run.from()) {
+      return 0;
+    }
+    out.add(heldTime - gap, heldTime, heldAmount);
+    out.addRun(run.slice(run.from(), last));
+    ofDay.add(gap, last + 1 - run.from());
+    heldTime = run.time(last);
+    heldAmount = run.millimetres()[last];
+    return last + 1 - run.from();
+  }
+
   @Override
   public void finish() {
     if (held) {

@@ -26,4 +26,20 @@ final class OverlapFilter implements Amounts {
       wetEnd = wet ? end : wetEnd;
     }
   }
+
+  @Override
+  public void addRun(RegularRun run) {
+    if (run.first() - run.step() != lastEnd) {
+      Amounts.super.addRun(run);
+      return;
+    }
+    out.addRun(run);
+    lastEnd = run.time(run.to() - 1);
+    for (int i = run.to() - 1; i >= run.from(); i--) {
+      if (run.millimetres()[i] > TRACE) {
+        wetEnd = run.time(i);
+        break;
+      }
+    }
+  }
 }

@@ -3,6 +3,7 @@ package org.mesohub.statistics.precipitation;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
@@ -46,6 +47,17 @@ public interface ReportDecoder {
 
   /** Times must ascend. */
   void add(long time, double millimetres);
+
+  /**
+   * The same as {@link #add} for the first reports of a run, as far as it can take them at once.
+   * The report before them was one step earlier.
+   *
+   * @return how many it took
+   */
+  @Internal
+  default int addSteady(RegularRun run) {
+    return 0;
+  }
 
   /** After the last report. */
   default void finish() {}

@@ -33,18 +33,13 @@ final class RoutineMinute {
 
   /** Takes at least one report. */
   void learn(ReportQueue reports) {
-    for (long rest = weighted; rest != 0; rest &= rest - 1) {
-      int m = Long.numberOfTrailingZeros(rest);
-      weighted &= weights[m] < 0.1f ? ~(1L << m) : -1;
-      weights[m] = weights[m] < 0.1f ? 0 : weights[m] / 4;
-    }
+    decay();
     int falls = 0;
-    for (int i = 0, m = 0; i < reports.size(); i++) {
-      if (i == 0 || reports.time(i) - reports.time(i - 1) != Micros.HOUR) {
-        m = 1 + Math.floorMod(Math.floorDiv(reports.time(i), Micros.MINUTE) - 1, 60);
-        weighted |= 1L << m;
+    for (int i = 0, from = 0; i < reports.size(); i++) {
+      if (i + 1 == reports.size() || reports.time(i + 1) - reports.time(i) != Micros.HOUR) {
+        count(reports.time(i), i + 1 - from);
+        from = i + 1;
       }
-      weights[m]++;
       falls += falls(reports, i) ? 1 : 0;
     }
     long candidates = candidates();
@@ -62,6 +57,28 @@ final class RoutineMinute {
     boolean rolls = falls == 0 && Long.bitCount(candidates) > AIRPORT_REPORTS_MAX;
     restarts = !rolls && (3 * fewest <= falls || (single && fewest == 1));
     minute = restarts ? minute : last(candidates);
+  }
+
+  /** Counts whole days of hourly reports at the minute of a time. {@link #learn} must follow. */
+  void learnDays(long time, int days) {
+    for (int day = 0; day < days; day++) {
+      decay();
+      count(time, 24);
+    }
+  }
+
+  private void decay() {
+    for (long rest = weighted; rest != 0; rest &= rest - 1) {
+      int m = Long.numberOfTrailingZeros(rest);
+      weighted &= weights[m] < 0.1f ? ~(1L << m) : -1;
+      weights[m] = weights[m] < 0.1f ? 0 : weights[m] / 4;
+    }
+  }
+
+  private void count(long time, int reports) {
+    int m = 1 + Math.floorMod(Math.floorDiv(time, Micros.MINUTE) - 1, 60);
+    weighted |= 1L << m;
+    weights[m] += (float) reports;
   }
 
   /** A bit for each minute. */

@@ -9,17 +9,19 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueRange;
+import org.mesohub.query.DayBlock;
 import org.mesohub.query.GaugeRules;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
+import org.mesohub.statistics.precipitation.RegularRun;
 import org.mesohub.statistics.precipitation.Reports;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
 /** All kinds of reports that a total may be made of. */
 @Internal
-public final class AmountInput implements SeriesInput {
+public final class AmountInput implements StorableInput {
   /** Millimetres that pass the range check in any time. */
   private static final double POSSIBLE = ValueRange.precipitationMax(1);
 
@@ -32,6 +34,10 @@ public final class AmountInput implements SeriesInput {
   private final boolean needsReportMaxima;
   private ColumnVector.@Nullable Texts rules;
   private long removed;
+  boolean isRecording;
+
+  /** Identify the kinds of reports in any header. */
+  final List<String> kindKeys;
 
   public AmountInput(StatisticsRequest request, Subject subject, List<Column> header) {
     this.request = request;
@@ -40,6 +46,13 @@ public final class AmountInput implements SeriesInput {
     this.dates = new TableDates(header);
     this.rulesPosition = header.indexOf(GaugeRules.COLUMN);
     this.kindNames = reports.kinds().stream().map(Reports::name).toList();
+    this.kindKeys =
+        reports.kinds().stream()
+            .map(
+                one ->
+                    List.of(one.variable(), one.intervalSeconds(), one.sensor(), one.level())
+                        .toString())
+            .toList();
     this.needsReportMaxima =
         !subject.isAllPrecipitation() && request.computes(AmountInput::isMaximum);
   }
@@ -77,6 +90,15 @@ public final class AmountInput implements SeriesInput {
     return cells == null || !cells.isPresent(row) ? "" : cells.dictionary()[cells.codes()[row]];
   }
 
+  boolean hasRules(int from, int to) {
+    for (int row = from; rules != null && row < to; row++) {
+      if (rules.isPresent(row)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** The times of the reports of a kind in the current batch. */
   long[] times(Column kind) {
     return kind.intervalSeconds() == 0 && !Reports.isCounter(kind)
@@ -109,6 +131,49 @@ public final class AmountInput implements SeriesInput {
             && millimetres > ValueRange.precipitationMax((end - start) / Micros.SECOND);
     removed += impossible && counted.contains(Micros.anchor(start, end)) ? 1 : 0;
     return impossible;
+  }
+
+  /** False if it {@link #removes} no amount of a run. */
+  boolean mayRemove(Column kind, RegularRun run) {
+    for (int i = run.from(); kind.intervalSeconds() == 0 && i < run.to(); i++) {
+      if (run.millimetres()[i] > POSSIBLE) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Rules reach counters and long amounts from beyond the days that a block has seen. */
+  @Override
+  public boolean isStorable() {
+    return rulesPosition < 0
+        || reports.kinds().stream()
+            .noneMatch(one -> Reports.isCounter(one) || one.intervalSeconds() > 86_400);
+  }
+
+  @Override
+  public void startRecording() {
+    isRecording = true;
+  }
+
+  @Override
+  public @Nullable DayBlock block(Series series) {
+    return ((AmountSeries) series).block();
+  }
+
+  @Override
+  public boolean accepts(@Nullable Series series, DayBlock block, TimeRange days, Periods periods) {
+    return kindKeys.containsAll(StoredReports.kindKeys(block))
+        && (series == null
+            ? !StoredReports.unit(block).isEmpty()
+            : ((AmountSeries) series).accepts(block));
+  }
+
+  @Override
+  public @Nullable Series skip(
+      @Nullable Series series, DayBlock block, TimeRange days, Periods periods, PeriodStore store) {
+    var amounts = series == null ? new AmountSeries(this, periods, store) : (AmountSeries) series;
+    return amounts.replay(block, days) ? amounts : series;
   }
 
   @Override

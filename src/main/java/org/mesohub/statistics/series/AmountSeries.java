@@ -2,6 +2,7 @@ package org.mesohub.statistics.series;
 
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -12,12 +13,14 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
+import org.mesohub.query.DayBlock;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.precipitation.Amount;
 import org.mesohub.statistics.precipitation.Amounts;
 import org.mesohub.statistics.precipitation.Gauge;
 import org.mesohub.statistics.precipitation.Reconciliation;
+import org.mesohub.statistics.precipitation.RegularRun;
 import org.mesohub.statistics.precipitation.Reports;
 import org.mesohub.statistics.series.ReportMaxima.Maximum;
 import org.mesohub.statistics.time.Micros;
@@ -48,6 +51,12 @@ public final class AmountSeries implements Series {
 
   /** The length of the shortest amount in the range; 0 while there is none. */
   private long shortest;
+
+  /** Whether some row had gauge rules. */
+  private boolean hasRules;
+
+  /** Takes the rows instead of the channels while a block is built. */
+  private final @Nullable StoredReports recording;
 
   /** The reports of one kind. */
   private final class Channel implements Amounts {
@@ -81,6 +90,34 @@ public final class AmountSeries implements Series {
           maxima.add(time, millimetres);
         }
       }
+    }
+
+    /** Takes reports that have no rules, and the times of their rows. */
+    void report(RegularRun run) {
+      report(run.first(), run.first(), run.millimetres()[run.from()], "");
+      RegularRun rest = run.slice(run.from() + 1, run.to());
+      if (reported == null && maxima == null && rest.size() > 0 && gauge.addRun(rest)) {
+        repeats += Reconciliation.isRepeat(run.step(), interval) ? rest.size() : -rest.size();
+        lastTime = run.time(run.to() - 1);
+        return;
+      }
+      for (int i = rest.from(); i < rest.to(); i++) {
+        report(run.time(i), run.time(i), run.millimetres()[i], "");
+      }
+    }
+
+    @Override
+    public void addRun(RegularRun run) {
+      if (direct == null || input.mayRemove(kinds.get(kind), run)) {
+        Amounts.super.addRun(run);
+        return;
+      }
+      int from = run.indexAt(periods.range().fromMicros());
+      int to = run.indexAt(periods.range().toMicros() + run.step());
+      while (from < to && (shortest == 0 || run.step() < shortest)) {
+        run.emit(from++, this);
+      }
+      direct.add(run.slice(from, to), kind);
     }
 
     @Override
@@ -121,6 +158,7 @@ public final class AmountSeries implements Series {
   public AmountSeries(
       AmountInput input, Periods periods, PeriodStore store, @Nullable Consumer<Amount> reported) {
     this.reported = reported;
+    this.recording = input.isRecording ? new StoredReports(input) : null;
     this.input = input;
     this.kinds = input.reports.kinds();
     this.periods = periods;
@@ -136,12 +174,23 @@ public final class AmountSeries implements Series {
 
   @Override
   public void add(int from, int to) {
+    if (recording != null) {
+      recording.add(from, to);
+      return;
+    }
+    hasRules |= input.hasRules(from, to);
     storedUnit = storedUnit == null ? input.reports.storedUnitOfFirst(from, to) : storedUnit;
     for (int kind = 0; kind < channels.length; kind++) {
       long[] time = input.times(kinds.get(kind));
       double[] values = input.reports.millimetres(kind);
       boolean moves = input.dates.moves(kinds.get(kind), periods);
       long[] rowTime = input.reports.times();
+      if (!hasRules
+          && !moves
+          && (time == rowTime || Arrays.equals(time, from, to, rowTime, from, to))) {
+        addRuns(kind, time, values, from, to);
+        continue;
+      }
       Channel channel = null;
       for (int row = from; row < to; row++) {
         if (!Double.isNaN(values[row])) {
@@ -151,6 +200,43 @@ public final class AmountSeries implements Series {
         }
       }
     }
+  }
+
+  private void addRuns(int kind, long[] time, double[] values, int from, int to) {
+    for (int row = from, end; row < to; row = end) {
+      end = row + 1;
+      if (!Double.isNaN(values[row])) {
+        long step = end < to ? time[end] - time[row] : 0;
+        while (step > 0
+            && end < to
+            && time[end] - time[end - 1] == step
+            && !Double.isNaN(values[end])) {
+          end++;
+        }
+        channel(kind).report(new RegularRun(time[row], step, values, row, end));
+      }
+    }
+  }
+
+  @Nullable DayBlock block() {
+    return Objects.requireNonNull(recording).block();
+  }
+
+  boolean accepts(DayBlock block) {
+    return !hasRules && (storedUnit != null || !StoredReports.unit(block).isEmpty());
+  }
+
+  /** Takes the reports of some days from a block; false if it has had none so far. */
+  boolean replay(DayBlock block, TimeRange days) {
+    List<String> keys = StoredReports.kindKeys(block);
+    StoredReports.replay(
+        block,
+        days,
+        (run, stored) -> {
+          storedUnit = storedUnit == null ? StoredReports.unit(block) : storedUnit;
+          channel(input.kindKeys.indexOf(keys.get(stored))).report(run);
+        });
+    return storedUnit != null;
   }
 
   private Channel channel(int kind) {
@@ -164,7 +250,7 @@ public final class AmountSeries implements Series {
 
   @Override
   public long bytes() {
-    long bytes = BYTES;
+    long bytes = BYTES + (recording == null ? 0 : recording.bytes());
     for (Channel channel : channels) {
       bytes +=
           channel == null

@@ -9,6 +9,7 @@ import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.precipitation.Amount;
 import org.mesohub.statistics.precipitation.Amounts;
+import org.mesohub.statistics.precipitation.RegularRun;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
@@ -113,13 +114,37 @@ final class PeriodTotals {
   /** Adds a measured amount. Most are dry and like the one before, which takes no other test. */
   void add(long start, long end, double amount, int kind) {
     if (amount == 0 && start == last && end - start == lastLength && end <= repeatsUntil) {
-      count++;
-      covered += lastLength;
-      timeByKind[kind] += lastLength;
-      last = end;
+      repeat(1, kind);
     } else {
       addWhole(new Amount(start, end, amount, kind, null));
     }
+  }
+
+  /** Adds measured amounts: the first of each period alone, and the others at once. */
+  void add(RegularRun amounts, int kind) {
+    long step = amounts.step();
+    double[] depths = amounts.millimetres();
+    for (int i = amounts.from(); i < amounts.to(); ) {
+      long end = amounts.time(i);
+      add(end - step, end, depths[i++], kind);
+      if (last == end && lastLength == step && repeatsUntil > end) {
+        int until = amounts.indexAt(repeatsUntil + 1);
+        repeat(until - i, kind);
+        for (; i < until; i++) {
+          if (depths[i] != 0) {
+            addDepth(Micros.anchor(amounts.time(i - 1), amounts.time(i)), depths[i], kind, step);
+          }
+        }
+      }
+    }
+  }
+
+  /** Counts further amounts as long as the last. */
+  private void repeat(int amounts, int kind) {
+    count += amounts;
+    covered += amounts * lastLength;
+    timeByKind[kind] += amounts * lastLength;
+    last += amounts * lastLength;
   }
 
   /** Only a spread amount is divided between periods. */
@@ -171,11 +196,15 @@ final class PeriodTotals {
             ? Math.min(period.toMicros(), periods.range().toMicros())
             : Long.MIN_VALUE;
     timeByKind[amount.kind()] += lastLength;
-    trace |= amount.millimetres() == Amounts.TRACE;
-    if (amount.millimetres() != 0 && amount.millimetres() != Amounts.TRACE) {
-      millimetres += amount.millimetres();
-      wetByKind[amount.kind()] += amount.millimetres();
-      addToDay(anchor, amount.millimetres());
+    addDepth(anchor, amount.millimetres(), amount.kind(), span);
+  }
+
+  private void addDepth(long anchor, double depth, int kind, long span) {
+    trace |= depth == Amounts.TRACE;
+    if (depth != 0 && depth != Amounts.TRACE) {
+      millimetres += depth;
+      wetByKind[kind] += depth;
+      addToDay(anchor, depth);
       daily &= span <= Micros.DAY * 3 / 2;
     }
   }
