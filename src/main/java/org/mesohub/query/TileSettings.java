@@ -10,7 +10,7 @@ import org.mesohub.heap.HeapPlan;
  * @param periodRowsMin a store with fewer rows has no tiles
  * @param periodRowsMax a period with more rows is halved; a build takes 24 bytes of heap for each
  *     of these rows
- * @param queryDaysMin a query of fewer days is answered from chunks
+ * @param queryDaysMin fewer days of many stations in key order are read from chunks
  * @param tileRows rows after which a tile ends with the current station id
  * @param blockRows most rows of a block
  * @param windowCells most cells that a scan holds to restore key order

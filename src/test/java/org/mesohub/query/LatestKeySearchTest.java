@@ -103,7 +103,8 @@ class LatestKeySearchTest {
                 some.networks(),
                 null,
                 i % 2 == 0 ? some.where() : List.of());
-        var query = new Query(selection, random.variables(), random.units(), 0, false, 0);
+        long asOf = i % 5 < 3 ? 0 : world.commit - i % 7;
+        var query = new Query(selection, random.variables(), random.units(), asOf, false, 0);
         List<OracleRow> expected =
             new Oracle(world, Set.of(), (box, station) -> false).latest(query);
 

@@ -342,6 +342,36 @@ class PrunedTablesTest {
   }
 
   @Test
+  void theBoundsInFootersSpareMostTiles() throws IOException {
+    var versions = new ArrayList<Version>();
+    for (int row = 0; row < 1_000; row++) {
+      var key = new RowKey(new StationKey("1", "S" + (1_000 + row % 500)), row / 500 * Day.MICROS);
+      versions.add(
+          new Version(key, Map.of(FAHRENHEIT, new Decimal(row % 500, 0)), Origin.local("", "")));
+    }
+    World world = World.of(versions);
+    world.nowMicros = 20_000 * Day.MICROS;
+    QueryEngine engine =
+        engine(world).withTiles(tiles, new TileSettings("", 1, 100, 7, 1, 70, 1 << 18, 1 << 20));
+    tiles.build(world.state());
+    for (String rest :
+        List.of(
+            "&$!=NaN&orderByDescending(\"$\")&orderByLimit(\"3\")",
+            "&orderByMinMax(\"$\")",
+            "&$>240&orderByCount(\"station\")")) {
+      TableRequest request = request(("station,$" + rest).replace("$", "air_temperature"));
+      Table expected =
+          read(request, engine(world).open(world.state(), request.query().hinting(ScanHint.NONE)));
+      tiles.reads.set(0);
+
+      Table table = read(request, engine.open(world.state(), request.tableQuery()));
+
+      assertThat(table.response()).as(rest).isEqualTo(expected.response());
+      assertThat(tiles.reads).as("of 1,000 tiles: %s", rest).hasValueBetween(1, 80);
+    }
+  }
+
+  @Test
   void aDistinctRowThatIsPickedCreditsAllItsSources() throws IOException {
     var versions = new ArrayList<Version>();
     for (int row = 0; row < 4; row++) { // two files, each with the values 0 and 1

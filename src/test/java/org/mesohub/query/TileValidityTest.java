@@ -292,7 +292,7 @@ class TileValidityTest {
     assertThat(PeriodManifest.FORMAT + " " + all.getValue())
         .as(
             "files survive upgrades: increment FORMAT if their layout, or the rows that they hold, changed")
-        .isEqualTo("3 429149397");
+        .isEqualTo("4 3822171222");
   }
 
   @Test

@@ -10,8 +10,8 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.ReadProfile;
 import org.mesohub.query.ReadProfile.Count;
 import org.mesohub.query.plan.ChunkSlice;
-import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.plan.QueryPlan;
+import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.scan.ScanTask;
 
 /** Reports the days and chunks that scans are planned over to a {@link ReadProfile}. */
@@ -46,13 +46,13 @@ public record ScanCounter(ObjLongConsumer<Count> counts) {
   List<ScanTask> tiles(
       CatalogueState at,
       TimeRange range,
-      Function<KeyScope, List<ScanTask>> fromChunks,
-      Function<Function<KeyScope, List<ScanTask>>, List<ScanTask>> planning) {
+      Function<ScanContext, List<ScanTask>> fromChunks,
+      Function<Function<ScanContext, List<ScanTask>>, List<ScanTask>> planning) {
     var left = new AtomicLong(days(at, range));
     List<ScanTask> tasks =
         planning.apply(
             part -> {
-              left.addAndGet(-days(at, part.range()));
+              left.addAndGet(-days(at, part.scope().range()));
               return fromChunks.apply(part);
             });
     counts.accept(Count.TILE_DAYS, Math.max(0, left.get()));

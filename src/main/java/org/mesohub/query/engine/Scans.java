@@ -296,11 +296,10 @@ public record Scans(
     Set<Column> returned = projection.stored();
     ScanContext scan =
         folded(at, scope, columns, predicate, returned, commit(at, query.asOfCommit()));
-    Function<KeyScope, List<ScanTask>> fromChunks =
+    Function<ScanContext, List<ScanTask>> fromChunks =
         part -> {
-          QueryPlan plan = countedPlan(at, part);
-          return tasks(
-              query, plan, scan.withScope(part).keeping(keeps(plan, part, returned.size())));
+          QueryPlan plan = countedPlan(at, part.scope());
+          return tasks(query, plan, part.keeping(keeps(plan, part.scope(), returned.size())));
         };
     return counter.tiles(
         at, scope.range(), fromChunks, rest -> tiles.tasks(at, query, scan, projection, rest));

@@ -14,7 +14,9 @@ record IntervalPredicate(RowTests.Interval test, ShownColumn column, Renames ren
   boolean mayMatch(ZoneMap stats) {
     Bounds bounds = column.bounds(stats);
     if (bounds != null
-        && (test.outside() || (bounds.min() <= test.max() && bounds.max() >= test.min()))) {
+        && (test.outside()
+            ? bounds.min() < test.min() || bounds.max() > test.max()
+            : bounds.min() <= test.max() && bounds.max() >= test.min())) {
       return true;
     }
     StationKey station = stats.onlyStation();

@@ -99,6 +99,13 @@ public record RowPredicate(
         tests);
   }
 
+  /** With one more test, whose {@link RowTests.Interval#missing} is the same for all stations. */
+  public RowPredicate and(RowTests.Interval test, ShownColumn column) {
+    var tests = new ArrayList<>(intervals);
+    tests.add(0, new IntervalPredicate(test, column, Renames.NONE));
+    return new RowPredicate(clauses, box, exempt, review, flags, stations, tests);
+  }
+
   /** The same for a version read. */
   public RowPredicate exempting(VersionRead read) {
     return read.unfiltered().containsAll(VersionRead.UNFILTERED.unfiltered())

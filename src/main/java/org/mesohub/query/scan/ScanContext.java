@@ -43,6 +43,11 @@ public record ScanContext(
         keeps);
   }
 
+  public ScanContext withPredicate(RowPredicate other) {
+    return new ScanContext(
+        source, scope, other, existence, fold, trim, columns, history, stamped, unfolded, keeps);
+  }
+
   public ScanContext withHistory(boolean versions) {
     return new ScanContext(
         source, scope, predicate, existence, fold, trim, columns, versions, stamped, unfolded,

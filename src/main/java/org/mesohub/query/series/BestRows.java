@@ -19,6 +19,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.Bounds;
 import org.mesohub.query.Query;
 import org.mesohub.query.Ranking;
+import org.mesohub.query.RowTests;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.aggregate.TimeKey;
 import org.mesohub.query.filter.RowPredicate;
@@ -34,7 +35,7 @@ import org.mesohub.query.scan.ScanContext;
  */
 final class BestRows {
   /** Far above the relative error of a decimal's double. */
-  private static final double DOUBLE_ERROR = 1e-12;
+  static final double DOUBLE_ERROR = 1e-12;
 
   /** Times below this have different doubles of seconds, by which tables sort them. */
   private static final long EXACT_MICROS_END = 1L << 52;
@@ -52,6 +53,9 @@ final class BestRows {
 
   /** Up to this many blocks stay decoded until their rows are copied. */
   private static final int KEPT_BLOCKS_MAX = 64;
+
+  /** For more rows, a {@link Cutoff} would decode too many blocks twice. */
+  private static final int CUTOFF_ROWS_MAX = 1_024;
 
   private final Ranking ranking;
   private final @Nullable ShownColumn column;
@@ -108,6 +112,33 @@ final class BestRows {
     return ranking == null || query.limit() != 0 || !query.units().equals("source")
         ? null
         : new BestRows(ranking, projection, scan);
+  }
+
+  /** The scan's predicate, narrowed to the values that may be among the best of all rows. */
+  RowPredicate cutOff(List<PeriodRead> reads) {
+    if (column == null
+        || !(ranking.measure() instanceof Ranking.Value value)
+        || ranking.groups() != Ranking.Groups.ALL
+        || ranking.buckets() != null
+        || ranking.count() > CUTOFF_ROWS_MAX) {
+      return predicate;
+    }
+    double low = ranking.minimum() ? -cutoff(column, reads, -1) : Double.NEGATIVE_INFINITY;
+    double high = ranking.maximum() ? cutoff(column, reads, 1) : Double.POSITIVE_INFINITY;
+    var between =
+        new RowTests.Interval(
+            value.quantity(),
+            Math.nextUp(low),
+            Math.nextDown(high),
+            /* outside= */ true,
+            value.missingIsBest() ? station -> List.of(TimeRange.ALL) : null);
+    return low < high ? predicate.and(between, column) : predicate;
+  }
+
+  private double cutoff(ShownColumn values, List<PeriodRead> reads, int sign) {
+    double score = new Cutoff(values, tested, ranking.count(), sign).find(reads);
+    floors(sign).put("", new Floor(score, Long.MIN_VALUE));
+    return score;
   }
 
   /**

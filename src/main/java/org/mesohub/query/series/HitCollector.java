@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -28,7 +27,7 @@ final class HitCollector {
   private final CollectedStations stations = new CollectedStations();
   private final byte[][] states;
   private final long[][] numbers;
-  private final Map<Column, ValueRange> bounds = new HashMap<>();
+  private final ValueRange[] bounds;
   private long[] times = {};
   private int[] source = {};
   private byte @Nullable [] flags;
@@ -45,6 +44,8 @@ final class HitCollector {
     this.sources = new SeriesSources(tile.keyIndex.sources(), returned);
     this.states = new byte[returned.length][0];
     this.numbers = new long[returned.length][0];
+    this.bounds = new ValueRange[returned.length];
+    Arrays.fill(bounds, new ValueRange(Double.NaN, Double.NaN));
     resize(Math.max(CAPACITY_MIN, capacity));
   }
 
@@ -56,7 +57,7 @@ final class HitCollector {
   void add(SeriesBlock block, int from, int to) {
     int end = rows + to - from;
     begin(block, end);
-    System.arraycopy(block.timeMicros(), from, times, rows, to - from);
+    block.keys().copyScaled(from, to, times, rows);
     if (block.keys().hasFlags()) {
       flags = flags == null ? new byte[times.length] : flags;
       block.keys().states(from, to, flags, rows);
@@ -66,8 +67,7 @@ final class HitCollector {
       if (cells == null) {
         Arrays.fill(states[i], rows, end, CellState.ABSENT);
       } else {
-        cells.states(from, to, states[i], rows);
-        System.arraycopy(cells.values(), from, numbers[i], rows, to - from);
+        cells.copy(from, to, numbers[i], states[i], rows);
       }
     }
     sources.copy(block, from, to, source, rows);
@@ -80,8 +80,8 @@ final class HitCollector {
       resize(Math.max(end, 2 * rows));
     }
     stations.add(block.key(), rows, end);
-    for (int column : returned) {
-      bounds.merge(columns.get(column), block.bounds(column), HitCollector::union);
+    for (int i = 0; i < returned.length; i++) {
+      bounds[i] = union(bounds[i], block.bounds(returned[i]));
     }
   }
 
@@ -94,14 +94,15 @@ final class HitCollector {
 
   /** Adds some rows of a block; null picks all. */
   void add(SeriesBlock block, int @Nullable [] picks) {
-    long[] own = block.timeMicros();
+
     if (picks == null) {
-      add(block, 0, own.length);
+      add(block, 0, block.rows());
       return;
     }
     if (picks.length == 0) {
       return;
     }
+    long[] own = block.timeMicros();
     int from = picks[0];
     int to = picks[picks.length - 1] + 1;
     int end = rows + picks.length;
@@ -155,8 +156,10 @@ final class HitCollector {
   /** The rows as they were added. */
   SeriesHits asAdded() {
     var vectors = new HashMap<Column, ColumnVector>();
+    var known = new HashMap<Column, ValueRange>();
     for (int i = 0; i < returned.length; i++) {
       Column column = columns.get(returned[i]);
+      known.put(column, bounds[i]);
       vectors.put(
           column,
           SeriesBlock.vector(column, rows, states[i], numbers[i], indexes[returned[i]].texts()));
@@ -171,7 +174,7 @@ final class HitCollector {
         vectors,
         sources.of(source),
         false,
-        bounds);
+        known);
   }
 
   /** The rows in key order: a counting sort by day, of the series in the order of their keys. */

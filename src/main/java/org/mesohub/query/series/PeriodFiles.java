@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.mesohub.catalog.CatalogueState;
@@ -27,14 +28,14 @@ import org.mesohub.segment.Tombstone;
  */
 public final class PeriodFiles {
   private final TileStore store;
-  private final TileSettings settings;
+
   private final TileReader reader;
   private final TileKeeper keeper;
   private final Planner planner;
 
   public PeriodFiles(TileStore store, TileSettings settings, ChunkSource chunks, ChunkScans scans) {
     this.store = store;
-    this.settings = settings;
+
     this.reader = new TileReader(store, settings.cacheBytes());
     this.keeper = new TileKeeper(new TileBuilder.Parts(store, reader, settings, chunks, scans));
     this.planner = new Planner(chunks);
@@ -58,7 +59,11 @@ public final class PeriodFiles {
    * includes the days that have changed since the build, or since the scan's commit.
    */
   List<PeriodRead> reads(
-      CatalogueState at, List<TilePeriod> wanted, ScanContext scan, Selection selection) {
+      CatalogueState at,
+      List<TilePeriod> wanted,
+      ScanContext scan,
+      Selection selection,
+      ToIntFunction<TilePeriod> daysMin) {
     var reads = new ArrayList<PeriodRead>();
     List<String> names = scan.columns().stream().map(TilePeriod::nameOf).toList();
     for (TilePeriod period : wanted) {
@@ -70,7 +75,7 @@ public final class PeriodFiles {
       List<String> files = names.stream().map(set::file).toList();
       if (hasAll(period, set, scan.columns(), names, files)) {
         try {
-          addReads(at, set, files, scan, selection, reads);
+          addReads(at, set, files, scan, selection, daysMin.applyAsInt(period), reads);
         } catch (IOException discarded) {
           // Chunks hold the same rows.
         }
@@ -85,6 +90,7 @@ public final class PeriodFiles {
       List<String> files,
       ScanContext scan,
       Selection selection,
+      int daysMin,
       List<PeriodRead> into)
       throws IOException {
     // Both count as uses, which protect the files from eviction.
@@ -96,7 +102,7 @@ public final class PeriodFiles {
       indexes.add(reader.index(file, keys));
     }
     List<Integer> tiles = tiles(keys, selection);
-    int daysMin = Math.min(settings.queryDaysMin(), TilePeriod.days(set.range()));
+
     TileSet.Reader late =
         (day, fromCommit) ->
             (selection.stations().isEmpty() && selection.networks().isEmpty())
@@ -109,7 +115,7 @@ public final class PeriodFiles {
         set.validRanges(at, commit, one -> mayCover(one, scan.scope(), selection), late)) {
       ScanContext within = scan.withScope(scan.scope().within(valid));
       if (TilePeriod.days(valid) >= daysMin && !within.scope().range().isEmpty()) {
-        into.add(new PeriodRead(reader, within, keys, indexes, tiles));
+        into.add(new PeriodRead(reader, within, within.scope(), keys, indexes, tiles));
       }
     }
   }

@@ -4,6 +4,8 @@ import java.io.IOException;
 import java.util.List;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.filter.RowPredicate;
+import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.tile.Tile;
 import org.mesohub.query.tile.TileIndex;
@@ -13,6 +15,7 @@ import org.mesohub.query.tile.TileReader;
  * What a query reads of consecutive days of one period.
  *
  * @param scan with the range narrowed to those days
+ * @param keys those of the scan that it covers, by which chunks can replace it
  * @param index of the key file
  * @param indexes of the scan's columns
  * @param tiles those that may have selected stations, ascending
@@ -20,6 +23,7 @@ import org.mesohub.query.tile.TileReader;
 record PeriodRead(
     TileReader reader,
     ScanContext scan,
+    KeyScope keys,
     TileIndex index,
     List<TileIndex> indexes,
     List<Integer> tiles) {
@@ -43,9 +47,9 @@ record PeriodRead(
   }
 
   /** Whether a block of a key tile may have selected rows within a range. */
-  boolean selects(Tile keys, int block, TimeRange within) {
-    return within.overlapsClosed(keys.firstMicros(block), keys.lastMicros(block))
-        && scan.scope().has(keys.station(block));
+  boolean selects(Tile tile, int block, TimeRange within) {
+    return within.overlapsClosed(tile.firstMicros(block), tile.lastMicros(block))
+        && scan.scope().has(tile.station(block));
   }
 
   /** One read for the station ids of each tile. */
@@ -55,7 +59,21 @@ record PeriodRead(
 
   private PeriodRead only(int tile) {
     TileIndex.Entry entry = index.tiles().get(tile);
-    ScanContext narrowed = scan.withScope(scan.scope().withIds(entry.firstId(), entry.lastId()));
-    return new PeriodRead(reader, narrowed, index, indexes, List.of(tile));
+    KeyScope own = keys.withIds(entry.firstId(), entry.lastId());
+    return new PeriodRead(reader, scan, own, index, indexes, List.of(tile));
+  }
+
+  /** The same with a predicate, and without the tiles whose bounds fail it. */
+  PeriodRead matching(RowPredicate predicate) {
+    List<Integer> left =
+        tiles.stream()
+            .filter(tile -> predicate.valuesMayMatch(new TileBounds(this, tile)))
+            .toList();
+    return new PeriodRead(reader, scan.withPredicate(predicate), keys, index, indexes, left);
+  }
+
+  /** The scan of chunks that replaces this read within a range. */
+  ScanContext fallback(TimeRange within) {
+    return scan.withScope(keys.within(within));
   }
 }

@@ -51,6 +51,10 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
     return tile.keys.station(number);
   }
 
+  int rows() {
+    return tile.keys.rows(number);
+  }
+
   long firstMicros() {
     return tile.keys.firstMicros(number);
   }
@@ -76,6 +80,9 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
 
   /** The first row at or after a time. */
   int rowAt(long micros) {
+    if (micros <= firstMicros() || micros > lastMicros()) {
+      return micros <= firstMicros() ? 0 : rows();
+    }
     int found = Arrays.binarySearch(timeMicros(), micros);
     return found < 0 ? -found - 1 : found;
   }
@@ -92,12 +99,12 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
 
   @Override
   public int[] station() {
-    return new int[timeMicros().length];
+    return new int[rows()];
   }
 
   /** Per row whether it lies in a range and satisfies a predicate. */
   boolean[] matches(TimeRange range, RowPredicate predicate) {
-    var keep = new boolean[timeMicros().length];
+    var keep = new boolean[rows()];
     Arrays.fill(keep, rowAt(range.fromMicros()), rowAt(range.toMicros()), true);
     predicate.narrow(this, keep.length, keep);
     return keep;
@@ -105,7 +112,9 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
 
   /** The rules of its rows. */
   RuleCoverage cover(Review review) {
-    return review.rules().cover(key(), timeMicros()).withSpeeds(review.speeds(), this::column);
+    return review.rules().isEmpty()
+        ? RuleCoverage.NONE
+        : review.rules().cover(key(), timeMicros()).withSpeeds(review.speeds(), this::column);
   }
 
   /** The cells of a decimal column after a review; null if all are absent. */
@@ -113,8 +122,7 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
     ColumnVector stored = column(column);
     return stored == null
         ? null
-        : (ColumnVector.Decimals)
-            ValueChecks.reviewed(review, coverage, this, stored, timeMicros().length);
+        : (ColumnVector.Decimals) ValueChecks.reviewed(review, coverage, this, stored, rows());
   }
 
   @Override

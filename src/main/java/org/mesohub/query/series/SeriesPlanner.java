@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
 import org.mesohub.query.ScanHint;
@@ -29,6 +30,9 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
 
   /** Most named stations that are worth reading from tiles for a few days of a period. */
   private static final int STATIONS_MAX = 256;
+
+  /** The same for a single day. */
+  private static final int FEW_STATIONS = 8;
 
   /** A scan of all stations reads every tile, and so needs this share of a period to gain. */
   private static final int PERIOD_SHARE = 8;
@@ -53,11 +57,25 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
             : (isNarrow(scope) || query.selection().hasFilter())
                 && query.hint().equals(ScanHint.NONE)
                 && RenamedIds.of(at, query).isEmpty();
-    if (!isFolded || !gains || TilePeriod.days(scope.range()) < settings.queryDaysMin()) {
-      return false;
-    }
-    return periods(at, scope).stream().mapToInt(period -> days(period, scope)).sum()
-        >= settings.queryDaysMin();
+    // Over a few days, tiles gain only if they skip most rows or need not be sorted.
+    boolean isCheap = isFew(scope) || !query.hint().unfiltered().equals(ScanHint.NONE);
+    boolean hasDay = scope.range().toMicros() - scope.range().fromMicros() >= Day.MICROS;
+    int daysMin = isCheap && hasDay ? 1 : settings.queryDaysMin();
+    return isFolded
+        && gains
+        && TilePeriod.days(scope.range()) >= daysMin
+        && periods(at, scope).stream().mapToInt(period -> days(period, scope)).sum() >= daysMin;
+  }
+
+  private static boolean isFew(KeyScope scope) {
+    return scope.stations().count() <= FEW_STATIONS;
+  }
+
+  /** The fewest consecutive days of a period that are read from tiles between changed days. */
+  private int stretchMin(TilePeriod period, KeyScope scope) {
+    return isFew(scope)
+        ? 1
+        : Math.min(settings.queryDaysMin(), TilePeriod.days(period.range()) / PERIOD_SHARE);
   }
 
   private static boolean isNarrow(KeyScope scope) {
@@ -84,11 +102,16 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
       Query query,
       ScanContext scan,
       Projection projection,
-      Function<KeyScope, List<ScanTask>> fromChunks) {
+      Function<ScanContext, List<ScanTask>> fromChunks) {
     List<PeriodRead> reads =
         scan.columns().size() > COLUMNS_MAX
             ? List.of()
-            : files.reads(at, periods(at, scan.scope()), scan, query.selection());
+            : files.reads(
+                at,
+                periods(at, scan.scope()),
+                scan,
+                query.selection(),
+                period -> stretchMin(period, scan.scope()));
     var shared =
         new SeriesScan.Shared(
             projection.stored().stream().mapToInt(scan.columns()::indexOf).toArray(),
@@ -105,10 +128,18 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
     int step = shared.byStation() && !(query.hint() instanceof ScanHint.Order) ? REDUCED_TILES : 1;
     var tasks = new ArrayList<ScanTask>();
     long done = TimeRange.TIME_MIN_MICROS;
-    for (PeriodRead read : reads) {
+    BestRows best = shared.best();
+    RowPredicate predicate =
+        best == null || isFew(scan.scope()) ? scan.predicate() : best.cutOff(reads);
+    Function<TimeRange, List<ScanTask>> between =
+        days ->
+            fromChunks.apply(scan.withPredicate(predicate).withScope(scan.scope().within(days)));
+    for (PeriodRead all : reads) {
+      PeriodRead read = all.matching(predicate);
       TimeRange range = read.range();
-      tasks.addAll(fromChunks.apply(scan.scope().within(new TimeRange(done, range.fromMicros()))));
-      List<PeriodRead> parts = shared.byStation() ? read.byTile() : List.of(read);
+      tasks.addAll(between.apply(new TimeRange(done, range.fromMicros())));
+      List<PeriodRead> parts =
+          shared.byStation() || read.tiles().isEmpty() ? read.byTile() : List.of(read);
       for (int from = 0; from < parts.size(); from += step) {
         List<PeriodRead> some = parts.subList(from, Math.min(parts.size(), from + step));
         Supplier<HitCursor> cursor = () -> cursor(some, shared, distinct.get());
@@ -116,8 +147,7 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
       }
       done = range.toMicros();
     }
-    tasks.addAll(
-        fromChunks.apply(scan.scope().within(new TimeRange(done, TimeRange.TIME_END_MICROS))));
+    tasks.addAll(between.apply(new TimeRange(done, TimeRange.TIME_END_MICROS)));
     return tasks;
   }
 

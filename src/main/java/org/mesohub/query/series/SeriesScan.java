@@ -10,11 +10,11 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.TileSettings;
 import org.mesohub.query.filter.RowPredicate;
-import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.result.HitCursor;
 import org.mesohub.query.result.Hits;
 import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.result.SelectionVector;
+import org.mesohub.query.scan.ScanContext;
 import org.mesohub.query.scan.ScanTask;
 import org.mesohub.query.tile.Tile;
 
@@ -46,7 +46,7 @@ final class SeriesScan implements HitCursor {
       @Nullable BestRows best,
       SumScan.@Nullable Plan sums,
       TileSettings settings,
-      Function<KeyScope, List<ScanTask>> fromChunks) {
+      Function<ScanContext, List<ScanTask>> fromChunks) {
     /** Most rows that one scan holds. */
     int rowsMax() {
       return settings.windowCells() / (returned.length + KEY_CELLS);
@@ -121,8 +121,7 @@ final class SeriesScan implements HitCursor {
   }
 
   private HitCursor fromChunks() {
-    KeyScope scope = read.scan().scope().within(take(rest.toMicros()));
-    return ScanTask.chain(shared.fromChunks.apply(scope));
+    return ScanTask.chain(shared.fromChunks.apply(read.fallback(take(rest.toMicros()))));
   }
 
   private TimeRange take(long toMicros) {
@@ -146,17 +145,24 @@ final class SeriesScan implements HitCursor {
   }
 
   private @Nullable Hits nextAsStored(OpenTile tile, TimeRange range) {
-    int full = Math.max(0, batchRows - shared.settings.blockRows());
-    HitCollector rows = null;
-    for (; nextBlock < tile.keys.blocks() && (rows == null || rows.rows() <= full); nextBlock++) {
+    int ahead = 0;
+    for (int block = nextBlock; block < tile.keys.blocks() && ahead < batchRows; block++) {
+      ahead += read.selects(tile.keys, block, range) ? tile.keys.rows(block) : 0;
+    }
+    if (ahead == 0) {
+      return null;
+    }
+    boolean takesAll = predicate.isTrue() && distinct == null;
+    var rows = new HitCollector(tile, shared.returned, takesAll ? Math.min(ahead, batchRows) : 0);
+    for (; nextBlock < tile.keys.blocks(); nextBlock++) {
       if (read.selects(tile.keys, nextBlock, range)) {
-        boolean takesAll = predicate.isTrue() && distinct == null;
-        rows =
-            rows == null ? new HitCollector(tile, shared.returned, takesAll ? batchRows : 0) : rows;
+        if (rows.rows() > 0 && rows.rows() + tile.keys.rows(nextBlock) > batchRows) {
+          break;
+        }
         addMatches(new SeriesBlock(tile, nextBlock), range, distinct, rows);
       }
     }
-    return rows == null || rows.rows() == 0 ? null : rows.asAdded();
+    return rows.rows() == 0 ? null : rows.asAdded();
   }
 
   /** Returns 1 if all matches of a window fit, or else an estimate of the share that does. */

@@ -84,7 +84,7 @@ final class SumScan implements HitCursor {
         // A tile is opened once, so that no failure can follow some of its sums.
         tile = tile == null ? read.open(read.tiles().get(0)) : tile;
       } catch (IOException discarded) {
-        fromChunks = ScanTask.chain(shared.fromChunks().apply(read.scan().scope()));
+        fromChunks = ScanTask.chain(shared.fromChunks().apply(read.fallback(read.range())));
         nextPart++;
         return;
       }

@@ -28,7 +28,7 @@ public record PeriodManifest(
     boolean isComplete,
     Set<String> refused) {
   /** Part of every file name: increment it with any change to the format or to the rows held. */
-  public static final int FORMAT = 3;
+  public static final int FORMAT = 4;
 
   public PeriodManifest withStamps(long[] other) {
     return new PeriodManifest(range, other, slabDays, networks, columns, isComplete, refused);

@@ -57,31 +57,31 @@ final class SequenceReader {
 
   long[] sequence(int count) {
     var values = new long[count];
-    sequence(values, count);
+    sequence(values, 0, count);
     return values;
   }
 
-  private void sequence(long[] values, int count) {
-    if (count == 0) {
+  private void sequence(long[] values, int at, int end) {
+    if (at == end) {
       return;
     }
-    values[0] = number();
+    values[at] = number();
     long divisor = number();
     if (divisor == 0) {
-      Arrays.fill(values, 0, count, values[0]);
+      Arrays.fill(values, at, end, values[at]);
       return;
     }
-    for (int from = 1; from < count; from += SequenceWriter.FRAME) {
-      frame(values, from, Math.min(count, from + SequenceWriter.FRAME), divisor);
+    for (int from = at + 1; from < end; from += SequenceWriter.FRAME) {
+      frame(values, from, Math.min(end, from + SequenceWriter.FRAME), divisor);
     }
   }
 
-  /** Fills the start of an array. */
-  void values(long[] into, int count) {
+  /** Fills a part of an array. */
+  void values(long[] into, int at, int count) {
     long[] dictionary = sequence(integer());
-    sequence(into, count);
+    sequence(into, at, at + count);
     if (dictionary.length > 0) {
-      for (int i = 0; i < count; i++) {
+      for (int i = at; i < at + count; i++) {
         into[i] = dictionary[(int) into[i]];
       }
     }

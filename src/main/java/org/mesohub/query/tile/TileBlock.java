@@ -37,9 +37,10 @@ public final class TileBlock {
 
   private final long[] spanEnds;
   private final long[] spanTags;
-  private final long[] scaled;
+  private final SequenceReader encoded;
   private final int scale;
   private final Spelling spelling;
+  private long @Nullable [] scaled;
   private long @Nullable [] digits;
 
   /** Per row; null until the digits of a trimmed block are derived. */
@@ -56,16 +57,25 @@ public final class TileBlock {
     spanTags = in.sequence(spans);
     scale = in.integer();
     spelling = SPELLINGS.get(in.integer());
-    scaled = new long[spanEnd(spans - 1)];
+    encoded = in;
+  }
+
+  private int rows() {
+    return spanEnd(spans() - 1);
+  }
+
+  /** Writes the scaled values of all rows. */
+  private void decode(long[] into, int at) {
+    SequenceReader in = encoded.at(0);
     int present = in.integer();
-    in.values(scaled, present);
-    for (int span = spans - 1; span >= 0 && present < spanEnd(span); span--) {
+    in.values(into, at, present);
+    for (int span = spans() - 1; span >= 0 && present < spanEnd(span); span--) {
       int start = spanStart(span);
       if (spanHasValues(span)) {
         present -= spanEnd(span) - start;
-        System.arraycopy(scaled, present, scaled, start, spanEnd(span) - start);
+        System.arraycopy(into, at + present, into, at + start, spanEnd(span) - start);
       } else {
-        Arrays.fill(scaled, start, spanEnd(span), 0);
+        Arrays.fill(into, at + start, at + spanEnd(span), 0);
       }
     }
   }
@@ -84,6 +94,10 @@ public final class TileBlock {
    * the block {@link #isUniform}.
    */
   public long[] scaled() {
+    if (scaled == null) {
+      scaled = new long[rows()];
+      decode(scaled, 0);
+    }
     return scaled;
   }
 
@@ -127,7 +141,7 @@ public final class TileBlock {
   public byte state(int span, int row) {
     byte state = (byte) spanTags[span];
     if (isTrimmed(span)) {
-      for (long rest = scaled[row]; state > 0 && rest % 10 == 0; rest /= 10) {
+      for (long rest = scaled()[row]; state > 0 && rest % 10 == 0; rest /= 10) {
         state--;
       }
     }
@@ -149,39 +163,56 @@ public final class TileBlock {
   /** Per row, the digits as they are spelled; 0 where a cell has no value. */
   public long[] values() {
     if (digits == null) {
-      digits = isUniform() ? scaled : spell();
+      digits = isUniform() ? scaled() : spell();
     }
     return digits;
   }
 
   private long[] spell() {
-    var spelled = new long[scaled.length];
-    var states = new byte[scaled.length];
-    for (int span = 0; span < spans(); span++) {
-      if (isTrimmed(span)) {
-        trim(spanStart(span), spanEnd(span), spelled, states);
-        continue;
-      }
-      long factor = factor((byte) spanTags[span]);
-      for (int row = spanStart(span); row < spanEnd(span); row++) {
-        spelled[row] = factor == 1 ? scaled[row] : scaled[row] / factor;
-        states[row] = (byte) spanTags[span];
-      }
-    }
+    var spelled = new long[rows()];
+    var states = new byte[rows()];
+    copy(0, rows(), spelled, states, 0);
     trimmedStates = spelling == Spelling.TRIMMED ? states : null;
     return spelled;
   }
 
+  /**
+   * Copies {@link #scaled} from row {@code from} to {@code to - 1}; a whole block is decoded in
+   * place.
+   */
+  public void copyScaled(int from, int to, long[] into, int at) {
+    if (scaled == null && to - from == rows()) {
+      decode(into, at);
+    } else {
+      System.arraycopy(scaled(), from, into, at, to - from);
+    }
+  }
+
+  /** The same for the {@link #values} and their states. */
+  public void copy(int from, int to, long[] values, byte[] states, int at) {
+    copyScaled(from, to, values, at);
+    for (int span = spanOf(from), start = at, end; start < at + to - from; span++, start = end) {
+      end = at + Math.min(to, spanEnd(span)) - from;
+      Arrays.fill(states, start, end, (byte) spanTags[span]);
+      if (isTrimmed(span)) {
+        trim(start, end, values, states);
+      } else if (!isUniform()) {
+        long factor = factor((byte) spanTags[span]);
+        for (int row = start; factor > 1 && row < end; row++) {
+          values[row] /= factor;
+        }
+      }
+    }
+  }
+
   /** One pass per digit and no branch, because trailing zeros are unpredictable. */
-  private void trim(int from, int to, long[] spelled, byte[] states) {
-    Arrays.fill(states, from, to, (byte) scale);
-    long[] rests = scaled;
-    for (int digit = 0; digit < scale; digit++, rests = spelled) {
+  private void trim(int from, int to, long[] values, byte[] states) {
+    for (int digit = 0; digit < scale; digit++) {
       for (int row = from; row < to; row++) {
-        long rest = rests[row];
+        long rest = values[row];
         long tenth = rest / 10;
         long isZero = (Math.abs(rest - 10 * tenth) - 1) >> (Long.SIZE - 1);
-        spelled[row] = rest + ((tenth - rest) & isZero);
+        values[row] = rest + ((tenth - rest) & isZero);
         states[row] += (byte) isZero;
       }
     }

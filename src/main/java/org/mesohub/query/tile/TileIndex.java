@@ -20,8 +20,18 @@ public record TileIndex(
   /**
    * Locates a tile. In a key file it has the station ids from the first to the last, in all
    * networks; other files leave the ids empty.
+   *
+   * @param min the least {@link Tile#min} of a column; NaN if it has no number
+   * @param max the greatest {@link Tile#max}
    */
-  public record Entry(String firstId, String lastId, long position, int length, int checksum) {}
+  public record Entry(
+      String firstId,
+      String lastId,
+      long position,
+      int length,
+      int checksum,
+      float min,
+      float max) {}
 
   void write(SequenceWriter out) {
     out.number(layout);
@@ -36,6 +46,19 @@ public record TileIndex(
     out.number(tile.position);
     out.number(tile.length);
     out.number(tile.checksum);
+    out.number(Float.floatToIntBits(tile.min));
+    out.number(Float.floatToIntBits(tile.max));
+  }
+
+  private static Entry readEntry(SequenceReader in) {
+    return new Entry(
+        in.text(),
+        in.text(),
+        in.number(),
+        in.integer(),
+        in.integer(),
+        Float.intBitsToFloat(in.integer()),
+        Float.intBitsToFloat(in.integer()));
   }
 
   private static void writeSource(SequenceWriter out, Source source) {
@@ -48,8 +71,7 @@ public record TileIndex(
     return new TileIndex(
         file,
         in.number(),
-        new LazyList<>(
-            in, at -> new Entry(at.text(), at.text(), at.number(), at.integer(), at.integer())),
+        new LazyList<>(in, TileIndex::readEntry),
         new LazyList<>(in, at -> new Source(at.text(), at.text(), at.text())),
         new LazyList<>(in, SequenceReader::text));
   }

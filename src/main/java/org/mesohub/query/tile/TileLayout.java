@@ -70,13 +70,22 @@ public final class TileLayout {
     for (List<Block> blocks : tiles) {
       byte[] bytes = assemble(blocks, parts);
       out.write(bytes);
+      float min = Float.NaN;
+      float max = Float.NaN;
+      for (Block block : isKeys ? List.<Block>of() : blocks) {
+        Tile part = parts.get(block.part);
+        min = Float.isNaN(min) || part.min(block.number) < min ? part.min(block.number) : min;
+        max = Float.isNaN(max) || part.max(block.number) > max ? part.max(block.number) : max;
+      }
       entries.add(
           new TileIndex.Entry(
               isKeys ? blocks.get(0).id() : "",
               isKeys ? blocks.get(blocks.size() - 1).id() : "",
               position,
               bytes.length,
-              Footer.checksum(bytes, 0, bytes.length)));
+              Footer.checksum(bytes, 0, bytes.length),
+              min,
+              max));
       position += bytes.length;
     }
     Footer.write(file, new TileIndex(file, hash, entries, sources, texts)::write, out);

@@ -15,7 +15,7 @@ class SequenceTest {
 
   private static long[] read(SequenceReader in, int count) {
     var values = new long[count];
-    in.values(values, count);
+    in.values(values, 0, count);
     return values;
   }
 

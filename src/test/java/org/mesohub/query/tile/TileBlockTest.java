@@ -77,6 +77,12 @@ class TileBlockTest {
     tile.decode(0).states(0, copied.length, copied, 0);
     assertThat(actual).as("seed %d", seed).hasToString(expected.toString());
     assertThat(copied).as("seed %d", seed).isEqualTo(states);
+    int from = seed % 7 < 4 ? 0 : seed % digits.length;
+    var numbers = new long[digits.length - from + 2];
+    var spelled = new byte[numbers.length];
+    tile.decode(0).copy(from, digits.length, numbers, spelled, 2);
+    assertThat(numbers).startsWith(0, 0).endsWith(Arrays.copyOfRange(digits, from, digits.length));
+    assertThat(spelled).startsWith(0, 0).endsWith(Arrays.copyOfRange(states, from, states.length));
     assertThat(List.of(tile.min(0), tile.max(0))).containsExactly((float) min, (float) max);
   }
 
