@@ -28,6 +28,10 @@ cluster:
   replication: 3
   # How long a node may be unreachable before its chunks are re-replicated: 1s to 7d.
   deadAfter: 5m
+  # Whether followers also answer reads of rows and statistics, which stay linearizable. No effect while the cluster has peers.
+  followerReads: false
+  # Most bytes per second at which missing replicas are copied: 1MiB to 16GiB. At most 16MiB while clients are active.
+  repairRate: 128MiB
 
 # Mutual TLS between nodes: PEM files, relative to this file; mesohub cert creates them. Required whenever cluster.members is set,
 # unless all members are on loopback addresses, plaintext is true and there are no security.tokens.

@@ -13,13 +13,15 @@ import org.mesohub.query.ReadProfile;
  * @param scope the networks that it may read and change
  * @param revoked whether its credentials have been removed or changed since the call began
  * @param profile counts what its reads do; null for none
+ * @param pastBarrier whether this node has passed a read barrier since the request arrived
  */
 public record Caller(
     String name,
     long deadlineNanos,
     NetworkScope scope,
     BooleanSupplier revoked,
-    @Internal(shared = true) @Nullable ReadProfile profile) {
+    @Internal(shared = true) @Nullable ReadProfile profile,
+    @Internal(shared = true) boolean pastBarrier) {
   /** The interval at which open requests check that their access has not been revoked. */
   @Internal(shared = true)
   public static final long RECHECK_MS = 1_000;
@@ -34,7 +36,7 @@ public record Caller(
 
   /** Without a profile. */
   public Caller(String name, long deadlineNanos, NetworkScope scope, BooleanSupplier revoked) {
-    this(name, deadlineNanos, scope, revoked, null);
+    this(name, deadlineNanos, scope, revoked, null, false);
   }
 
   /** A caller with access to all networks. */
@@ -58,11 +60,16 @@ public record Caller(
   }
 
   public Caller within(NetworkScope other) {
-    return new Caller(name, deadlineNanos, other, revoked, profile);
+    return new Caller(name, deadlineNanos, other, revoked, profile, pastBarrier);
   }
 
   @Internal(shared = true)
   public Caller profiled(ReadProfile counts) {
-    return new Caller(name, deadlineNanos, scope, revoked, counts);
+    return new Caller(name, deadlineNanos, scope, revoked, counts, pastBarrier);
+  }
+
+  @Internal(shared = true)
+  public Caller afterBarrier() {
+    return new Caller(name, deadlineNanos, scope, revoked, profile, true);
   }
 }

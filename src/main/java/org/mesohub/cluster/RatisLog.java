@@ -82,6 +82,7 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
   private final RatisProposer proposer;
   private final RaftGroupId groupId;
   private final RaftPeerId self;
+  private volatile boolean followersRead;
 
   /**
    * Opens the folder, restores the latest snapshot and starts Ratis; does not wait for a leader.
@@ -204,7 +205,10 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
           new LogException(Reason.CLOSED, failure.orElse("the log is closed"), null));
     }
     if (readBarrier != null) {
-      return onCallersContext(readBarrier.pass());
+      Future<Void> passed = onCallersContext(readBarrier.pass());
+      return followersRead
+          ? passed.compose(leads -> applied(division.getRaftLog().getLastCommittedIndex()))
+          : passed;
     }
     // A sole voter acknowledges after applying, and is ready only once all earlier entries are
     // applied.
@@ -223,6 +227,21 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
     return readBarrier == null
         ? CompletableFuture.completedFuture(null)
         : readBarrier.confirm(term);
+  }
+
+  /**
+   * Makes {@link #barrier} also wait until all committed entries are applied here: a follower may
+   * have applied one first, and shown it to a reader.
+   */
+  @Internal(shared = true)
+  public void allowFollowerReads() {
+    followersRead = true;
+  }
+
+  /** Completes when this node has applied an index; fails after the timeout of a submit. */
+  @Internal(shared = true)
+  public Future<Void> applied(long index) {
+    return onCallersContext(adapter.applied.await(index, config.submitTimeout()));
   }
 
   /** Commits a barrier entry, which concurrent callers share. */

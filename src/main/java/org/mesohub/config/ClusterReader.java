@@ -30,6 +30,7 @@ record ClusterReader(Path folder, String nodeId, int nodeNumber, boolean tokens)
       new ValueSyntax<>("host:port, such as node1.example.org:8080", HostPort::parse);
   private static final ValueSyntax<Duration> DEAD_AFTER =
       ValueSyntax.duration(Duration.ofSeconds(1), Duration.ofDays(7));
+  private static final ValueSyntax<Long> REPAIR_RATE = ValueSyntax.size(1L << 20, 16L << 30);
 
   private static Optional<String> host(String text) {
     return HostPort.parse(new HostPort(text, 1).toString()).map(HostPort::host);
@@ -42,6 +43,9 @@ record ClusterReader(Path folder, String nodeId, int nodeNumber, boolean tokens)
         cluster.value(
             "replication", NodeConfig.Cluster.REPLICATION, ValueSyntax.integer(1, Members.MAX));
     Duration deadAfter = cluster.value("deadAfter", NodeConfig.Cluster.DEAD_AFTER, DEAD_AFTER);
+    boolean followerReads = cluster.value("followerReads", false, ValueSyntax.BOOL);
+    long repairRate =
+        cluster.value("repairRate", NodeConfig.Cluster.REPAIR_BYTES_PER_SECOND, REPAIR_RATE);
     PeerTls peerTls = tls(tls, members);
     String bind = cluster.optional("bind", BIND);
     if (bind != null
@@ -52,7 +56,8 @@ record ClusterReader(Path folder, String nodeId, int nodeNumber, boolean tokens)
     }
     cluster.end();
     tls.end();
-    return new NodeConfig.Cluster(id, members, replication, deadAfter, peerTls, bind);
+    return new NodeConfig.Cluster(
+        id, members, replication, deadAfter, peerTls, bind, followerReads, repairRate);
   }
 
   /** Null when there are none, or something is wrong, which is reported. */

@@ -191,6 +191,8 @@ public final class EffectiveConfig {
     line(out, 1, "bind", quotedOr(cluster.bind(), "# derived from the host of this member"));
     line(out, 1, "replication", cluster.replication());
     line(out, 1, "deadAfter", Units.formatDuration(cluster.deadAfter()));
+    line(out, 1, "followerReads", cluster.followerReads());
+    line(out, 1, "repairRate", Units.formatSize(cluster.repairBytesPerSecond()));
     PeerTls tls = cluster.tls();
     out.append("tls:\n");
     line(out, 1, "certificate", tls == null ? "# none" : quoted(tls.certificate().toString()));

@@ -422,6 +422,8 @@ public record NodeConfig(
    * @param tls what the nodes prove themselves with; null: they do not, which is accepted on
    *     loopback only
    * @param bind local address of the ports for other members; null: derived from the member's host
+   * @param followerReads whether followers answer linearizable reads
+   * @param repairBytesPerSecond rate limit of copying missing replicas
    */
   public record Cluster(
       @Nullable String id,
@@ -429,9 +431,12 @@ public record NodeConfig(
       int replication,
       Duration deadAfter,
       @Nullable PeerTls tls,
-      @Internal(shared = true) @Nullable String bind) {
+      @Internal(shared = true) @Nullable String bind,
+      @Internal(shared = true) boolean followerReads,
+      @Internal(shared = true) long repairBytesPerSecond) {
     public static final int REPLICATION = 3;
     public static final Duration DEAD_AFTER = Duration.ofMinutes(5);
+    static final long REPAIR_BYTES_PER_SECOND = 128L << 20;
 
     @Internal(shared = true)
     public Cluster {}
@@ -443,7 +448,7 @@ public record NodeConfig(
         int replication,
         Duration deadAfter,
         @Nullable PeerTls tls) {
-      this(id, members, replication, deadAfter, tls, null);
+      this(id, members, replication, deadAfter, tls, null, false, REPAIR_BYTES_PER_SECOND);
     }
 
     /** A node alone. */

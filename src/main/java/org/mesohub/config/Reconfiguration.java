@@ -86,7 +86,9 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
                 cluster.replication(),
                 cluster.deadAfter(),
                 next.cluster().tls(),
-                cluster.bind()))
+                cluster.bind(),
+                cluster.followerReads(),
+                cluster.repairBytesPerSecond()))
         .secure(next.secure())
         .tokens(next.tokens())
         .federation(withCredentials(old.federation(), next.federation().peers()))

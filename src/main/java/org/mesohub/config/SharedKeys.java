@@ -29,6 +29,8 @@ final class SharedKeys {
       List.of(
           "cluster.replication",
           "cluster.deadAfter",
+          "cluster.followerReads",
+          "cluster.repairRate",
           "security",
           "history",
           "retention",

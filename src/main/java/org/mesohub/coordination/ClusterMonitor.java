@@ -104,6 +104,7 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
   private final long timer;
   private final MemberCheck checks;
   private volatile boolean storeFailed;
+  volatile @Nullable FollowerReads followerReads;
   private volatile @Nullable Answer ownAnswer;
   private volatile Supplier<List<String>> problems = List::of;
   private volatile Function<Set<String>, OptionalInt> replicasMin = ids -> OptionalInt.empty();
@@ -204,6 +205,7 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
     var health =
         NodeInfoResponse.newBuilder().addAllProblems(problems.get()).setStoreFailed(storeFailed);
     replicasMin.apply(availableVoters()).ifPresent(health::setReplicasMin);
+    health.setServesReads(followerReads != null && !storeFailed && followerReads.isServing());
     return PeerNode.super.report().map(info -> health.mergeFrom(info).build());
   }
 
@@ -213,8 +215,14 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
     return peers.probe(memberId);
   }
 
+  @Internal(shared = true)
+  @Override
+  public Future<Long> readIndex() {
+    return followerReads == null ? PeerNode.super.readIndex() : followerReads.readIndex();
+  }
+
   /** The latest report of a member, unless it has stopped responding. */
-  private Optional<NodeInfoResponse> current(String id) {
+  Optional<NodeInfoResponse> current(String id) {
     return Optional.ofNullable(id.equals(identity.nodeId()) ? ownAnswer : answers.get(id))
         .filter(answer -> answer.ageMs() < SILENCE_MS_MAX && !failures.containsKey(id))
         .map(Answer::report);

@@ -13,6 +13,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.cluster.LeaderChange;
 import org.mesohub.cluster.Progress;
@@ -20,6 +21,7 @@ import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.RatisLog;
 import org.mesohub.cluster.ReplicatedLog;
 import org.mesohub.grpc.Leadership;
+import org.mesohub.grpc.SharedReads;
 import org.mesohub.grpc.StaleBound;
 import org.mesohub.host.SystemClock;
 import org.mesohub.placement.Member;
@@ -78,6 +80,7 @@ public final class LeaderTracker implements Leadership, StaleBound, AutoCloseabl
   private final AtomicBoolean confirming = new AtomicBoolean();
   private volatile Confirmation confirmed = new Confirmation(0, 0);
   private volatile Supplier<String> told = () -> "";
+  volatile @Nullable SharedReads sharedReads;
 
   public LeaderTracker(Vertx vertx, Membership membership, RatisLog log) {
     this.vertx = vertx;
@@ -143,6 +146,12 @@ public final class LeaderTracker implements Leadership, StaleBound, AutoCloseabl
   @Internal(shared = true)
   public List<Member> members() {
     return membership.now().all();
+  }
+
+  @Override
+  @Internal(shared = true)
+  public @Nullable SharedReads sharedReads() {
+    return sharedReads;
   }
 
   @Override

@@ -36,8 +36,10 @@ import org.slf4j.LoggerFactory;
 public final class RepairScheduler implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(RepairScheduler.class);
 
-  /** Pause between two rounds, seconds. */
-  private static final long PAUSE_SECONDS = 10;
+  /** Pause before a round, unless a member has joined or returned. */
+  private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(10);
+
+  private static final long POLL_MS = 250;
 
   /** While nothing changes, the pause is so many times as long as the round was. */
   private static final int REST = 20;
@@ -61,6 +63,8 @@ public final class RepairScheduler implements AutoCloseable {
   private record Round(Basis basis, Set<Set<String>> replicaSets) {}
 
   private long restUntilNanos;
+  private long lookedNanos = System.nanoTime();
+  private List<Member> responsive = List.of();
 
   /** What a round depends on beside the chunks that clients put to all their members. */
   private record Basis(long reign, long epoch, long silences, List<Member> taking, long putShort) {}
@@ -80,7 +84,16 @@ public final class RepairScheduler implements AutoCloseable {
 
   public void start(Supplier<CatalogueState> state, ChunkSource chunks, Leases leases) {
     thread.scheduleWithFixedDelay(
-        () -> look(state, chunks, leases), PAUSE_SECONDS, PAUSE_SECONDS, TimeUnit.SECONDS);
+        () -> poll(() -> look(state, chunks, leases)), POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
+  }
+
+  private void poll(Runnable look) {
+    List<Member> before = responsive;
+    responsive = stats.taking().stream().filter(stats::answers).toList();
+    if (!before.containsAll(responsive) || System.nanoTime() - lookedNanos >= PAUSE_NANOS) {
+      look.run();
+      lookedNanos = System.nanoTime();
+    }
   }
 
   private void look(Supplier<CatalogueState> state, ChunkSource chunks, Leases leases) {

@@ -379,8 +379,8 @@ public final class GrpcServerVerticle extends VerticleBase {
     guard.connections().onRequestEnd(request, () -> slots.give(host, 1));
     request.headers().remove(ProxyHeaders.HOST);
     HttpLeaderProxy proxy = httpProxy;
-    if (proxy != null && proxy.handles(request)) {
-      proxy.handle(request);
+    if (proxy != null) {
+      proxy.route(request, httpRoutes);
     } else {
       httpRoutes.handle(request);
     }

@@ -7,6 +7,7 @@ import org.mesohub.Internal;
 import org.mesohub.api.Caller;
 import org.mesohub.api.Refusal;
 import org.mesohub.api.Right;
+import org.mesohub.grpc.call.BarrierMark;
 import org.mesohub.http.Web;
 
 /** Applies the access rules of gRPC calls to the plain HTTP routes. */
@@ -18,10 +19,12 @@ public record HttpAccess(Principals principals) implements Web.Access {
 
   @Override
   public Caller reader(@Nullable String token, String host, HttpServerRequest request) {
-    return principals.enter(
-        principals.authorize(Principals.header(token), Right.READ),
-        principals.address(host, request.headers()),
-        Long.MAX_VALUE);
+    Caller caller =
+        principals.enter(
+            principals.authorize(Principals.header(token), Right.READ),
+            principals.address(host, request.headers()),
+            Long.MAX_VALUE);
+    return BarrierMark.applyTo(caller, request.headers());
   }
 
   @Internal(shared = true)

@@ -21,7 +21,9 @@ import org.mesohub.grpc.call.LeaderMethod;
 import org.mesohub.grpc.call.PauseSafeRequest;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.RawStatus;
+import org.mesohub.grpc.proxy.HttpLeaderProxy;
 import org.mesohub.grpc.proxy.InternalPortLimits;
+import org.mesohub.grpc.proxy.ReadRouter;
 import org.mesohub.placement.Member;
 import org.mesohub.tls.PeerTls;
 import org.slf4j.Logger;
@@ -51,6 +53,7 @@ public final class InternalServerVerticle extends VerticleBase {
   private final List<Service> internalServices;
   private final PortGuard guard;
   private final Leadership leadership;
+  private final ReadRouter reads;
   private final @Nullable PeerTls tls;
   private final Handler<HttpServerRequest> httpRoutes;
   private volatile @Nullable HttpServer server;
@@ -76,6 +79,7 @@ public final class InternalServerVerticle extends VerticleBase {
     this.internalServices = List.copyOf(internalServices);
     this.guard = guard;
     this.leadership = leadership;
+    this.reads = new ReadRouter(leadership, guard);
     this.tls = tls;
     this.httpRoutes = httpRoutes;
   }
@@ -127,7 +131,7 @@ public final class InternalServerVerticle extends VerticleBase {
       HostGuard.reject(request, HostGuard.NO_TOKENS);
     } else if (!GrpcHandler.isGrpc(request)) {
       if (request.headers().contains(ProxyHeaders.PROXIED_BY)) {
-        httpRoutes.handle(request);
+        serveHttp(request);
       } else {
         request.response().setStatusCode(404).end("for nodes only\n");
       }
@@ -139,10 +143,36 @@ public final class InternalServerVerticle extends VerticleBase {
           new ApiException(
               ApiException.Reason.UNAUTHENTICATED,
               "this port is internal to the cluster: use the public port"));
+    } else if (isDelegated(request)) {
+      var read = new PauseSafeRequest(request);
+      reads.afterBarrier(
+          read,
+          () -> grpc.handle(read),
+          () -> {
+            serveIfLeader(read, grpc);
+            read.resume();
+          });
     } else if (leadership.isSelf() || leadership.leader().isPresent()) {
       serveIfLeader(request, grpc);
     } else {
       awaitLeader(new PauseSafeRequest(request), grpc);
+    }
+  }
+
+  private boolean isDelegated(HttpServerRequest request) {
+    String proxy = request.getHeader(ProxyHeaders.PROXIED_BY);
+    return reads.shares(request)
+        && leadership.leader().filter(one -> one.id().equals(proxy)).isPresent();
+  }
+
+  private void serveHttp(HttpServerRequest request) {
+    if (leadership.sharedReads() == null || leadership.isSelf()) {
+      httpRoutes.handle(request);
+    } else {
+      reads.afterBarrier(
+          request,
+          () -> httpRoutes.handle(request),
+          () -> HttpLeaderProxy.refuse(request.resume(), "the leader changed; try again"));
     }
   }
 

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.placement.Member;
 
@@ -15,6 +16,12 @@ public interface Leadership {
   Optional<Member> leader();
 
   boolean isSelf();
+
+  /** Null if only the leader answers linearizable reads. */
+  @Internal(shared = true)
+  default @Nullable SharedReads sharedReads() {
+    return null;
+  }
 
   @Internal(shared = true)
   default List<Member> members() {

@@ -29,6 +29,8 @@ import org.mesohub.proto.internal.v1.PinsResponse;
 import org.mesohub.proto.internal.v1.PrepareRequest;
 import org.mesohub.proto.internal.v1.ProbeRequest;
 import org.mesohub.proto.internal.v1.ProbeResponse;
+import org.mesohub.proto.internal.v1.ReadIndexRequest;
+import org.mesohub.proto.internal.v1.ReadIndexResponse;
 import org.mesohub.proto.internal.v1.SharedConfiguration;
 import org.mesohub.proto.v1.Reject;
 import org.mesohub.proto.v1.RejectsRequest;
@@ -160,6 +162,12 @@ public final class NodePeers implements AutoCloseable {
                   .setLimit(limit)
                   .build())
           .map(reply -> reply.getRejectsList().stream().map(NodePeers::rejected).toList());
+    }
+
+    @Override
+    public Future<Long> readIndex() {
+      return call(NodeServiceGrpcClient.ReadIndex, ReadIndexRequest.getDefaultInstance())
+          .map(ReadIndexResponse::getCommitIndex);
     }
 
     @Override

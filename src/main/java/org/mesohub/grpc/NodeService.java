@@ -18,6 +18,8 @@ import org.mesohub.proto.internal.v1.PinsResponse;
 import org.mesohub.proto.internal.v1.PrepareRequest;
 import org.mesohub.proto.internal.v1.PrepareResponse;
 import org.mesohub.proto.internal.v1.ProbeRequest;
+import org.mesohub.proto.internal.v1.ReadIndexRequest;
+import org.mesohub.proto.internal.v1.ReadIndexResponse;
 import org.mesohub.proto.internal.v1.SharedConfiguration;
 import org.mesohub.proto.v1.RejectsRequest;
 import org.mesohub.proto.v1.RejectsResponse;
@@ -37,6 +39,7 @@ public final class NodeService {
         .unary("Info", null, NodeInfoRequest.parser(), (principal, request) -> node.report())
         .unary("Probe", null, ProbeRequest.parser(), (principal, to) -> node.probe(to.getNode()))
         .unary("Pins", null, PinsRequest.parser(), (principal, request) -> pins(node, request))
+        .unary("ReadIndex", null, ReadIndexRequest.parser(), (principal, none) -> readIndex(node))
         .unary(
             "Rejects",
             null,
@@ -72,6 +75,10 @@ public final class NodeService {
     return node.rejects(
             request.getPutId().isEmpty() ? null : request.getPutId(), request.getLimit())
         .map(ResponseCodec::rejects);
+  }
+
+  private static Future<ReadIndexResponse> readIndex(PeerNode node) {
+    return node.readIndex().map(at -> ReadIndexResponse.newBuilder().setCommitIndex(at).build());
   }
 
   private static Future<PinsResponse> pins(PeerNode node, PinsRequest request) {

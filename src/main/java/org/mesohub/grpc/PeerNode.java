@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
 import org.mesohub.proto.internal.v1.NodeInfoResponse;
 import org.mesohub.proto.internal.v1.ProbeResponse;
 import org.mesohub.store.RejectStore.Rejected;
@@ -37,6 +38,13 @@ public interface PeerNode {
 
   /** Warms the node up before leadership is transferred to it. */
   Future<Void> prepare();
+
+  /** Has the leader confirm its leadership, and return its commit index for a follower's read. */
+  @Internal(shared = true)
+  default Future<Long> readIndex() {
+    return Future.failedFuture(
+        ApiException.unavailable("cluster.followerReads is off on this node"));
+  }
 
   /**
    * The status of a node.

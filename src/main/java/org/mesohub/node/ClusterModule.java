@@ -23,6 +23,7 @@ import org.mesohub.cluster.RatisLog;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.coordination.ClusterMonitor;
 import org.mesohub.coordination.ClusterRejects;
+import org.mesohub.coordination.FollowerReads;
 import org.mesohub.coordination.LeaderTracker;
 import org.mesohub.coordination.MembershipReconciler;
 import org.mesohub.coordination.RepairScheduler;
@@ -52,6 +53,7 @@ import org.mesohub.replication.ReplicationLimits;
 import org.mesohub.replication.Scrub;
 import org.mesohub.replication.Surplus;
 import org.mesohub.retrieval.Pins;
+import org.mesohub.retrieval.Retrieval;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.service.LocalNode;
 import org.mesohub.store.ChunkStore;
@@ -67,8 +69,6 @@ import org.slf4j.LoggerFactory;
  */
 final class ClusterModule implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterModule.class);
-
-  private static final long REPAIR_BYTES_PER_SECOND = 16L << 20;
 
   /** Time limit for warming this node's caches before it takes over as leader. */
   private static final long PREPARE_MS = 3_000;
@@ -88,6 +88,7 @@ final class ClusterModule implements AutoCloseable {
   private final MembershipReconciler reconciler;
   private final ClusterMonitor monitor;
   private final Vertx vertx;
+  final FollowerReads reads;
 
   /** What other members inherit from this one; empty while it starts. */
   volatile SharedConfiguration shared = SharedConfiguration.getDefaultInstance();
@@ -129,7 +130,7 @@ final class ClusterModule implements AutoCloseable {
     this.stats = new MemberStats(vertx, this::holders, local, peers);
     this.store = new ReplicatedChunkStore(vertx, membership, local, peers, stats, limits);
     this.repair =
-        new Repair(store, new Repair.Settings(config.deadAfter(), REPAIR_BYTES_PER_SECOND));
+        new Repair(store, new Repair.Settings(config.deadAfter(), config.repairBytesPerSecond()));
     this.repairs = new RepairScheduler(repair, membership, log, stats, store.counters());
     this.surplus =
         new Surplus(
@@ -162,6 +163,7 @@ final class ClusterModule implements AutoCloseable {
             reconciler,
             repairs::lacking,
             clockMicros);
+    this.reads = new FollowerReads(log, catalogue, leadership, nodes, monitor, repair);
     leadership.askOthers(monitor::leaderOfOthers);
     monitor.replicasFrom(available -> repairs.replicasMin(available, limits));
   }
@@ -249,7 +251,12 @@ final class ClusterModule implements AutoCloseable {
    * @param leases chunks that puts in progress on this node rely on
    */
   void startBackground(
-      Supplier<CatalogueState> state, ChunkSource chunks, Leases leases, Ingest ingest) {
+      Supplier<CatalogueState> state,
+      ChunkSource chunks,
+      Leases leases,
+      Ingest ingest,
+      Retrieval retrieval) {
+    repair.yieldTo(() -> ingest.isBusy() || retrieval.running() > 0);
     log.admin().settleBy(ingest::settled);
     log.admin().prepareBy(this::prepare);
     monitor.prepareBy(() -> ingest.prepare(PREPARE_MS));

@@ -347,12 +347,16 @@ public final class Node {
     if (cluster != null) {
       cluster.registerMetrics(metrics, started(bus).watchdog());
       cluster.initClusterId(catalogue, identity.clusterId());
-      cluster.startBackground(machine::state, engine.chunks, engine.leases, started(ingest));
+      cluster.startBackground(
+          machine::state, engine.chunks, engine.leases, started(ingest), engine.retrieval);
     }
     var tokens = new TokenModule(vertx, config, principals, cluster);
     tokens.follow(catalogue, names);
     FederationModule federation = federation(engine, local, cluster);
     peers = federation;
+    if (cluster != null && config.cluster().followerReads()) {
+      cluster.reads.start(federation::isAlone); // only the leader is sure to reach peers
+    }
     security = new NodeSecurity(vertx, config, registry, clockMicros, principals, federation, bus);
     tokens.serve(federation, clockMicros);
     Supplier<Future<?>> join =
@@ -493,7 +497,13 @@ public final class Node {
         stations,
         directory,
         queries,
-        new Retrieval(catalogue, queries, pins, workers, config.limits().queriesMax()),
+        new Retrieval(
+            catalogue,
+            queries,
+            pins,
+            workers,
+            config.limits().queriesMax(),
+            cluster == null ? catalogue::linearizable : cluster.reads::barrier),
         workers,
         new Leases(),
         pins,
@@ -791,7 +801,9 @@ public final class Node {
         new ReadWarmup.Host(
             vertx,
             machine::state,
-            () -> (cluster == null || cluster.leadership().isSelf()) && !started(ingest).isBusy(),
+            () ->
+                (cluster == null || cluster.leadership().isSelf() || cluster.reads.isServing())
+                    && !started(ingest).isBusy(),
             () -> started(preparer).pending() == 0,
             () -> started(stationPreparation).isAffordable(machine.state()),
             () -> reads.get(ReadProfile.Count.PREPARED) + reads.get(ReadProfile.Count.READS),

@@ -51,7 +51,7 @@ final class RemoteReplica implements Replica {
   /** Initial backoff after a call without a response. */
   private static final long PAUSE_MIN_NANOS = 250_000_000L;
 
-  private static final long PAUSE_MAX_NANOS = 4_000_000_000L;
+  private static final long PAUSE_MAX_NANOS = 1_000_000_000L;
   private static final int LOGGED_MAX = 16;
 
   private final Vertx vertx;

@@ -2,6 +2,7 @@ package org.mesohub.replication;
 
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -9,11 +10,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -41,16 +45,21 @@ public final class Repair {
   /** Number of ids in one presence check. */
   private static final int PAGE = 4_096;
 
-  /**
-   * Throttle cost of checking one id, in bytes. A check takes each member about 15 µs, and checks
-   * may use a tenth of a core.
-   */
-  private static final long CHECK_BYTES = 2_048;
+  /** A check takes each member about 15 µs, and checks may use a tenth of a core. */
+  private static final long CHECKS_PER_SECOND = 8_192;
+
+  private static final long BUSY_BYTES_PER_SECOND = 16L << 20;
+
+  /** Chunks that are read at once. */
+  private static final int READ_AHEAD = 8;
 
   private final ReplicatedChunkStore store;
   private final Settings settings;
   private final LongSupplier clockNanos;
   private final Throttle throttle;
+  private final Throttle busyThrottle;
+  private final Throttle checkThrottle;
+  private volatile BooleanSupplier clientsWait = () -> false;
   private final Map<String, Long> unreachableSinceNanos = new HashMap<>();
   private final LongAdder copies = new LongAdder();
 
@@ -122,10 +131,30 @@ public final class Repair {
   }
 
   Repair(ReplicatedChunkStore store, Settings settings, LongSupplier clockNanos) {
+    this(
+        store,
+        settings,
+        clockNanos,
+        rate -> new Throttle(rate, System::nanoTime, StoreFutures::sleep));
+  }
+
+  Repair(
+      ReplicatedChunkStore store,
+      Settings settings,
+      LongSupplier clockNanos,
+      LongFunction<Throttle> throttles) {
     this.store = store;
     this.settings = settings;
     this.clockNanos = clockNanos;
-    this.throttle = new Throttle(settings.bytesPerSecond, System::nanoTime, StoreFutures::sleep);
+    this.throttle = throttles.apply(settings.bytesPerSecond);
+    this.busyThrottle = throttles.apply(BUSY_BYTES_PER_SECOND);
+    this.checkThrottle = throttles.apply(CHECKS_PER_SECOND);
+  }
+
+  /** Slows copying down while clients wait for puts or results. */
+  @Internal(shared = true)
+  public void yieldTo(BooleanSupplier clients) {
+    clientsWait = clients;
   }
 
   /** Copies made since the node started. */
@@ -178,9 +207,11 @@ public final class Repair {
     unreadable.clear();
     while (!remaining.isEmpty()) {
       List<ChunkId> page = remaining.stream().limit(PAGE).toList();
+      long copiedBefore = progress.copied;
       repair(page, referencedIds);
       page.forEach(remaining::remove);
-      throttle.done(CHECK_BYTES * page.size());
+      long exempt = clientsWait.getAsBoolean() ? 0 : progress.copied - copiedBefore;
+      checkThrottle.done(Math.max(0, page.size() - exempt));
     }
     if (!unreadable.isEmpty() && !Collections.disjoint(referenced.get(), unreadable)) {
       replicaSets.add(Set.of());
@@ -198,6 +229,7 @@ public final class Repair {
     Set<Member> writable = new HashSet<>(store.writableMembers());
     int copiesWanted = Math.min(store.limits().factor(), holders.size());
     Map<Member, Batch> batches = new HashMap<>();
+    Queue<Runnable> reading = new ArrayDeque<>();
     long unreachableMembers =
         store.replicas().stream()
             .map(Replica::member)
@@ -233,9 +265,14 @@ public final class Repair {
       }
       progress = progress.plusChecked(targets.size(), unreachable);
       if (!targets.isEmpty()) {
-        copy(id, targets, batches);
+        Future<byte[]> read = store.get(id);
+        reading.add(() -> copy(id, read, targets, batches));
+      }
+      if (reading.size() == READ_AHEAD) {
+        reading.remove().run();
       }
     }
+    reading.forEach(Runnable::run);
     batches.forEach(this::send);
     batches.forEach(this::awaitSent);
 
@@ -277,11 +314,12 @@ public final class Repair {
         && clockNanos.getAsLong() - since >= settings.patience.toNanos();
   }
 
-  /** Reads a chunk and adds it to each target's batch, sending a full batch first. */
-  private void copy(ChunkId id, List<Member> targets, Map<Member, Batch> batches) {
+  /** Awaits a chunk and adds it to each target's batch, sending a full batch first. */
+  private void copy(
+      ChunkId id, Future<byte[]> read, List<Member> targets, Map<Member, Batch> batches) {
     byte[] bytes;
     try {
-      bytes = StoreFutures.await(store.get(id), timeoutMs());
+      bytes = StoreFutures.await(read, timeoutMs());
     } catch (StoreException e) {
       stopIfInterrupted(e);
       targets.forEach(member -> unrepaired.add(member.id()));
@@ -296,6 +334,7 @@ public final class Repair {
         send(member, batch);
       }
       batch.add(new Blob(id, bytes));
+      batch.yields |= clientsWait.getAsBoolean();
     }
   }
 
@@ -306,6 +345,7 @@ public final class Repair {
     batch.sent = chunks.stream().map(Blob::id).toList();
     batch.stored = Futures.attempt(() -> store.copy(member, chunks));
     throttle.done(batch.bytes);
+    busyThrottle.done(batch.yields ? batch.bytes : 0);
     batch.clear();
   }
 
@@ -332,6 +372,7 @@ public final class Repair {
   private static final class Batch {
     private final List<Blob> chunks = new ArrayList<>();
     private long bytes;
+    private boolean yields;
     private List<ChunkId> sent = List.of();
     private Future<Void> stored = Future.succeededFuture();
 
@@ -347,6 +388,7 @@ public final class Repair {
 
     void clear() {
       chunks.clear();
+      yields = false;
       bytes = 0;
     }
   }

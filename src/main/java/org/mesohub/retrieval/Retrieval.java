@@ -54,13 +54,25 @@ public final class Retrieval {
       Pins pins,
       WorkerExecutor workers,
       int queriesMax) {
+    this(catalogue, engine, pins, workers, queriesMax, catalogue::linearizable);
+  }
+
+  /** With another read barrier than the leader's. */
+  @Internal(shared = true)
+  public Retrieval(
+      CatalogueLog catalogue,
+      QueryEngine engine,
+      Pins pins,
+      WorkerExecutor workers,
+      int queriesMax,
+      Supplier<Future<?>> barrier) {
     this.states = catalogue::state;
     this.engine = engine;
     this.pins = pins;
     this.workers = workers;
     this.all = new RelayTurns(queriesMax, "queries are in progress (limits.queriesMax)");
     this.turns = all.of(0);
-    this.freshness = catalogue::linearizable;
+    this.freshness = barrier;
     this.caller = Caller.ANYBODY;
     this.delay = new QueueDelay();
     this.totals = new ReadProfile();
@@ -97,7 +109,8 @@ public final class Retrieval {
    * The same for somebody, whose queries take turns with those of others; the limits are shared.
    */
   public Retrieval calledBy(Caller other) {
-    return new Retrieval(this, turns, freshness, other);
+    return new Retrieval(
+        this, turns, other.pastBarrier() ? Future::succeededFuture : freshness, other);
   }
 
   /** The same for queries that came through so many other clusters, which have their own turns. */

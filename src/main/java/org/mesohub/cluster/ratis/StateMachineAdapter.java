@@ -83,6 +83,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
   /** A large state is saved less often: snapshots take at most a fifth of the time of applying. */
   private static final int REPLAY_PER_SNAPSHOT = 5;
 
+  public final AppliedIndex applied = new AppliedIndex();
   private final LogStateMachine machine;
   private final RaftConfig.Snapshots limits;
   private final LogHealth health;
@@ -160,6 +161,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     timeMicros = snapshot.timeMicros();
     bytesSinceSnapshot = 0;
     setLastAppliedTermIndex(latest.getTermIndex());
+    applied.advance(latest.getIndex());
     LOG.info("restored the state of log index {} from a snapshot", latest.getIndex());
   }
 
@@ -194,6 +196,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
       ReplyFrame results = apply(BatchFrame.decode(data.asReadOnlyByteBuffer()));
       machine.advanced(entry.getTerm(), entry.getIndex(), BatchFrame.stamp(entry));
       updateLastAppliedTermIndex(entry.getTerm(), entry.getIndex());
+      applied.advance(entry.getIndex());
       trackReplayCost(data.size(), System.nanoTime() - started);
       return CompletableFuture.completedFuture(
           Message.valueOf(UnsafeByteOperations.unsafeWrap(results.encode())));
@@ -224,6 +227,7 @@ public final class StateMachineAdapter extends BaseStateMachine {
     if (!halted) {
       machine.advanced(term, index, LogHistory.NO_STAMP);
       super.notifyTermIndexUpdated(term, index);
+      applied.advance(index);
     }
   }
 

@@ -110,6 +110,7 @@ public final class RawServiceBuilder {
     try {
       principal = authenticator.admitCall("/" + fullName, request.headers(), right);
       caller = authenticator.enter(principal, address, caller.deadlineNanos());
+      caller = BarrierMark.applyTo(caller, request.headers());
     } catch (RuntimeException e) {
       refusal = e;
     }

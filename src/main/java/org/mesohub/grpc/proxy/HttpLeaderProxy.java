@@ -1,6 +1,8 @@
 package org.mesohub.grpc.proxy;
 
 import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Handler;
 import io.vertx.core.http.HttpClientRequest;
 import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpServerRequest;
@@ -14,6 +16,7 @@ import org.mesohub.api.Refusal;
 import org.mesohub.grpc.PortGuard;
 import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.RelayOptions;
+import org.mesohub.grpc.call.PauseSafeRequest;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.http.HttpVerticle;
 import org.mesohub.http.PartialPolicy;
@@ -39,12 +42,45 @@ public record HttpLeaderProxy(
   private static final Set<String> HOP_BY_HOP =
       Set.of("host", "connection", "keep-alive", "transfer-encoding", "upgrade", "te");
 
-  /** Whether a request needs the leader and this node is not it. */
-  public boolean handles(HttpServerRequest request) {
-    return HttpVerticle.isData(request) && !options.leadership().isSelf();
+  /** Routes a request to the local routes, the leader or a follower. */
+  public void route(HttpServerRequest request, Handler<HttpServerRequest> local) {
+    var reads = new ReadRouter(options.leadership(), guard);
+    Runnable serve = () -> local.handle(request);
+    if (!options.leadership().isSelf() && HttpVerticle.isData(request)) {
+      reads.afterBarrier(request, serve, () -> toLeader(request));
+    } else if (reads.shares(request)) {
+      reads.assign(request, serve, follower -> delegate(request, follower, serve));
+    } else {
+      serve.run();
+    }
   }
 
-  public void handle(HttpServerRequest request) {
+  /** Serves the read here if the follower fails, or denies it: it may lack a configured token. */
+  private void delegate(HttpServerRequest request, Member follower, Runnable serve) {
+    LeaderProxyClient.Window window;
+    try {
+      window = client.reserve(request, ProxyHeaders.host(request));
+    } catch (ApiException e) {
+      serve.run();
+      return;
+    }
+    request.pause();
+    client
+        .open(follower, window, request.method(), request.uri())
+        .compose(out -> send(request, out))
+        .onComplete(
+            reply -> {
+              int status = reply.succeeded() ? reply.result().statusCode() : 503;
+              if (status < 500 && status != 401 && status != 403) {
+                respond(request, window, reply.result());
+              } else if (!request.response().closed()) {
+                serve.run();
+                new PauseSafeRequest(request).resume();
+              }
+            });
+  }
+
+  private void toLeader(HttpServerRequest request) {
     LeaderProxyClient.Window window;
     try {
       window = client.reserve(request, ProxyHeaders.host(request));
@@ -68,11 +104,15 @@ public record HttpLeaderProxy(
     client
         .open(leader, window, request.method(), request.uri())
         .onFailure(e -> refuse(request, "the leader cannot be reached; try again in a second"))
-        .onSuccess(out -> send(request, window, out));
+        .onSuccess(
+            out ->
+                send(request, out)
+                    .onFailure(
+                        e -> refuse(request, "the leader did not respond; try again in a second"))
+                    .onSuccess(upstream -> respond(request, window, upstream)));
   }
 
-  private void send(
-      HttpServerRequest request, LeaderProxyClient.Window window, HttpClientRequest out) {
+  private Future<HttpClientResponse> send(HttpServerRequest request, HttpClientRequest out) {
     request
         .headers()
         .forEach(
@@ -100,12 +140,10 @@ public record HttpLeaderProxy(
     response.closeHandler(ignored -> LeaderProxyClient.cancel(context, out));
     if (response.closed()) { // closed before the handlers were set
       out.reset();
-      return;
+      return Future.failedFuture("the client has disconnected");
     }
     request.resume();
-    out.send()
-        .onFailure(e -> refuse(request, "the leader did not respond; try again in a second"))
-        .onSuccess(upstream -> respond(request, window, upstream));
+    return out.send();
   }
 
   private void respond(
@@ -127,7 +165,8 @@ public record HttpLeaderProxy(
         .start();
   }
 
-  private static void refuse(HttpServerRequest request, String text) {
+  /** Responds with 503. */
+  public static void refuse(HttpServerRequest request, String text) {
     refuse(request, Refusal.of(ApiException.Reason.UNAVAILABLE, text));
   }
 

@@ -48,6 +48,7 @@ public final class LeaderProxy {
   private final PortGuard guard;
   private final Handler<HttpServerRequest> local;
   private final LeaderProxyClient client;
+  private final ReadRouter reads;
   private final long leaderWaitMillis;
   private int waiting;
 
@@ -69,6 +70,7 @@ public final class LeaderProxy {
     this.metrics = metrics;
     this.guard = guard;
     this.local = local;
+    this.reads = new ReadRouter(options.leadership(), guard);
     this.leaderWaitMillis = leaderWaitMillis;
     this.client = new LeaderProxyClient(vertx, options, guard);
   }
@@ -82,7 +84,7 @@ public final class LeaderProxy {
       return;
     }
     LeaderMethod call = LeaderMethod.at(request.path());
-    if (call == null || options.leadership().isSelf()) {
+    if (call == null || (options.leadership().isSelf() && !reads.shares(request))) {
       local.handle(request);
       return;
     }
@@ -100,11 +102,31 @@ public final class LeaderProxy {
 
   private void routeRead(PeekedRequest peeked, Buffer first, LeaderMethod call) {
     long millis = StalenessParser.millis(first, call.stalenessField());
-    if (millis > 0 && options.stale().within(Duration.ofMillis(millis))) {
-      local.handle(peeked);
-      peeked.resume();
+    boolean shared = first.length() > 0 && reads.shares(peeked);
+    boolean leads = options.leadership().isSelf();
+    if (leads && shared && !peeked.headers().contains(ProxyHeaders.REDIRECT)) {
+      reads.assign(peeked, () -> serve(peeked), follower -> delegate(peeked, call, follower));
+    } else if (leads || (millis > 0 && options.stale().within(Duration.ofMillis(millis)))) {
+      serve(peeked);
+    } else if (shared) {
+      reads.afterBarrier(peeked, () -> local.handle(peeked), () -> proxy(peeked, call, null));
     } else {
       proxy(peeked, call, null);
+    }
+  }
+
+  private void serve(PeekedRequest peeked) {
+    local.handle(peeked);
+    peeked.resume();
+  }
+
+  private void delegate(PeekedRequest read, LeaderMethod call, Member follower) {
+    try {
+      Principal principal = authenticator.admitCall(read.path(), read.headers(), call.right());
+      var window = client.reserve(read, ProxyHeaders.caller(read, principal));
+      new ProxiedCall(this, read, call, principal, window, null).startAt(follower);
+    } catch (ApiException e) {
+      serve(read); // which reports and audits a refusal
     }
   }
 

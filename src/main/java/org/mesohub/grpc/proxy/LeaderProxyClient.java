@@ -207,10 +207,15 @@ final class LeaderProxyClient {
   }
 
   private long keepAliveTimeoutMillis(HttpConnection connection) {
-    if (!isToLeader(connection)) {
+    if (!isToLeader(connection) && !delegates()) {
       return FORMER_LEADER_MS;
     }
     return isLeaderAlive() ? BUSY_LEADER_MS : KeepAlive.TIMEOUT_MS;
+  }
+
+  /** Whether connections lead to followers, to which this node delegates reads. */
+  private boolean delegates() {
+    return leadership.sharedReads() != null && leadership.isSelf();
   }
 
   /** Whether a connection goes to the leader; also true while no leader is known. */
@@ -235,6 +240,8 @@ final class LeaderProxyClient {
         .request(
             new RequestOptions()
                 .setMethod(method)
+                .setConnectTimeout(
+                    delegates() ? CONNECT_MS : RequestOptions.DEFAULT_CONNECT_TIMEOUT)
                 .setHost(member.host())
                 .setPort(member.internalPort())
                 .setURI(path))

@@ -63,6 +63,8 @@ final class ProxiedCall {
   /** HTTP/2 error code: the receiver has not processed the stream. */
   private static final long REFUSED_STREAM = 7;
 
+  private static final String UNAVAILABLE = Integer.toString(GrpcStatus.UNAVAILABLE.code);
+
   private final LeaderProxy proxy;
   private final HttpServerRequest request;
   private final HttpServerResponse response;
@@ -89,6 +91,9 @@ final class ProxiedCall {
 
   /** Whether the last attempt to connect failed for a reason that load does not explain. */
   private boolean connectFailed;
+
+  /** The follower that is tried before the leader; null once it has failed. */
+  private @Nullable Member delegate;
 
   private boolean done;
   private boolean waiting;
@@ -142,12 +147,19 @@ final class ProxiedCall {
     findLeader();
   }
 
+  /** Starts a read that returns to the leader if the follower fails before it responds. */
+  void startAt(Member follower) {
+    delegate = follower;
+    start();
+  }
+
   private void findLeader() {
     if (done) {
       return;
     }
-    if (target != null) {
-      open(target);
+    Member chosen = target != null ? target : delegate;
+    if (chosen != null) {
+      open(chosen);
       return;
     }
     Leadership leadership = proxy.options().leadership();
@@ -220,6 +232,7 @@ final class ProxiedCall {
               }
             },
             unreachable -> {
+              delegate = null;
               connectFailed =
                   unreachable instanceof SocketException
                       && !(unreachable instanceof ConnectTimeoutException);
@@ -294,9 +307,10 @@ final class ProxiedCall {
   private boolean tryRetry() {
     HttpClientRequest before = upstream;
     boolean expired = System.nanoTime() - startedNanos > proxy.leaderWaitMillis() * 1_000_000L;
-    if (expired || replay.bytes() == null || before == null) {
+    if ((expired && delegate == null) || replay.bytes() == null || before == null) {
       return false;
     }
+    delegate = null;
     retrying = true;
     upstream = null;
     startWaiting();
@@ -324,7 +338,10 @@ final class ProxiedCall {
   }
 
   private void onResponse(HttpClientResponse reply) {
-    if (done || (reply.headers().contains(ProxyHeaders.MOVED) && tryRetry())) {
+    boolean declined =
+        reply.headers().contains(ProxyHeaders.MOVED)
+            || (delegate != null && UNAVAILABLE.equals(reply.getHeader(RawStatus.STATUS)));
+    if (done || (declined && tryRetry())) {
       return;
     }
     reply.exceptionHandler(this::onUpstreamFailure);
@@ -404,7 +421,8 @@ final class ProxiedCall {
     boolean unprocessed =
         failure instanceof StreamResetException e && e.getCode() == REFUSED_STREAM;
     boolean retryableRead = requestEnded && !call.changes() && response.headers().isEmpty();
-    if ((unprocessed || (retryableRead && failure instanceof HttpClosedException)) && tryRetry()) {
+    boolean lost = delegate != null || failure instanceof HttpClosedException;
+    if ((unprocessed || (retryableRead && lost)) && tryRetry()) {
       return;
     }
     if (failure instanceof StreamResetException reset && !unprocessed) {
@@ -417,7 +435,8 @@ final class ProxiedCall {
       fail(ApiException.unavailable("its member " + target.id() + " does not respond"));
       return;
     }
-    String leaderName = leader == null ? "the leader" : "the leader " + leader.id();
+    String role = delegate == null ? "the leader" : "the follower";
+    String leaderName = leader == null ? role : role + " " + leader.id();
     String cause =
         leaderName + " was lost before its response was complete (" + failure.getMessage() + ")";
     fail(call.lost(cause, sent && !unprocessed));

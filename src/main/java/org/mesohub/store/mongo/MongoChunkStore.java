@@ -90,6 +90,10 @@ public final class MongoChunkStore implements ChunkStore {
 
   private Future<Void> insert(List<Blob> part) {
     EngineChunks near = engine;
+    if (near != null && !near.isOpen() && part.size() > 1) {
+      // The first chunk creates the collection; the others can then bypass the wire protocol.
+      return insert(part.subList(0, 1)).compose(created -> insert(part.subList(1, part.size())));
+    }
     if (near == null || !near.isOpen()) {
       return database
           .insertAbsentFinding(COLLECTION, part.stream().map(MongoChunkStore::document).toList())
