@@ -18,7 +18,7 @@ public final class BusFaults {
   private final Random random;
   private final Set<String> cut = ConcurrentHashMap.newKeySet();
   private final Map<String, Integer> sent = new ConcurrentHashMap<>();
-  private volatile String starved = "";
+  private volatile Set<String> starved = Set.of();
   private volatile double lost;
   private volatile double repeated;
   private volatile double delayed;
@@ -42,14 +42,19 @@ public final class BusFaults {
     }
   }
 
-  /** A node gets no more entries, but all the rest. */
-  public void starve(String node) {
-    starved = node;
+  /** Some nodes get no more entries, but all the rest. */
+  public void starve(String... nodes) {
+    starved = Set.of(nodes);
+  }
+
+  /** Restores the links that were cut. */
+  public void reconnect() {
+    cut.clear();
   }
 
   public void heal() {
     cut.clear();
-    starved = "";
+    starved = Set.of();
   }
 
   /** Shares of the frames that are lost, sent twice, and late by up to so many milliseconds. */
@@ -82,6 +87,14 @@ public final class BusFaults {
     return sent.getOrDefault(node + " " + FrameKind.VOTE, 0);
   }
 
+  /** Heartbeats that all nodes have sent. */
+  public int heartbeats() {
+    return sent.keySet().stream()
+        .filter(key -> key.endsWith(" " + FrameKind.HEARTBEAT))
+        .mapToInt(sent::get)
+        .sum();
+  }
+
   private void pass(DeliveryContext<Object> context) {
     if (!(context.body() instanceof Frame frame)) {
       context.next();
@@ -94,7 +107,7 @@ public final class BusFaults {
     if (to.isEmpty() ? cutsAnswersOf(frame.sender()) : cut.contains(frame.sender() + ">" + to)) {
       return;
     }
-    if (to.equals(starved) && frame.kind().lane() == FrameKind.Lane.ENTRIES) {
+    if (starved.contains(to) && frame.kind().lane() == FrameKind.Lane.ENTRIES) {
       return;
     }
     boolean lose;

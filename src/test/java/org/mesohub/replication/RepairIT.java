@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.placement.Placement;
 import org.mesohub.placement.Roster;
+import org.mesohub.placement.Throttle;
 import org.mesohub.replication.ChunkCluster.Node;
 import org.mesohub.replication.Repair.Progress;
 import org.mesohub.segment.ChunkId;
@@ -67,6 +68,33 @@ class RepairIT {
       assertThat(repair.lacking()).isZero();
       assertThat(repair.incomplete()).isEmpty();
     }
+  }
+
+  @Test
+  void copyingKeepsToItsRateAndSlowsDownForClients() throws Exception {
+    try (var cluster = new ChunkCluster(2, folder, TWO_COPIES)) {
+      Node leader = cluster.nodes.get(0);
+      assertThat(millisToCopyOneMib(leader, 1, 128, false)).isEqualTo(1_000 / 128);
+      assertThat(millisToCopyOneMib(leader, 2, 128, true)).isEqualTo(1_000 / 16);
+      assertThat(millisToCopyOneMib(leader, 3, 2, true)).isEqualTo(1_000 / 2);
+    }
+  }
+
+  /** By a clock that only the throttles advance. */
+  private static long millisToCopyOneMib(Node from, int seed, long mibPerSecond, boolean clients)
+      throws Exception {
+    List<Blob> blobs = blobs(seed, 128, 8 << 10);
+    await(from.database.put(blobs));
+    var clock = new AtomicLong();
+    var repair =
+        new Repair(
+            from.store,
+            new Repair.Settings(SETTINGS.patience(), mibPerSecond << 20),
+            clock::get,
+            rate -> new Throttle(rate, clock::get, clock::addAndGet));
+    repair.yieldTo(() -> clients);
+    assertThat(repair.run(Set::of, () -> Set.copyOf(ids(blobs))).copied()).isEqualTo(128);
+    return clock.get() / 1_000_000;
   }
 
   @Test
