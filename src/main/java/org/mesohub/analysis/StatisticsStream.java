@@ -16,6 +16,7 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.BatchConsumer;
+import org.mesohub.query.DaySummaries;
 import org.mesohub.statistics.Aggregation;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Workers;
@@ -118,6 +119,11 @@ public final class StatisticsStream {
     @Override
     public Function<AnswerBatch, Boolean> after(UnaryOperator<AnswerBatch> earlier) {
       return step == null ? new Feed(aggregation, earlier) : compose(earlier);
+    }
+
+    @Override
+    public DaySummaries.@Nullable Reader summaries() {
+      return step == null ? aggregation.summaries() : null;
     }
 
     @Override

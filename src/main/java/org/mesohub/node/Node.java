@@ -72,6 +72,7 @@ import org.mesohub.retrieval.StationDirectory;
 import org.mesohub.retrieval.StationPreparation;
 import org.mesohub.retrieval.StationRegister;
 import org.mesohub.retrieval.StoredColumns;
+import org.mesohub.retrieval.StoredSummaries;
 import org.mesohub.retrieval.SummaryFolder;
 import org.mesohub.retrieval.TileCache;
 import org.mesohub.segment.VersionRank;
@@ -480,10 +481,13 @@ public final class Node {
             disk::spareBytes,
             () -> pins.pin(catalogue::rows),
             System::nanoTime);
+    stationPreparation = new StationPreparation(directory, chunks, System::nanoTime);
+    var days = new StoredSummaries(directory, stationPreparation, Version.TEXT);
     QueryEngine queries =
         new QueryEngine(chunks, rank, stations, lookAhead, LOOK_AHEAD)
             .withStations(directory.stored())
-            .withTiles(tiles, ComponentSettings.tiles(config.limits()));
+            .withTiles(tiles, ComponentSettings.tiles(config.limits()))
+            .withSummaries(days, tiles::summarizeWith);
     tiles.start(queries::tilePeriods);
     WorkerExecutor workers =
         WorkerPools.closedWith(
@@ -543,8 +547,8 @@ public final class Node {
             () -> engine.retrieval.running() > 0);
     var created = new Preparer(engine.catalogue::rows, engine.pins, activity, System::nanoTime);
     created.add(started(tiles).preparation());
-    stationPreparation = new StationPreparation(engine.directory, engine.chunks, System::nanoTime);
-    created.add(stationPreparation);
+    created.add(started(stationPreparation));
+    created.add(started(tiles).summarization());
     return created;
   }
 

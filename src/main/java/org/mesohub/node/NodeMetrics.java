@@ -100,6 +100,7 @@ final class NodeMetrics {
 
   void reads(ReadProfile totals) {
     counter("mesohub.query.tile.days", totals, t -> t.get(ReadProfile.Count.TILE_DAYS));
+    counter("mesohub.query.summary.days", totals, t -> t.get(ReadProfile.Count.SUMMARY_DAYS));
     counter("mesohub.query.chunk.days", totals, t -> t.get(ReadProfile.Count.CHUNK_DAYS));
   }
 

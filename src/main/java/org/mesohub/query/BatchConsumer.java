@@ -2,6 +2,7 @@ package org.mesohub.query;
 
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 
 /**
@@ -20,5 +21,13 @@ public interface BatchConsumer<T> extends Function<AnswerBatch, T> {
   @Internal(shared = true)
   default Function<AnswerBatch, T> after(UnaryOperator<AnswerBatch> step) {
     return compose(step);
+  }
+
+  /**
+   * Null if it needs all rows. A stream that changes or inspects rows hides this by wrapping it.
+   */
+  @Internal(shared = true)
+  default DaySummaries.@Nullable Reader summaries() {
+    return null;
   }
 }

@@ -1,9 +1,12 @@
 package org.mesohub.query;
 
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +26,8 @@ import org.mesohub.query.plan.RenamedIds;
 import org.mesohub.query.plan.ResultFingerprint;
 import org.mesohub.query.scan.StoredRowScan;
 import org.mesohub.query.series.SeriesPlanner;
+import org.mesohub.query.series.SummarizedAnswer;
+import org.mesohub.query.series.SummaryKeeper;
 import org.mesohub.segment.FoldedCursor;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
@@ -38,6 +43,7 @@ import org.mesohub.station.Renames;
  */
 public final class QueryEngine {
   private final Scans scans;
+  private final @Nullable SummaryKeeper summaries;
 
   /** An engine that computes on the thread that pulls. */
   public QueryEngine(ChunkSource chunks) {
@@ -74,34 +80,52 @@ public final class QueryEngine {
       ListedStations listed,
       @Nullable Executor workers,
       int lookAhead) {
-    this(new Scans(chunks, rank, listed, workers, lookAhead));
+    this(new Scans(chunks, rank, listed, workers, lookAhead), null);
   }
 
-  private QueryEngine(Scans scans) {
+  private QueryEngine(Scans scans, @Nullable SummaryKeeper summaries) {
     this.scans = scans;
+    this.summaries = summaries;
   }
 
   /** A view of this engine that reports the days and chunks of its scans. */
   @Internal(shared = true)
   public QueryEngine counting(ObjLongConsumer<ReadProfile.Count> counts) {
-    return new QueryEngine(scans.counting(new ScanCounter(counts)));
+    return new QueryEngine(scans.counting(new ScanCounter(counts)), summaries);
   }
 
   /** An engine that answers queries over many days from station-major tiles, where they exist. */
   public QueryEngine withTiles(TileStore store, TileSettings settings) {
-    return new QueryEngine(scans.withTiles(store, settings));
+    return new QueryEngine(scans.withTiles(store, settings), null);
   }
 
   /** An engine that searches for latest rows only within the stations' periods of record. */
   @Internal(shared = true)
   public QueryEngine withStations(StoredStations stored) {
-    return new QueryEngine(scans.withStations(stored));
+    return new QueryEngine(scans.withStations(stored), summaries);
+  }
+
+  /**
+   * An engine that also keeps daily summaries beside its tiles, which it must have.
+   *
+   * @param schedule receives the source of the work that keeps them current
+   */
+  @Internal(shared = true)
+  public QueryEngine withSummaries(DaySummaries content, Consumer<TileStore.Maintainer> schedule) {
+    var keeper =
+        new SummaryKeeper(Objects.requireNonNull(scans.series()).files(), content, this::open);
+    schedule.accept(keeper);
+    return new QueryEngine(scans, keeper);
   }
 
   /** The periods whose tile files are valid in a state. */
   public Set<String> tilePeriods(CatalogueState at) {
     SeriesPlanner series = scans.series();
-    return series == null ? Set.of() : series.files().periodNames(at);
+    var names = new HashSet<>(series == null ? Set.<String>of() : series.files().periodNames(at));
+    if (summaries != null) {
+      summaries.names().forEach(names::add);
+    }
+    return names;
   }
 
   /**
@@ -109,7 +133,21 @@ public final class QueryEngine {
    * a state that is not kept.
    */
   public Answer open(CatalogueState state, Query asked) {
-    return RowRead.open(scans, state, asked);
+    Answer whole = RowRead.open(scans, state, asked);
+    if (summaries == null
+        || asked.hint().isOrdered()
+        || asked.asOfCommit() != 0
+        || asked.selection().hasFilter()) {
+      return whole;
+    }
+    Scans parts = scans.ruledOver(asked.selection().range());
+    return new SummarizedAnswer(
+        summaries,
+        state,
+        asked,
+        whole,
+        rows -> RowRead.open(parts, state, asked.selecting(rows)),
+        days -> scans.counter().counts().accept(ReadProfile.Count.SUMMARY_DAYS, days));
   }
 
   /**

@@ -20,7 +20,9 @@ public final class ReadProfile {
     TILE_DAYS,
     /** Days with rows that a scan reads from chunks. */
     CHUNK_DAYS,
-    CHUNKS
+    CHUNKS,
+    /** Those of the planned days on which stored summaries replaced rows. */
+    SUMMARY_DAYS
   }
 
   private final AtomicLongArray counts = new AtomicLongArray(Count.values().length);
@@ -51,6 +53,9 @@ public final class ReadProfile {
     if (detailed && get(Count.CHUNK_DAYS) > 0) {
       String days = amount(Count.CHUNK_DAYS, "day");
       metrics.add("chunks;desc=\"" + days + " in " + amount(Count.CHUNKS, "chunk") + "\"");
+    }
+    if (detailed && get(Count.SUMMARY_DAYS) > 0) {
+      metrics.add("summaries;desc=\"" + amount(Count.SUMMARY_DAYS, "day") + "\"");
     }
     return metrics.toString();
   }

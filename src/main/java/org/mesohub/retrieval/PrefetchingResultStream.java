@@ -2,6 +2,7 @@ package org.mesohub.retrieval;
 
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -43,6 +44,7 @@ final class PrefetchingResultStream implements AnswerStream {
   private @Nullable Future<?> ahead;
   private boolean ended;
   private boolean asked;
+  private boolean pulled;
   private boolean refusable;
 
   /**
@@ -120,6 +122,10 @@ final class PrefetchingResultStream implements AnswerStream {
 
   private <T> @Nullable T pull(Function<AnswerBatch, T> encode) {
     long start = System.nanoTime();
+    if (!pulled && encode instanceof BatchConsumer<T> consumer) {
+      Optional.ofNullable(consumer.summaries()).ifPresent(answer::offerSummaries);
+    }
+    pulled = true;
     for (AnswerBatch batch; (batch = answer.next()) != null; ) {
       charge(batch.rows());
       T result = encode.apply(batch);

@@ -53,6 +53,7 @@ public final class TileCache implements TileStore, AutoCloseable {
   private final Supplier<Pins.Pinned> snapshots;
   private final LongSupplier nanos;
   private final TileSchedule schedule;
+  private final TileSchedule summaries;
   private final LongAdder built = new LongAdder();
   private final ScheduledExecutorService thread = Threads.scheduler("mesohub-tiles");
 
@@ -80,6 +81,7 @@ public final class TileCache implements TileStore, AutoCloseable {
     this.snapshots = snapshots;
     this.nanos = nanos;
     this.schedule = new TileSchedule(this::room, thread, nanos);
+    this.summaries = new TileSchedule(this::room, thread, nanos);
     this.pauseEndNanos = nanos.getAsLong();
   }
 
@@ -112,6 +114,20 @@ public final class TileCache implements TileStore, AutoCloseable {
   public void maintainWith(Maintainer maintainer) {
     if (bytesMax > 0) {
       schedule.attach(maintainer, this::load);
+    }
+  }
+
+  /** The step that builds the daily summaries, whose patches must not delay those of tiles. */
+  @Internal(shared = true)
+  public Preparer.Step summarization() {
+    return summaries;
+  }
+
+  /** As {@link #maintainWith}, for the daily summaries. */
+  @Internal(shared = true)
+  public void summarizeWith(Maintainer maintainer) {
+    if (bytesMax > 0) {
+      summaries.attach(maintainer, this::load);
     }
   }
 

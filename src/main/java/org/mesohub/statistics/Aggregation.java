@@ -16,6 +16,10 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.DayBlock;
+import org.mesohub.query.DaySummaries;
+import org.mesohub.query.Query;
 import org.mesohub.query.Unadjustable;
 import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.statistics.series.SharedWorkspace;
@@ -152,9 +156,47 @@ public final class Aggregation {
     roundBytes = 0;
   }
 
+  /** Takes stored summaries between the calls of {@link #add}. */
+  @Internal(shared = true)
+  public DaySummaries.Reader summaries() {
+    return new DaySummaries.Reader() {
+      private @Nullable TimeRange queued;
+
+      @Override
+      public List<DaySummaries.Recipe> recipes(Query query) {
+        return partition(0).stored.isPossible() ? DayRecipes.replacing(request, query) : List.of();
+      }
+
+      @Override
+      public TimeRange replaceable() {
+        return DayRecipes.replaceable(request);
+      }
+
+      @Override
+      public boolean skip(StationKey station, TimeRange days, List<Map<String, DayBlock>> blocks) {
+        // A series must have had all that precedes these days.
+        if (!days.equals(queued) || roundBytes > roundBytesMax) {
+          runRound();
+          queued = days;
+        }
+        long bytes =
+            blocks.stream()
+                .flatMap(one -> one.values().stream())
+                .mapToLong(block -> BATCH_BYTES + block.packed().length)
+                .sum();
+        roundBytes += bytes;
+        workspace.hold(bytes);
+        return partition(station).skip(station, days, blocks);
+      }
+    };
+  }
+
   /** Consecutive ids, which a scan delivers together, go to different partitions. */
   private Partition partition(StationKey station) {
-    int number = Math.floorMod(station.station().hashCode(), partitions.length);
+    return partition(Math.floorMod(station.station().hashCode(), partitions.length));
+  }
+
+  private Partition partition(int number) {
     Partition partition = partitions[number];
     if (partition == null) {
       partition = new Partition(request, columns, facts, workspace);

@@ -18,11 +18,15 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.DayBlock;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Unadjustable;
 import org.mesohub.statistics.series.AmountSeries;
 import org.mesohub.statistics.series.DailyCycle;
@@ -46,16 +50,19 @@ final class Partition {
   /** The stations with amounts that are in no total because their period is unknown. */
   final Set<StationKey> skipped = new HashSet<>();
 
+  final RemovedValues removed;
+  final StationBlocks stored;
   private final StatisticsRequest request;
   private final SharedWorkspace workspace;
   private final PeriodStore store;
   private final List<SeriesInput> inputs;
-  private final RemovedValues removed;
+
   private final AdjustedPeriods adjusted;
   private final Map<StationKey, StationFacts> facts;
   private final Map<StationKey, @Nullable Series[]> stations = new HashMap<>();
   private final Map<Calendar, Periods> calendars = new HashMap<>();
   private final List<Run> assigned = new ArrayList<>();
+  private final List<Runnable> skips = new ArrayList<>();
   private final List<StationKey> expected = new ArrayList<>();
   private final Deque<Supplier<Iterator<StatisticsRow>>> pending = new ArrayDeque<>();
   private final Deque<StatisticsRow> computed = new ArrayDeque<>();
@@ -92,6 +99,7 @@ final class Partition {
                     || inputs.stream().anyMatch(one -> one.readsExtreme(column)),
             !request.removesValues());
     this.adjusted = new AdjustedPeriods(columns, inputs);
+    this.stored = new StationBlocks(inputs, store);
   }
 
   /** Queues the rows {@code from} to {@code to - 1}, which are one station's. */
@@ -102,6 +110,8 @@ final class Partition {
   /** Aggregates the queued rows. */
   @SuppressWarnings("ReferenceEquality")
   void addAssigned() {
+    skips.forEach(Runnable::run);
+    skips.clear();
     ObservationBatch batch = null;
     for (Run run : assigned) {
       if (run.batch != batch) {
@@ -158,6 +168,49 @@ final class Partition {
     }
   }
 
+  /** As {@link DaySummaries.Reader#skip}; the blocks are queued before the next rows. */
+  boolean skip(StationKey station, TimeRange days, List<Map<String, DayBlock>> blocks) {
+    Periods periods;
+    try {
+      periods = periods(station);
+    } catch (InvalidQueryException noZone) {
+      return false; // an error only if its rows have values
+    }
+    @Nullable Series[] all = stations.computeIfAbsent(station, absent -> new Series[inputs.size()]);
+    Runnable feed = stored.skip(all, periods, calendar(station), days, blocks);
+    if (feed != null) {
+      skips.add(
+          () -> {
+            stateBytes -= bytesOf(all);
+            feed.run();
+            stateBytes += bytesOf(all);
+          });
+    }
+    return feed != null;
+  }
+
+  private static long bytesOf(@Nullable Series[] all) {
+    return Arrays.stream(all).filter(Objects::nonNull).mapToLong(Series::bytes).sum();
+  }
+
+  /** Ends the series of a station, and returns them as {@link StationBlocks#of} does. */
+  Map<String, DayBlock> blocks(StationKey station, Map<String, LongStream.Builder> removedTimes) {
+    return stored.of(
+        Objects.requireNonNull(stations.remove(station)), calendar(station), removedTimes);
+  }
+
+  /** What the days of a station depend on, beside its rows and the options. */
+  private String calendar(StationKey station) {
+    StationFacts known = facts.get(station);
+    Periods own = periods(station);
+    return own.zone() + " " + own.isZoneStated() + (known == null ? Map.of() : known.intervals());
+  }
+
+  /** Heap in use. */
+  long bytes() {
+    return heldBytes;
+  }
+
   private record Calendar(
       ZoneId zone,
       boolean isFallback,
@@ -204,7 +257,9 @@ final class Partition {
 
   /** The values in the range that failed a check and were left out; valid after {@link #end}. */
   long removedValues() {
-    return removed.count() + inputs.stream().mapToLong(SeriesInput::removed).sum();
+    return removed.count()
+        + stored.removed()
+        + inputs.stream().mapToLong(SeriesInput::removed).sum();
   }
 
   /** The stations whose amounts are too long for the periods; valid right after {@link #end}. */

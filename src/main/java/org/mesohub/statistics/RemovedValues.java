@@ -62,24 +62,24 @@ final class RemovedValues {
         row = RunBounds.end(cells.states(), row, to) - 1;
       } else if (range.contains(times[row])) {
         int code = cells.codes()[row];
-        counts[code] = counts[code] < 0 ? removed(cells.dictionary()[code]) : counts[code];
+        counts[code] = counts[code] < 0 ? labels(cells.dictionary()[code]).size() : counts[code];
         count += counts[code];
       }
     }
   }
 
-  private int removed(String cell) {
-    return (int)
-        ValueMark.parse(cell).stream()
-            .filter(
-                mark ->
-                    onlyBad
-                        ? mark.has(ValueMark.BAD) || mark.has(ValueMark.UNADJUSTABLE)
-                        : mark.isFailed())
-            .map(ValueMark::label)
-            .filter(labels::contains)
-            .distinct()
-            .count();
+  /** Those of the requested values that a cell marks as removed. */
+  List<String> labels(String cell) {
+    return ValueMark.parse(cell).stream()
+        .filter(
+            mark ->
+                onlyBad
+                    ? mark.has(ValueMark.BAD) || mark.has(ValueMark.UNADJUSTABLE)
+                    : mark.isFailed())
+        .map(ValueMark::label)
+        .filter(labels::contains)
+        .distinct()
+        .toList();
   }
 
   long count() {

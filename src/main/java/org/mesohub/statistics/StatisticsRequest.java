@@ -66,6 +66,9 @@ public final class StatisticsRequest {
   private final @Nullable Threshold cap;
   private final String optionsKey;
 
+  /** The zone, the start of a day and the cadence, as written. */
+  final List<String> calendarOptions;
+
   /** Throws {@link InvalidQueryException} that says what would work. */
   public StatisticsRequest(StatisticsOptions options, long nowMicros) {
     this(options, nowMicros, true);
@@ -104,6 +107,7 @@ public final class StatisticsRequest {
     dayCoverage = coverageForNormals(options.minCoverage, false);
     cadence = OptionParser.cadence(options.cadence);
     empty = options.empty;
+    calendarOptions = List.of(options.zone, options.dayStarts, options.cadence);
     optionsKey = StatisticsOption.cacheKey(options);
     StatisticsOption.checkApplicable(options, false);
     checkMeaning();
@@ -430,6 +434,12 @@ public final class StatisticsRequest {
   @Internal
   public double dayCoverage() {
     return dayCoverage;
+  }
+
+  /** Whether no period ends within a day. */
+  @Internal
+  public boolean hasWholeDays() {
+    return timing.every().unit() != Every.Unit.SECONDS;
   }
 
   private boolean readsDays() {

@@ -68,6 +68,7 @@ import org.mesohub.station.Renames;
  * @param lookAhead the most tasks of one result that are computed ahead
  * @param series null without tiles
  * @param stations null without a station directory
+ * @param ruled the range whose rules apply; null for that of each query
  */
 public record Scans(
     ChunkSource chunks,
@@ -78,7 +79,8 @@ public record Scans(
     @Nullable SeriesPlanner series,
     @Nullable StoredStations stations,
     Caches caches,
-    ScanCounter counter) {
+    ScanCounter counter,
+    @Nullable TimeRange ruled) {
   /** The typical size of a decoded cell in the cache. */
   private static final int PACKED_CELL_BYTES = 2;
 
@@ -102,7 +104,16 @@ public record Scans(
       @Nullable Executor workers,
       int lookAhead) {
     this(
-        chunks, ranks, listed, workers, lookAhead, null, null, Caches.of(chunks), ScanCounter.NONE);
+        chunks,
+        ranks,
+        listed,
+        workers,
+        lookAhead,
+        null,
+        null,
+        Caches.of(chunks),
+        ScanCounter.NONE,
+        null);
   }
 
   public VersionRank rank() {
@@ -110,7 +121,14 @@ public record Scans(
   }
 
   public Scans counting(ScanCounter other) {
-    return new Scans(chunks, ranks, listed, workers, lookAhead, series, stations, caches, other);
+    return new Scans(
+        chunks, ranks, listed, workers, lookAhead, series, stations, caches, other, ruled);
+  }
+
+  /** For a part of a read, whose rows must name the rules of the whole range. */
+  public Scans ruledOver(TimeRange range) {
+    return new Scans(
+        chunks, ranks, listed, workers, lookAhead, series, stations, caches, counter, range);
   }
 
   public Scans withTiles(TileStore store, TileSettings settings) {
@@ -132,7 +150,8 @@ public record Scans(
         tiles,
         stored,
         Caches.of(chunks),
-        ScanCounter.NONE);
+        ScanCounter.NONE,
+        null);
   }
 
   private record TileInput(Scans scans) implements ChunkScans {
@@ -178,7 +197,8 @@ public record Scans(
 
   Review review(CatalogueState at, Query query, QueryPlan plan) {
     List<Edit> moves = Moves.concern(plan.columns()) ? moves(at, query) : List.of();
-    Review review = Review.of(at, query);
+    Review review =
+        Review.of(at, ruled == null ? query : query.selecting(query.selection().withRange(ruled)));
     return moves.isEmpty()
         ? review
         : review.with(

@@ -42,6 +42,15 @@ public final class PeriodFiles {
     store.maintainWith(keeper);
   }
 
+  TileBuilder.Parts parts() {
+    return keeper.parts;
+  }
+
+  /** Whether the periods are known. */
+  boolean isLoaded() {
+    return keeper.isLoaded();
+  }
+
   /** The periods that overlap a range, ascending. */
   List<TilePeriod> periods(CatalogueState at, TimeRange range) {
     var periods = new ArrayList<>(keeper.periods());

@@ -29,7 +29,7 @@ final class TileKeeper implements TileStore.Maintainer {
   /** A build is a patch if at most one day in this many has changed. */
   private static final int PATCH_SHARE = 4;
 
-  private final TileBuilder.Parts parts;
+  final TileBuilder.Parts parts;
   private final Map<TimeRange, Set<Column>> requests = new ConcurrentHashMap<>();
 
   /** Disjoint. Changed under the lock. */
@@ -49,6 +49,10 @@ final class TileKeeper implements TileStore.Maintainer {
 
   TileKeeper(TileBuilder.Parts parts) {
     this.parts = parts;
+  }
+
+  boolean isLoaded() {
+    return !prefix.isEmpty();
   }
 
   List<TilePeriod> periods() {

@@ -14,7 +14,7 @@ import org.mesohub.statistics.time.Periods;
 final class DatedSeries implements Series {
   private final ValueInput input;
   private final Periods periods;
-  private final ValueSeries byTime;
+  final ValueSeries byTime;
   private @Nullable ValueSeries byDate;
   private long lastDate = Long.MIN_VALUE;
   private long lastStart = Long.MIN_VALUE;

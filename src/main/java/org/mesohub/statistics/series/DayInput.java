@@ -1,6 +1,7 @@
 package org.mesohub.statistics.series;
 
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,8 +14,10 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.DayBlock;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derivation;
 import org.mesohub.statistics.StatisticsRequest;
@@ -23,7 +26,7 @@ import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
 /** All columns of one sensor, from which its {@link DailySummary} is made. */
-final class DayInput implements SeriesInput {
+final class DayInput implements StorableInput {
   final StatisticsRequest request;
 
   /** The element of the summary. */
@@ -43,8 +46,14 @@ final class DayInput implements SeriesInput {
 
   final TableDates dates;
   ColumnVector.@Nullable Texts marks;
+
+  /** By source, its series' name. */
+  final List<String> sourceNames;
+
+  boolean isRecording;
   private final String name;
   private final LoneExtremes lone;
+  private final Map<Long, String> bases = new HashMap<>();
 
   /**
    * @param sensor has its level and number; without a level it includes the heights of a screen
@@ -74,6 +83,7 @@ final class DayInput implements SeriesInput {
                 Comparator.comparingDouble((QuantityCells one) -> source(one.column()).distance())
                     .thenComparingInt(one -> -one.column().intervalSeconds()))
             .toList();
+    this.sourceNames = cells.stream().map(one -> VariableNames.of(one.column())).toList();
     this.sources = cells.stream().map(one -> source(one.column())).toList();
   }
 
@@ -111,9 +121,13 @@ final class DayInput implements SeriesInput {
 
   /** The series of some {@link DailySummary.Value#sources}. */
   String names(long bits) {
+    return bases.computeIfAbsent(bits, this::join);
+  }
+
+  private String join(long bits) {
     return IntStream.range(0, cells.size())
         .filter(source -> (bits >>> source & 1) != 0)
-        .mapToObj(source -> VariableNames.of(cells.get(source).column()))
+        .mapToObj(sourceNames::get)
         .sorted()
         .collect(Collectors.joining(" "));
   }
@@ -152,8 +166,7 @@ final class DayInput implements SeriesInput {
         || Stream.concat(Stream.of(daily.meaning(column)), lone.target(column).stream())
             .filter(daily::matches)
             .map(VariableNames::of)
-            .anyMatch(
-                own -> cells.stream().anyMatch(one -> VariableNames.of(one.column()).equals(own)));
+            .anyMatch(sourceNames::contains);
   }
 
   @Override
@@ -162,5 +175,33 @@ final class DayInput implements SeriesInput {
         cells.stream().anyMatch(one -> one.unitOfFirst(from, to) != null)
             || (plain != null && plain.open(from, to, periods, store) != null);
     return hasValues ? new DaySeries(this, periods.get(), store) : null;
+  }
+
+  @Override
+  public boolean isStorable() {
+    return plain == null && !lone.lacksMean && cells.size() <= DayRecords.SOURCES_MAX;
+  }
+
+  @Override
+  public void startRecording() {
+    isRecording = true;
+  }
+
+  @Override
+  public @Nullable DayBlock block(Series series) {
+    return ((DaySeries) series).block();
+  }
+
+  @Override
+  public boolean accepts(@Nullable Series series, DayBlock block, TimeRange days, Periods periods) {
+    return series == null || ((DaySeries) series).hasUnitsOf(block);
+  }
+
+  @Override
+  public Series skip(
+      @Nullable Series series, DayBlock block, TimeRange days, Periods periods, PeriodStore store) {
+    DaySeries own = series == null ? new DaySeries(this, periods, store) : (DaySeries) series;
+    own.skip(block, days);
+    return own;
   }
 }

@@ -1,14 +1,21 @@
 package org.mesohub.statistics.series;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
+import org.mesohub.query.DayBlock;
+import org.mesohub.query.DaySet;
 import org.mesohub.query.derived.Derived;
+import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.series.DailySummary.Value;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
@@ -26,6 +33,14 @@ final class DaySeries implements Series {
   /** By source, the unit of its first value. */
   private final @Nullable String[] units;
 
+  /** While a block is recorded: by source, the days with values. */
+  private final List<DaySet> recorded;
+
+  private boolean hasMixedUnits;
+
+  /** The days that start earlier are logged, since some of their rows were skipped. */
+  private long storedUntil = Long.MIN_VALUE;
+
   private @Nullable Series plain;
   private @Nullable DayStatistics statistics;
 
@@ -36,6 +51,8 @@ final class DaySeries implements Series {
     this.log = store.new Log();
     this.summary = new DailySummary(input.sources, input.daily, periods, input.request.cadence());
     this.units = new String[input.cells.size()];
+    this.recorded =
+        Stream.generate(DaySet::new).limit(input.isRecording ? units.length : 0).toList();
   }
 
   @Override
@@ -65,8 +82,13 @@ final class DaySeries implements Series {
     Units.Conversion conversion = Units.conversion(unit, input.unit);
     Trace trace = Trace.of(input.daily.variable(), unit);
     boolean isDaily = input.sources.get(source).isDaily();
+    DaySet days = input.isRecording ? recorded.get(source) : null;
+    hasMixedUnits |= days != null && input.cells.get(source).hasOtherUnit(unit, from, to);
     for (int row = from; row < to; row++) {
       if (cells.isPresent(row)) {
+        if (days != null) {
+          days.add(times[row]);
+        }
         double value = QuantityCells.value(cells, row);
         long time = isDaily ? input.dates.summaryTime(row, times[row], periods) : times[row];
         DailySummary.LocalDay day =
@@ -93,6 +115,9 @@ final class DaySeries implements Series {
   }
 
   private void log(DailySummary.LocalDay day) {
+    if (day.range.fromMicros() < storedUntil) {
+      return;
+    }
     String element = input.daily.element();
     Value low = element.equals("mean") ? day.mean() : day.extreme(element.equals("max") ? 1 : -1);
     Value high = element.equals("midrange") ? day.extreme(1) : low;
@@ -104,6 +129,51 @@ final class DaySeries implements Series {
     if (low.isKnown() || high.isKnown() || mean.isKnown()) {
       log.append(DayStatistics.record(day.range, day.isDerived, low, high, mean));
     }
+  }
+
+  /**
+   * Its texts are the name and the unit of each source. Values are rounded to the first unit of a
+   * read, so there is no block of several.
+   */
+  @Nullable DayBlock block() {
+    var texts = new ArrayList<String>();
+    for (int source = 0; source < units.length; source++) {
+      texts.add(units[source] == null ? "" : input.sourceNames.get(source));
+      texts.add(Objects.requireNonNullElse(units[source], ""));
+    }
+    List<long[]> days = recorded.stream().map(DaySet::column).toList();
+    return hasMixedUnits
+        ? null
+        : new DayRecords(log.read()).pack(texts, days, input.daily.hasBothExtremes());
+  }
+
+  boolean hasUnitsOf(DayBlock block) {
+    for (int i = 0; i < block.texts().size(); i += 2) {
+      int source = input.sourceNames.indexOf(block.texts().get(i));
+      String unit = source < 0 ? null : units[source];
+      if (unit != null && !unit.equals(block.texts().get(i + 1))) {
+        return false;
+      }
+    }
+    return true;
+  }
+
+  /** Takes from a block every day that depends on the skipped rows. */
+  void skip(DayBlock block, TimeRange rows) {
+    summary.finish(rows.fromMicros(), this::log);
+    long[][] days = block.first(block.texts().size() / 2);
+    var bits = new long[days.length];
+    for (int i = 0; i < bits.length; i++) {
+      int source = input.sourceNames.indexOf(block.texts().get(2 * i));
+      bits[i] = source < 0 ? 0 : 1L << source;
+      if (source >= 0 && DaySet.overlaps(days[i], rows)) {
+        units[source] = block.texts().get(2 * i + 1);
+      }
+    }
+    long margin = StatisticsRequest.DAY_MARGIN;
+    var affected = new TimeRange(rows.fromMicros() - margin, rows.toMicros() + margin);
+    log.append(DayRecords.entry(block, affected, storedUntil, bits));
+    storedUntil = affected.toMicros();
   }
 
   @Override
@@ -147,6 +217,7 @@ final class DaySeries implements Series {
 
   @Override
   public Supplier<@Nullable PeriodResult> finish() {
-    return Objects.requireNonNull(statistics).of(log.read(), plain == null ? null : plain.finish());
+    return Objects.requireNonNull(statistics)
+        .of(new DayRecords(log.read()), plain == null ? null : plain.finish());
   }
 }

@@ -1,9 +1,6 @@
 package org.mesohub.statistics.series;
 
 import java.util.Arrays;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
@@ -31,12 +28,26 @@ final class DayStatistics {
   private final double heatingBase;
   private final double growingBase;
   private final double cap;
-  private final Map<Long, String> bases = new HashMap<>();
+
+  private final Statistic[] statistics;
+  private final boolean hasDegreeDays;
+  private final boolean hasRuns;
+  private final LongestRun run = new LongestRun();
+
+  /** Whether the low, or the high, of an incomplete day counts. */
+  private final boolean isLow;
+
+  private final boolean isHigh;
   private @Nullable Summary ahead;
 
   DayStatistics(DayInput input, Periods periods, String unit) {
     this.input = input;
     this.periods = periods;
+    this.statistics = input.request.computed().toArray(Statistic[]::new);
+    this.hasDegreeDays = input.request.has(Measure::isDegreeDays);
+    this.hasRuns = input.request.has(Measure::isRun);
+    this.isLow = input.daily.hasBothExtremes() || input.daily.element().equals("min");
+    this.isHigh = input.daily.hasBothExtremes() || input.daily.element().equals("max");
     this.conversion =
         Units.conversion(input.unit, Units.convertible(input.unit, unit) ? unit : input.unit);
     this.heatingBase = input.request.base(Measure.HDD).in(unit, DegreeDays.BASE_MAX);
@@ -111,15 +122,18 @@ final class DayStatistics {
 
   private final class Totals {
     private final TimeRange period;
-    private final List<Statistic> statistics = input.request.computed();
-    private final double[] sums = new double[statistics.size()];
-    private final int[] counts = new int[statistics.size()];
-    private final LongestRun run = new LongestRun();
-    private Value low = Value.NONE;
-    private Value high = Value.NONE;
+
+    private final double[] sums = new double[statistics.length];
+    private final int[] counts = new int[statistics.length];
+
+    private double low = Double.NaN;
+    private double high = Double.NaN;
+    private long lowTime;
+    private long highTime;
     private long first = Long.MAX_VALUE;
     private long last;
-    private TimeRange bounds = new TimeRange(Long.MAX_VALUE, Long.MAX_VALUE);
+    private long start = Long.MAX_VALUE;
+    private long end = Long.MAX_VALUE;
     private long sources;
     private double covered;
     private long daysMicros;
@@ -128,6 +142,9 @@ final class DayStatistics {
 
     Totals(TimeRange period) {
       this.period = period;
+      if (hasRuns) {
+        run.clear();
+      }
     }
 
     void add(Summary day) {
@@ -137,15 +154,19 @@ final class DayStatistics {
       double least = complete(own, LOW);
       double greatest = complete(own, HIGH);
       double mean = complete(own, MEAN);
-      boolean isPair = input.daily.hasBothExtremes();
-      String element = input.daily.element();
-      double min = isPair || element.equals("min") ? lowest : least;
-      double max = isPair || element.equals("max") ? highest : greatest;
-      low = low.with(new Value(min, day.first(), 0, 0), -1);
-      high = high.with(new Value(max, day.last(), 0, 0), 1);
+      double min = isLow ? lowest : least;
+      double max = isHigh ? highest : greatest;
+      if (Double.isNaN(low) || min < low) {
+        low = min;
+        lowTime = day.first();
+      }
+      if (Double.isNaN(high) || max > high) {
+        high = max;
+        highTime = day.last();
+      }
       for (int i = 0; i < sums.length; i++) {
         double term =
-            switch (statistics.get(i).measure()) {
+            switch (statistics[i].measure()) {
               case MEAN -> mean;
               case MEAN_MIN -> least;
               case MEAN_MAX -> greatest;
@@ -160,21 +181,22 @@ final class DayStatistics {
           counts[i]++;
         }
       }
-      boolean needsMean = input.request.has(Measure::isDegreeDays);
+
       double ofMean = Double.isNaN(mean) ? 0 : own[MEAN + 1];
       covered +=
           (double) Micros.length(day.period())
-              * (needsMean ? ofMean : (own[LOW + 1] + own[HIGH + 1]) / 2);
+              * (hasDegreeDays ? ofMean : (own[LOW + 1] + own[HIGH + 1]) / 2);
       isIncomplete |= Double.isNaN(input.plain == null ? least + greatest : mean);
       daysMicros += Micros.length(day.period());
       isDerived |= day.derived();
       sources |= day.timing()[0];
       first = Math.min(first, Math.min(day.first(), day.last()));
       last = Math.max(day.first(), day.last());
-      bounds =
-          new TimeRange(
-              Math.min(bounds.fromMicros(), day.period().fromMicros()), day.period().toMicros());
-      run.addAmount(day.period().fromMicros(), day.period().toMicros());
+      start = Math.min(start, day.period().fromMicros());
+      end = day.period().toMicros();
+      if (hasRuns) {
+        run.addAmount(day.period().fromMicros(), day.period().toMicros());
+      }
     }
 
     private double complete(double[] day, int at) {
@@ -182,16 +204,16 @@ final class DayStatistics {
     }
 
     private double value(int i) {
-      Statistic statistic = statistics.get(i);
-      if (statistic.isParameter()) {
+      Statistic statistic = statistics[i];
+      if (hasDegreeDays && statistic.isParameter()) {
         double base = statistic.measure() == Measure.GDD ? growingBase : heatingBase;
         return statistic.name().endsWith(Statistic.CAP) ? cap : base;
       }
       return switch (statistic.measure()) {
-        case MIN -> low.number();
-        case MAX -> high.number();
-        case MIN_TIME -> low.isKnown() ? (double) low.time() : Double.NaN;
-        case MAX_TIME -> high.isKnown() ? (double) high.time() : Double.NaN;
+        case MIN -> low;
+        case MAX -> high;
+        case MIN_TIME -> Double.isNaN(low) ? Double.NaN : (double) lowTime;
+        case MAX_TIME -> Double.isNaN(high) ? Double.NaN : (double) highTime;
         case FIRST_TIME -> (double) first;
         case LAST_TIME -> (double) last;
         case RUN_START -> (double) run.start();
@@ -202,20 +224,21 @@ final class DayStatistics {
     }
 
     private boolean lacksDays(TimeRange closed) {
-      return covered > 0
-          && daysMicros + Micros.DAY / 2 < periods.elapsed(closed, bounds.toMicros(), 0);
+      return covered > 0 && daysMicros + Micros.DAY / 2 < periods.elapsed(closed, end, 0);
     }
 
     PeriodResult result() {
       var values = new double[sums.length];
-      Arrays.setAll(values, i -> Digits.round(value(i)));
-      TimeRange closed = periods.closed(period, bounds.fromMicros(), bounds.toMicros());
-      isIncomplete |= input.request.has(Measure::isDegreeDays) && lacksDays(closed);
-      String basis = bases.computeIfAbsent(sources, input::names);
+      for (int i = 0; i < values.length; i++) {
+        values[i] = Digits.round(value(i));
+      }
+      TimeRange closed = periods.closed(period, start, end);
+      isIncomplete |= hasDegreeDays && lacksDays(closed);
+      String basis = input.names(sources);
       return new PeriodResult(
           closed,
           values,
-          Digits.share(covered / periods.elapsed(closed, bounds.toMicros(), 0)),
+          Digits.share(covered / periods.elapsed(closed, end, 0)),
           marked(isDerived ? basis + " derived" : basis));
     }
 
@@ -223,8 +246,7 @@ final class DayStatistics {
       isIncomplete |= lacksDays(plain.period());
       double[] values = plain.values();
       Arrays.setAll(
-          values,
-          i -> statistics.get(i).measure().isDegreeDays() ? Digits.round(value(i)) : values[i]);
+          values, i -> statistics[i].measure().isDegreeDays() ? Digits.round(value(i)) : values[i]);
       double coverage =
           isIncomplete && covered > 0
               ? Math.min(plain.coverage(), result().coverage())
@@ -233,6 +255,9 @@ final class DayStatistics {
     }
 
     private String marked(String basis) {
+      if (!isIncomplete && (sources & DailySummary.SPARSE) == 0) {
+        return basis;
+      }
       String sparse = (sources & DailySummary.SPARSE) == 0 ? "" : " sparse_samples";
       return (basis + sparse + (isIncomplete ? " incomplete" : "")).strip();
     }

@@ -31,6 +31,9 @@ final class LoneExtremes {
   /** What the header means to the subject, followed by the columns to which values are moved. */
   final List<Column> columns;
 
+  /** Whether a column stays only because the header lacks its mean. */
+  boolean lacksMean;
+
   private final Map<Column, Move> moves = new LinkedHashMap<>();
 
   LoneExtremes(List<Column> header, Subject subject) {
@@ -59,6 +62,8 @@ final class LoneExtremes {
                     .filter(i -> isRival.test(meant.get(i)))
                     .boxed()
                     .toList()));
+      } else {
+        lacksMean = true;
       }
     }
     this.columns = Stream.concat(meant.stream(), moves.values().stream().map(Move::to)).toList();

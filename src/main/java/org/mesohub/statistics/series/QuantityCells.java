@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -97,6 +98,13 @@ final class QuantityCells {
       }
     }
     return unit;
+  }
+
+  /** Whether some rows have a value that is not stored in a unit. */
+  boolean hasOtherUnit(String unit, int from, int to) {
+    return positions.stream()
+        .filter(position -> !header.get(position).unit().equals(unit))
+        .anyMatch(at -> IntStream.range(from, to).anyMatch(batch.columns().get(at)::isPresent));
   }
 
   /** The cells in a unit; those stored in it keep their digits. */

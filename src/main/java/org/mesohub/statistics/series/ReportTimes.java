@@ -68,6 +68,17 @@ final class ReportTimes {
     }
   }
 
+  /** Adds times at equal steps, to a series without a {@link LongestRun}. */
+  void add(long start, long step, int values) {
+    add(start);
+    if (values > 1) {
+      add(start + step);
+      count += values - 2;
+      repeats += values - 2;
+      last += step * (values - 2);
+    }
+  }
+
   /** For a series that needs neither coverage nor runs. */
   void addWithoutGaps(Samples samples) {
     if (samples.from < samples.to) {

@@ -57,6 +57,12 @@ final class Scalars {
     count += samples.to - samples.from;
   }
 
+  /** Adds some values by their sum alone. */
+  void addSum(int values, long unscaled, int scale) {
+    exact.merge(0, values, unscaled, scale, null);
+    count += values;
+  }
+
   private void addMoments(double[] values, int from, int to) {
     double first = count == 0 ? measured(values[from]) : origin;
     double sum = deviations;

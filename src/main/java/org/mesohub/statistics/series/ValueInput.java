@@ -15,8 +15,10 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.DayBlock;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derivation;
 import org.mesohub.query.derived.Derived;
@@ -26,7 +28,7 @@ import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
 /** One quantity, with the companion of its subject and the marks of derived values. */
-final class ValueInput implements SeriesInput {
+final class ValueInput implements StorableInput {
   private static final Pattern MAXIMA = Pattern.compile(".*_(maximum|of_gust)|peak_wind_speed");
 
   final StatisticsRequest request;
@@ -51,6 +53,7 @@ final class ValueInput implements SeriesInput {
   private final List<QuantityCells> companions;
 
   private final int marksPosition;
+  private boolean isRecording;
   private long[] scratchTimes = {};
   private ColumnVector.@Nullable Texts marks;
 
@@ -195,6 +198,9 @@ final class ValueInput implements SeriesInput {
       return null;
     }
     Periods own = periods.get();
+    if (isRecording) {
+      return new SampleRuns(this, stored, own);
+    }
     var byTime = new ValueSeries(this, stored, own, store.new Log(), false);
 
     return cells.column().intervalSeconds() == 0
@@ -256,5 +262,51 @@ final class ValueInput implements SeriesInput {
     }
     ColumnVector.Decimals speeds = companions.get(0).in(companions.get(0).column().unit());
     return IntStream.range(from, to).anyMatch(row -> QuantityCells.value(speeds, row) == 0);
+  }
+
+  @Override
+  public boolean isStorable() {
+    return !lone.lacksMean
+        && request.hasWholeDays()
+        && !plan(cells.column().unit()).needsWind
+        && !request.computes(one -> !SampleRuns.MEASURES.contains(one));
+  }
+
+  @Override
+  public void startRecording() {
+    isRecording = true;
+  }
+
+  @Override
+  public @Nullable DayBlock block(Series series) {
+    return ((SampleRuns) series).block();
+  }
+
+  /** Runs must show that a series which may be a daily table is none. */
+  @Override
+  public boolean accepts(@Nullable Series series, DayBlock block, TimeRange days, Periods periods) {
+    String unit = block.texts().get(0);
+    if (series instanceof ValueSeries values) {
+      return unit.equals(values.storedUnit());
+    }
+    long[][] runs = block.first(SampleRuns.COUNT + 1);
+    return (series instanceof DatedSeries dated
+            ? unit.equals(dated.byTime.storedUnit())
+            : Units.convertible(unit, cells.column().unit()))
+        && IntStream.range(0, runs[0].length)
+            .anyMatch(
+                i -> days.contains(runs[SampleRuns.FIRST][i]) && runs[SampleRuns.COUNT][i] > 1);
+  }
+
+  @Override
+  public Series skip(
+      @Nullable Series series, DayBlock block, TimeRange days, Periods periods, PeriodStore store) {
+    Series timed = series instanceof DatedSeries dated ? dated.byTime : series;
+    ValueSeries own =
+        timed == null
+            ? new ValueSeries(this, block.texts().get(0), periods, store.new Log(), false)
+            : (ValueSeries) timed;
+    own.addRuns(block.unpack().integers(), days);
+    return own;
   }
 }

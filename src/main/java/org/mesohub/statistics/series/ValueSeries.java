@@ -165,6 +165,32 @@ final class ValueSeries implements Series {
     }
   }
 
+  /** Adds those of some {@link SampleRuns} that start in a part of the range. */
+  void addRuns(long[][] runs, TimeRange within) {
+    for (int i = 0; i < runs[0].length; i++) {
+      long first = runs[SampleRuns.FIRST][i];
+      if (!within.contains(first)) {
+        continue;
+      }
+      if (first - plan.shift >= period.toMicros()) {
+        close();
+        period = periods.at(first - plan.shift);
+      }
+      long step = runs[SampleRuns.STEP][i];
+      int count = (int) runs[SampleRuns.COUNT][i];
+      byte scale = (byte) runs[SampleRuns.SCALE][i];
+      double min = Samples.toDouble(runs[SampleRuns.MIN][i], scale);
+      double max = Samples.toDouble(runs[SampleRuns.MAX][i], scale);
+      times.add(first, step, count);
+      scalars.addSum(count, runs[SampleRuns.SUM][i], scale);
+      scalars.addExtremes(first + step * runs[SampleRuns.MIN_POSITION][i], min, Double.NaN);
+      scalars.addExtremes(first + step * runs[SampleRuns.MAX_POSITION][i], Double.NaN, max);
+      if (days != null) {
+        days.add(first - plan.shift, min, max, count);
+      }
+    }
+  }
+
   private void addMargin(long[] time, ColumnVector.Decimals cells, int from, int to) {
     for (int row = from; row < to; row++) {
       if (cells.isPresent(row)) {

@@ -2,6 +2,7 @@ package org.mesohub.node.model;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -11,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.mesohub.Seeds;
 
 /**
  * Applies drawn sequences of {@link Operations} to four clusters and to an oracle, and compares
@@ -93,6 +95,16 @@ class ModelIT {
                 4 stop-copy network=11 of=owner;
                 5 revert step=2;
                 6 ask id=11/B from=1 to=5 copy=auto at=partner only=grpc-rows|v2-metadata|overview-all"""));
+  }
+
+  @Tag("long")
+  @Test
+  void stored_daily_summaries_give_the_answers_of_rows() throws Exception {
+    for (long seed = 0; seed < Seeds.count(1, 10); seed++) {
+      try (var archive = new Archive(Files.createDirectory(folder.resolve("seed-" + seed)), seed)) {
+        archive.verify();
+      }
+    }
   }
 
   static LongStream seeds() {

@@ -1,0 +1,203 @@
+package org.mesohub.node.model;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.io.RandomAccessFile;
+import java.net.http.HttpClient;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.mesohub.node.Federation;
+import org.mesohub.node.HttpProbe;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.node.RecoveryRig;
+
+/**
+ * A drawn record that is long enough for stored daily summaries, at a node that keeps them and at
+ * one that computes every answer from rows.
+ */
+final class Archive implements AutoCloseable {
+  /** The days include a clock change and the bound of two periods of tiles, 2019-01-24. */
+  private static final LocalDate START = LocalDate.parse("2018-12-05");
+
+  private static final String NAME = "archive";
+  private static final int DAYS = 120;
+  private static final int STATIONS = 14;
+  private static final String SAMPLE = "air_temperature[Cel]";
+  private static final String RAIN = "lwe_thickness_of_precipitation_amount[mm]/3600s";
+  private static final List<String> COLUMNS =
+      List.of(
+          SAMPLE + "," + RAIN + ",wind_speed[m/s],wind_speed_of_gust[m/s]",
+          SAMPLE + ",air_temperature_maximum[Cel]/3600s,air_temperature_minimum[Cel]/3600s," + RAIN,
+          "air_temperature[degF],air_temperature_maximum[Cel]/21600s",
+          SAMPLE + "/3600s,air_temperature_minimum[Cel]/86400s",
+          RAIN);
+  private static final List<String> QUESTIONS =
+      List.of(
+          "/indices.csv?index=TX,TN,TM,RR,wind_speed,max(wind_speed_of_gust.max)&every=day",
+          "/stats.csv?var=daily_temperature&stat=min,min_time,max,max_time,hdd&every=week",
+          "/stats.csv?var=air_temperature&stat=mean,mean_min,count&every=month&normals=true",
+          "/stats.csv?var=air_temperature,precipitation&stat=mean,sum,last_time&units=english",
+          "/stats.csv?var=air_temperature&stat=max,max_time&zone=America/Denver&day-starts=07:00&qc=keep");
+
+  private final Path folder;
+  private final Random random;
+  private final Federation stored;
+  private final Federation plain;
+  private final HttpClient http = HttpClient.newHttpClient();
+  private int puts;
+
+  Archive(Path folder, long seed) throws IOException {
+    this.folder = folder;
+    this.random = new Random(seed);
+    this.stored = new Federation(Files.createDirectory(folder.resolve("stored")), List.of(NAME));
+    this.plain = new Federation(Files.createDirectory(folder.resolve("plain")), List.of(NAME));
+  }
+
+  void verify() throws Exception {
+    stored.start(NAME, "");
+    plain.start(NAME, "cache: {tiles: 0 B}\n");
+    for (int station = 0; station < STATIONS; station++) {
+      put(station, COLUMNS.get(station % COLUMNS.size()), station, DAYS - station);
+    }
+    run("station set n0/S0 --time-zone America/Denver");
+    run("station set n1/S0 --lat 27 --lon 85");
+    get(stored, QUESTIONS.get(QUESTIONS.size() - 1));
+    compareWhenBuilt();
+
+    var changes =
+        new ArrayList<Runnable>(
+            List.of(
+                () -> put(random.nextInt(STATIONS), SAMPLE, random.nextInt(DAYS), 2),
+                () -> put(2, SAMPLE, random.nextInt(DAYS), 9),
+                () -> put(5, "relative_humidity[%]", random.nextInt(DAYS), 3),
+                () -> run("delete --yes -s n1/S0" + period()),
+                () -> run("flag -v all --as bad --reason test -s n0/S3" + period()),
+                () ->
+                    run(
+                        "adjust -v air_temperature --offset=1Cel --reason test -s n0/S5"
+                            + period()),
+                () -> run("station set n1/S1 --time-zone Asia/Kathmandu"),
+                () -> run("station rename n1/S5 S2")));
+    Collections.shuffle(changes, random);
+    for (Runnable change : changes) {
+      change.run();
+      compare(QUESTIONS.get(0));
+      compare(QUESTIONS.get(random.nextInt(QUESTIONS.size())) + selection());
+    }
+    stored.at(NAME).compact();
+    stored.start(NAME, "");
+    compareWhenBuilt();
+
+    damageFiles();
+    QUESTIONS.forEach(this::compare);
+  }
+
+  /** Hourly rows with gaps and impossible values. Two networks share their ids. */
+  private void put(int station, String columns, int firstDay, int days) {
+    var csv = new StringBuilder("network,station,time," + columns + "\n");
+    String[] labels = columns.split(",", -1);
+    for (int hour = 0;
+        hour < 24 * days;
+        hour += random.nextInt(400) == 0 ? 1 + random.nextInt(60) : 1) {
+      csv.append("n" + station % 2 + ",S" + station / 2 + ",");
+      csv.append(START.plusDays(firstDay).atStartOfDay(ZoneOffset.UTC).plusHours(hour).toInstant());
+      for (String label : labels) {
+        int every = label.endsWith("/86400s") ? 24 : label.endsWith("/21600s") ? 6 : 1;
+        int tenths = label.equals(RAIN) && random.nextInt(12) > 0 ? 0 : random.nextInt(300);
+        boolean isAbsent = (hour + 18) % every != 0 || random.nextInt(60) == 0;
+        csv.append(',')
+            .append(isAbsent ? "" : random.nextInt(500) == 0 ? "777" : "" + tenths / 10.0);
+      }
+      csv.append('\n');
+    }
+    puts++;
+    for (Federation node : List.of(plain, stored)) {
+      node.at(NAME).putFrom("file-" + puts, csv.toString().getBytes(UTF_8));
+    }
+  }
+
+  private String period() {
+    LocalDate from = START.plusDays(STATIONS + random.nextInt(DAYS - 2 * STATIONS));
+    return " --from " + from + "T05:00Z --to " + from.plusDays(4) + "T00:00Z";
+  }
+
+  private String selection() {
+    String keys =
+        List.of("", "&network=n1", "&station=S0,S5", "&station=n0/S3").get(random.nextInt(4));
+    return keys
+        + "&from="
+        + START.plusDays(random.nextInt(40))
+        + "&to="
+        + START.plusDays(DAYS - random.nextInt(40));
+  }
+
+  private void run(String command) {
+    for (Federation node : List.of(plain, stored)) {
+      RecoveryRig.run(node.at(NAME), command.split(" ", -1)).succeeded();
+    }
+  }
+
+  private void compareWhenBuilt() throws InterruptedException {
+    for (String question : QUESTIONS) {
+      awaitSummaries(question);
+      compare(question);
+      compare(question + selection());
+    }
+    String report = "/report.json?station=n0/S0&year=2019";
+    awaitSummaries(report);
+    compare(report);
+  }
+
+  private void awaitSummaries(String path) throws InterruptedException {
+    NodeFixture.eventually(
+        path,
+        () ->
+            assertThat(get(stored, path).header("server-timing"))
+                .containsPattern("summaries;desc=\"1\\d\\d days"));
+  }
+
+  /** Parquet includes the sources, the removed values and the notices. */
+  private void compare(String path) {
+    String parquet = path.replace(".csv", ".parquet");
+    String actual = get(stored, parquet).text();
+    String expected = get(plain, parquet).text();
+    assertThat(get(stored, path).text().lines().toList())
+        .as(path)
+        .containsExactlyElementsOf(get(plain, path).text().lines().toList());
+    assertThat(expected).containsAnyOf("file-");
+    assertThat(actual).as(parquet).isEqualTo(expected);
+  }
+
+  private HttpProbe.Reply get(Federation node, String path) {
+    return new HttpProbe(node.at(NAME).port(), http)
+        .get(path, "Cache-Control", "no-cache")
+        .expect(200);
+  }
+
+  private void damageFiles() throws IOException {
+    try (var files =
+        Files.newDirectoryStream(folder.resolve("stored/" + NAME + "/tiles"), "*.keys")) {
+      for (Path file : files) {
+        try (var out = new RandomAccessFile(file.toFile(), "rw")) {
+          out.seek((long) (random.nextDouble() * (double) out.length()));
+          out.writeInt(random.nextInt());
+        }
+      }
+    }
+  }
+
+  @Override
+  public void close() {
+    try (stored) {
+      plain.close();
+    }
+  }
+}
