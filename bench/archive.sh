@@ -1,10 +1,15 @@
 #!/usr/bin/env bash
 # Measures first and warm times of archive queries in Mesohub, DuckDB and ClickHouse on the same rows, checks that the responses agree,
-# and writes bench/out/archive-NAME.md. Exits with 1 if they differ. Needs Node.js and npm.
+# and writes bench/out/archive-NAME.md. Exits with 1 if they differ, or if archive/options.mjs lacks an option or route of the node.
+# Needs Node.js and npm.
 #   bench/archive.sh [FOLDER]   FOLDER holds yearly files of INMET's automatic stations; the default is the sample in the shared data
 # Environment:
 #   DATA (inmet); decade and month are generated       SCALE (1); 10 for ten times the rows
-#   QUESTIONS (36) random ones, from SEED (1)          WARMUP (2) runs of each after the first, and RUNS (5) timed ones
+#   QUESTIONS: random ones, from SEED (1); by default one round, which has every option
+#   WARMUP (2) runs of each after the first, and RUNS (5) timed ones; fewer of long ones
+#   REUSE (0): 1 keeps the peers' results if their questions are unchanged
+#   ONLY: files times just the loads from single files and from CSV; peers stops before Mesohub's queries
+#   PORT of the node; by default a free one
 #   HEAP (2g) of the node                              JAR: another jar of the product
 #   PEERS (duckdb clickhouse)                          FILES (1 at scale 1): 0 skips the load from single files
 #   LIVE (1): 0 skips the queries beside a feed        INDICES (1 at scale 1): 0 skips the climate indices
@@ -13,11 +18,12 @@ set -euo pipefail
 folder=${1:+$(realpath "$1")}
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 export MESOHUB_JAR=${JAR:-$PWD/target/mesohub.jar}
-data=${DATA:-inmet} scale=${SCALE:-1} peers=${PEERS-duckdb clickhouse}
+data=${DATA:-inmet} scale=${SCALE:-1}
+read -ra peers <<<"${PEERS-duckdb clickhouse}"
 name=$data${folder:+-$(basename "$folder")}-x$scale
 packages=$PWD/bench/out/archive/packages
 work=$PWD/bench/out/archive/$name
-export RUNS=${RUNS:-5} WARMUP=${WARMUP:-2} QUESTIONS=${QUESTIONS:-36} SEED=${SEED:-1} XDG_CACHE_HOME=$work/cache
+export RUNS=${RUNS:-5} WARMUP=${WARMUP:-2} QUESTIONS=${QUESTIONS:-} SEED=${SEED:-1} XDG_CACHE_HOME=$work/cache
 IDLE_SECONDS=20
 
 # Larger data sets are made in parts, which bounds the disk space of the text files.
@@ -98,18 +104,31 @@ load_csv() {
   start_node "$work/mesohub"
   timed "$work/mesohub/load.ms" mesohub put -q --timeout 60m "${options[@]}" "$work/csv"/* >/dev/null
   timed "$work/mesohub/prepared.ms" await_preparation
-  measure facts mesohub
   curl -fs -H 'content-type: application/json' -d '{}' "http://$MESOHUB_NODE/mesohub.v1.ObservationService/Status" >"$work/mesohub/status.json"
   stop_node
+}
+
+# The store may have been loaded by another build, whose derived files this one replaces.
+prepare() {
+  start_node "$work/mesohub"
+  await_preparation
+  measure facts mesohub
+  stop_node
+}
+
+time_put() { # name of the result, files
+  rm -rf "$work/scratch" && mkdir "$work/scratch"
+  start_node "$work/scratch"
+  timed "$work/$1.ms" mesohub put -q --timeout 60m "${options[@]}" "${@:2}" >/dev/null
+  stop_node
+  rm -r "$work/scratch"
 }
 
 load_files() {
   local files
   mapfile -d '' files < <(list_files)
-  rm -rf "$work/scratch" && mkdir "$work/scratch"
-  start_node "$work/scratch"
-  timed "$work/files.ms" mesohub put -q "${options[@]}" "${files[@]}" >/dev/null
-  stop_node
+  time_put csv "$work/csv"/*
+  time_put files "${files[@]}"
 }
 
 # The median of five runs, after one that creates the launcher's class archive.
@@ -135,7 +154,7 @@ time_long_record() {
 }
 
 [ -f "$MESOHUB_JAR" ] || mvn -q -Pfast package -DskipTests
-MESOHUB_NODE=127.0.0.1:$(java bench/FreePort.java)
+MESOHUB_NODE=127.0.0.1:${PORT:-$(java bench/FreePort.java)}
 export MESOHUB_NODE
 install_package @duckdb/node-api 2.0.0-r.1
 install_package chdb 3.4.0
@@ -144,15 +163,21 @@ if [ ! -d "$work/csv" ]; then
   for ((part = 0; part < parts; part++)); do make_part "$part"; done
   mv "$work/csv.tmp" "$work/csv"
 fi
+if [ "${ONLY:-}" = files ]; then
+  load_files
+  echo "load from the files: $(cat "$work/files.ms") ms; from CSV: $(cat "$work/csv.ms") ms"
+  exit
+fi
 [ "${FILES:-$((scale == 1))}" = 0 ] || [ -f "$work/files.ms" ] || load_files
 [ -s "$work/mesohub/status.json" ] || load_csv
+prepare
 
-rm -rf "$work/results" "$work/scratch"
-for system in $peers; do
+rm -rf "$work/results"/{mesohub*,*.ms,live.json,indices.json} "$work/scratch"
+for system in "${peers[@]}"; do
   [ -f "$work/$system/load.ms" ] || measure load "$system"
   measure query "$system"
 done
-mkdir -p "$work/results"
+[ "${ONLY:-}" != peers ] || exit 0
 cp -a "$work/mesohub" "$work/scratch" # the feed changes the store
 timed "$work/results/start.ms" start_node "$work/scratch"
 sleep "$IDLE_SECONDS"
@@ -164,4 +189,4 @@ indices=${INDICES:-$((scale == 1))}
 stop_node
 rm -r "$work/scratch"
 [ "$indices" = 0 ] || time_long_record
-node bench/archive/report.mjs "$data" "$work" | tee "bench/out/archive-$name.md"
+node bench/archive/report.mjs "$data" "$work" "${peers[@]}" | tee "bench/out/archive-$name.md"

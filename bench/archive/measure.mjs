@@ -1,15 +1,17 @@
 // One step of bench/archive.sh for one system. Times and responses go to WORK/results.
 // node bench/archive/measure.mjs facts|load|query|live|indices|record SYSTEM DATA WORK PACKAGES
-import { mkdirSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { loadavg } from "node:os";
 import { join } from "node:path";
-import { DAY_MS, dataSet, facts, schema } from "./data.mjs";
+import { dataSet, facts, NEEDS, schema } from "./data.mjs";
 import { feed } from "./feed.mjs";
-import { queries } from "./queries.mjs";
+import { queries, untimed } from "./queries.mjs";
+import { years } from "./subject.mjs";
 import { SYSTEMS, Unavailable } from "./systems.mjs";
 
-/** @typedef {{first: number, warm: number} | {error: string}} Timing in milliseconds */
-/** @typedef {{version: string, bytes?: number, load: number, timings: Timing[]} | {unavailable: string}} Result */
+/** @typedef {{first: number, warm: number} | {error: string} | null} Timing in milliseconds; null for a peer if there is no SQL */
+/** @typedef {{version: string, bytes?: number, load: number, timings: Timing[], date: string, reused?: boolean} | {unavailable: string}} Result */
 /** @typedef {import("./systems.mjs").System} System */
 /** @typedef {import("./queries.mjs").Query} Query */
 
@@ -19,13 +21,16 @@ const results = join(work, "results");
 const node = `http://${process.env.MESOHUB_NODE}`;
 
 /** Short queries are repeated for at least this long: in the warm-up, and when they count. */
-const WARMUP_MS = 600;
-const TIMED_MS = 300;
+const WARMUP_MS = 150;
+const TIMED_MS = 100;
+
+/** Long queries are not repeated further after this long, in each of the two. One whose first run took longer has no warm-up. */
+const REPEATED_MS_MAX = 500;
 
 const QUIET_SECONDS = 20;
 const LIVE_SECONDS = 60;
 
-const median = (/** @type {number[]} */ values) => values.sort((a, b) => a - b)[values.length >> 1];
+const median = (/** @type {number[]} */ values) => values.sort((a, b) => a - b)[(values.length - 1) >> 1];
 
 /** @param {() => Promise<unknown>} run */
 async function duration(run) {
@@ -35,15 +40,17 @@ async function duration(run) {
 }
 
 /**
- * The median duration of at least some runs and milliseconds.
+ * The median duration of at least some runs and milliseconds, or of fewer runs if they are long.
  * @param {() => Promise<unknown>} run
  * @param {number} count
  * @param {number} millis
  */
 async function repeat(run, count, millis) {
   const durations = [];
-  for (const end = performance.now() + millis; durations.length < count || performance.now() < end; ) {
-    durations.push(await duration(run));
+  for (let spent = 0; spent < millis || (durations.length < count && spent < REPEATED_MS_MAX); ) {
+    const last = await duration(run);
+    durations.push(last);
+    spent += last;
   }
   return median(durations);
 }
@@ -57,6 +64,10 @@ async function time(system, list) {
   /** @type {Timing[]} */
   const timings = [];
   for (const [index, query] of list.entries()) {
+    if (system.dialect && !query.sql) {
+      timings.push(null);
+      continue;
+    }
     try {
       const start = performance.now();
       const response = await system.run(query);
@@ -66,14 +77,11 @@ async function time(system, list) {
       timings.push({ error: String(error instanceof Error ? error.message : error).split("\n")[0] });
     }
   }
-  for (const [count, millis] of [
-    [Number(process.env.WARMUP), WARMUP_MS],
-    [Number(process.env.RUNS), TIMED_MS],
-  ]) {
-    for (const [index, timing] of timings.entries()) {
-      if ("first" in timing) timing.warm = await repeat(() => system.run(list[index]), count, millis);
-    }
+  const answered = timings.flatMap((timing, index) => (timing && "first" in timing ? [{ timing, run: () => system.run(list[index]) }] : []));
+  for (const { timing, run } of answered) {
+    if (timing.first < REPEATED_MS_MAX) await repeat(run, Number(process.env.WARMUP), WARMUP_MS);
   }
+  for (const { timing, run } of answered) timing.warm = await repeat(run, Number(process.env.RUNS), TIMED_MS);
   return timings;
 }
 
@@ -105,13 +113,18 @@ const save = (file, value) => writeFileSync(file, JSON.stringify(value));
 async function warm(system, url) {
   const query = { ...queries(dataSet(data, work))[0], url };
   const run = () => system.run(query);
-  await repeat(run, Number(process.env.WARMUP), 10 * WARMUP_MS);
+  await repeat(run, Number(process.env.WARMUP), 40 * WARMUP_MS);
   return repeat(run, Number(process.env.RUNS), TIMED_MS);
 }
 
 /** @type {Record<string, (system: System) => Promise<void>>} */
 const ACTIONS = {
-  facts: async () => save(join(work, "facts.json"), await facts(node)),
+  async facts() {
+    save(join(work, "facts.json"), await facts(node));
+    // Fails before anything is timed if an option has no question.
+    const set = dataSet(data, work);
+    untimed(set, queries(set));
+  },
   async load(system) {
     const millis = await duration(async () => system.load?.(join(work, "csv", "*"), schema(data)));
     writeFileSync(join(folder, "load.ms"), String(Math.round(millis)));
@@ -123,8 +136,16 @@ const ACTIONS = {
     }
   },
   async query(system) {
-    const timings = await time(system, queries(dataSet(data, work)));
-    save(join(results, `${name}.json`), { version: system.version, bytes: system.bytes?.(), load: loadavg()[0], timings });
+    const list = queries(dataSet(data, work));
+    const file = join(results, `${name}.json`);
+    const { dialect, version } = system;
+    const method = [version, process.env.WARMUP, process.env.RUNS, dialect && list.map((query) => query.sql?.(dialect))];
+    const digest = createHash("sha256").update(JSON.stringify(method)).digest("hex");
+    const earlier = dialect && process.env.REUSE === "1" && existsSync(file) ? JSON.parse(readFileSync(file, "utf8")) : {};
+    if (earlier.digest === digest) return save(file, { ...earlier, reused: true });
+    rmSync(file, { force: true });
+    const timings = await time(system, list);
+    save(file, { version, bytes: system.bytes?.(), load: loadavg()[0], timings, date: new Date().toISOString(), digest });
   },
   async live(system) {
     const set = dataSet(data, work);
@@ -135,17 +156,15 @@ const ACTIONS = {
   },
   async indices(system) {
     const set = dataSet(data, work);
-    const year = (/** @type {number} */ millis) => new Date(millis).getUTCFullYear();
-    const base = `${year(set.from)}-${year(set.to - DAY_MS)}`;
     // Percentiles need two years.
-    if (set.to - set.from < 730 * DAY_MS) return;
-    const all = await warm(system, `/indices.csv?index=all&base-period=${base}`);
+    if (!NEEDS.years(set)) return;
+    const all = await warm(system, `/indices.csv?index=all&base-period=${years(set)}`);
     save(join(results, "indices.json"), [all, await warm(system, "/stats.csv?var=air_temperature&stat=mean&every=month")]);
   },
   record: async (system) => save(join(results, "record.ms"), await warm(system, "/indices.csv?index=all")),
 };
 
-if (action === "load") rmSync(folder, { recursive: true, force: true });
+if (action === "load") [folder, join(results, `${name}.json`)].forEach((path) => rmSync(path, { recursive: true, force: true }));
 mkdirSync(folder, { recursive: true });
 mkdirSync(results, { recursive: true });
 try {

@@ -1,15 +1,13 @@
 // Compares the responses of the systems of bench/archive.sh and prints the tables. Exits with 1 if they differ or a query failed.
-// node bench/archive/report.mjs DATA WORK
-import { existsSync, readdirSync, readFileSync, statSync } from "node:fs";
+// node bench/archive/report.mjs DATA WORK PEER...
+import { existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { dataSet } from "./data.mjs";
-import { queries } from "./queries.mjs";
+import { queries, untimed } from "./queries.mjs";
+import { difference, table } from "./responses.mjs";
 
-const [data, work] = process.argv.slice(2);
+const [data, work, ...peerIds] = process.argv.slice(2);
 const NAMES = { mesohub: "Mesohub", duckdb: "DuckDB", clickhouse: "ClickHouse" };
-
-/** Mesohub rounds a converted value to four decimals. */
-const TOLERANCE = 0.00006;
 
 const WORST = 10;
 
@@ -18,36 +16,14 @@ const read = (...path) => (existsSync(join(work, ...path)) ? readFileSync(join(w
 
 const systems = Object.entries(NAMES).map(([id, name]) => {
   /** @type {import("./measure.mjs").Result} */
-  const result = JSON.parse(read("results", `${id}.json`) || '{"unavailable": "not run"}');
+  const result = JSON.parse(["mesohub", ...peerIds].includes(id) ? read("results", `${id}.json`) : '{"unavailable": "not run"}');
   return "unavailable" in result
     ? { id, title: `${name} (${result.unavailable})`, load: NaN, timings: [] }
-    : { id, title: `${name} ${result.version}`.trim(), bytes: result.bytes, load: result.load, timings: result.timings };
+    : { id, title: `${name} ${result.version}`.trim(), bytes: result.bytes, load: result.load, timings: result.timings, reused: result.reused && result.date };
 });
 
 const number = (/** @type {number} */ value) =>
   Number.isFinite(value) ? value.toLocaleString("en-US", { maximumFractionDigits: value < 30 ? 1 : 0 }) : "";
-
-/**
- * A response as sorted rows, with values in Mesohub's units. Rows without any value are left out.
- * @param {string} id
- * @param {number} index
- * @param {import("./queries.mjs").Query} query
- */
-function response(id, index, { keys, values: conversions = [], columns }) {
-  const lines = read("results", `${id}-${index}.csv`).replaceAll('"', "").replace(/T(\d\d:\d\d:\d\d)Z/g, " $1").split("\n").filter(Boolean);
-  const heading = lines[0]?.split(",") ?? [];
-  const picks = id === "mesohub" ? columns?.map((name) => heading.indexOf(name)) : undefined;
-  return lines
-    .map((line) => {
-      const all = line.split(",");
-      const cells = picks?.map((pick) => all[pick]) ?? all;
-      const values = conversions.map((convert, i) => (id === "mesohub" ? Number : convert)(Number.parseFloat(cells[keys + i])));
-      // A month is 3 or 03.
-      return { key: cells.slice(0, keys).join().replace(/,0(\d)$/, ",$1"), values };
-    })
-    .filter(({ values }) => values.some(Number.isFinite))
-    .sort((a, b) => (a.key < b.key ? -1 : Number(a.key > b.key)));
-}
 
 /**
  * Says how the responses of the systems that have one compare.
@@ -55,18 +31,15 @@ function response(id, index, { keys, values: conversions = [], columns }) {
  * @param {number} index
  * @param {import("./queries.mjs").Query} query
  */
-function agreement(ids, index, query) {
-  if (ids.length < 2 || !query.values) return "not compared";
-  const expected = response(ids[0], index, query);
+function agreement(ids, index, { comparison }) {
+  if (typeof comparison === "string" || ids.length < 2) return "not compared";
+  const response = (/** @type {string} */ id) => table(id, read("results", `${id}-${index}.csv`), comparison);
+  const expected = response(ids[0]);
   for (const id of ids.slice(1)) {
-    const rows = response(id, index, query);
-    const differing = expected.find(
-      ({ key, values }, row) =>
-        key !== rows[row]?.key || !values.every((value, i) => Object.is(value, rows[row].values[i]) || Math.abs(value - rows[row].values[i]) <= TOLERANCE),
-    );
-    if (differing || rows.length !== expected.length) {
+    const row = difference(expected, response(id), comparison);
+    if (row) {
       process.exitCode = 1;
-      return `**${id} differs** at ${differing?.key ?? "the end"}`;
+      return `**${id} differs**: ${row}`;
     }
   }
   return `${number(expected.length)} rows agree`;
@@ -90,7 +63,9 @@ function printHeading(...cells) {
   console.log(`|${"---|".repeat(cells.length)}`);
 }
 
-const outcomes = queries(dataSet(data, work)).map((query, index) => {
+const set = dataSet(data, work);
+const list = queries(set);
+const outcomes = list.map((query, index) => {
   const timings = systems.map((system) => system.timings[index]);
   const times = timings.map((timing) => (timing && "warm" in timing ? timing : { first: NaN, warm: NaN }));
   const peers = times.slice(1).map(({ warm }) => warm).filter(Number.isFinite);
@@ -127,17 +102,37 @@ function printFigure(measure, value, target = NaN) {
   print(measure, value < 10 ? ratio(value) : number(value), ...verdict);
 }
 
+/**
+ * @param {string} title
+ * @param {[string, string][]} reasons names, each with its reason
+ */
+function printReasons(title, reasons) {
+  printHeading(title, "reason");
+  for (const reason of new Set(reasons.map((pair) => pair[1]))) {
+    print([...new Set(reasons.filter((pair) => pair[1] === reason).map(([name]) => name))].join("; "), reason);
+  }
+}
+
+/** @type {(some: typeof outcomes, time: "first" | "warm") => number[]} */
+const ratios = (some, time) => some.map((outcome) => outcome[time]).filter(Number.isFinite);
+
 printTimes(data, listed);
-const worst = generated.toSorted((a, b) => Number(b.wrong) - Number(a.wrong) || Math.max(b.first, b.warm) - Math.max(a.first, a.warm));
-printTimes(`the worst of ${generated.length} random questions, seed ${process.env.SEED}`, worst.slice(0, WORST));
+const worst = generated.filter(({ query, wrong }) => query.sql || wrong).sort((a, b) => Number(b.wrong) - Number(a.wrong) || b.warm - a.warm);
+printTimes(`the worst of ${generated.length} random questions, seed ${process.env.SEED}`, worst.filter(({ wrong }, rank) => wrong || rank < WORST));
+printTimes("random questions without SQL", generated.filter(({ query }) => !query.sql));
+writeFileSync(join(work, "results", "questions.tsv"), outcomes.map(({ row, query }) => `${[...row, query.url].join("\t")}\n`).join(""));
 
 printHeading("measure", "value", "target", "met");
-for (const [name, some] of Object.entries({ listed, random: generated })) {
-  printFigure(`${name} questions: first ÷ DuckDB, geometric mean`, geometricMean(some.map(({ first }) => first)), 2);
-  printFigure(`${name} questions: warm ÷ the faster peer, geometric mean`, geometricMean(some.map(({ warm }) => warm)), 0.7);
+for (const [name, some] of Object.entries({ listed, random: generated, all: outcomes })) {
+  printFigure(`${name} questions: first ÷ DuckDB, geometric mean`, geometricMean(ratios(some, "first")), 1.5);
+  printFigure(`${name} questions: warm ÷ the faster peer, geometric mean`, geometricMean(ratios(some, "warm")), 0.7);
 }
-printFigure("highest warm ratio", Math.max(...outcomes.map(({ warm }) => warm)), 2);
-printFigure("slowest first question of one station, ms", Math.max(...outcomes.filter(({ query }) => query.single).map((one) => one.firstMillis)), 300);
+const warmRatios = ratios(outcomes, "warm");
+printFigure(`highest warm ratio; ${warmRatios.filter((value) => value > 3).length} of ${warmRatios.length} are above 3`, Math.max(...warmRatios), 3);
+const daily = ratios(outcomes.filter(({ query }) => query.dailyOfAll), "warm");
+printFigure(`the ${daily.length} questions by day or longer, of all stations: warm ratio, geometric mean`, geometricMean(daily), 0.3);
+printFigure("the highest of those", Math.max(...daily));
+printFigure("slowest first question of one station, ms", Math.max(...outcomes.filter(({ query }) => query.single && query.sql).map((one) => one.firstMillis)), 300);
 /** @type {number[]} */
 const live = JSON.parse(read("results", "live.json") || "[]");
 printFigure("beside a feed ÷ quiet, geometric mean", geometricMean(live), 1.5);
@@ -152,7 +147,8 @@ printFigure("start-up, s", figure("results", "start.ms") / 1000);
 const loadTarget = (2 * figure("duckdb", "load.ms")) / 1000;
 printFigure("load from CSV, s", figure("mesohub", "load.ms") / 1000, loadTarget);
 printFigure("then until tiles and station directory are prepared, s", figure("mesohub", "prepared.ms") / 1000);
-printFigure("load from the files, s", figure("files.ms") / 1000, data === "inmet" ? loadTarget : data === "decade" ? 20 : NaN);
+printFigure("load from the files, s", figure("files.ms") / 1000);
+printFigure("÷ a load from CSV in the same run", figure("files.ms") / figure("csv.ms"), 1.2);
 systems.slice(1).forEach(({ id, title }) => printFigure(`load into ${title}, s`, figure(id, "load.ms") / 1000));
 
 const status = JSON.parse(read("mesohub", "status.json"));
@@ -160,6 +156,15 @@ const perRow = (/** @type {number} */ size) => size / Number(status.rows);
 printFigure("rows", Number(status.rows));
 printFigure("chunks, bytes a row; the target is zstd Parquet", perRow(Number(status.chunkBytes)), perRow(figure("parquet.bytes")));
 printFigure("data folder, bytes a row; the target is DuckDB's file", perRow(bytes(join(work, "mesohub", "data"))), perRow(bytes(join(work, "duckdb"))));
-printFigure("of it tiles", perRow(bytes(join(work, "mesohub", "data", "tiles"))));
+printFigure(`÷ its size after the load, which release ${status.version} made`, bytes(join(work, "mesohub", "data")) / Number(status.diskBytes), 1.1);
+printFigure("of it tiles, bytes a row", perRow(bytes(join(work, "mesohub", "data", "tiles"))));
 printFigure("ClickHouse's table, bytes a row", perRow(systems[2].bytes ?? NaN));
-console.log(`\nLoad average after each system's queries: ${systems.map(({ load }) => number(load) || "none").join("; ")}.`);
+
+printReasons("responses that are not compared", list.flatMap(({ name, sql, comparison }) => (sql && typeof comparison === "string" ? [[name, comparison]] : [])));
+printReasons("not timed", untimed(set, list));
+const compared = outcomes.filter(({ row }) => row.at(-1) !== "not compared").length;
+console.log(`\nThe responses to ${compared} of ${list.length} questions were compared. All times and URLs are in results/questions.tsv.`);
+for (const { title, reused } of systems) {
+  if (reused) console.log(`The times and responses of ${title} are reused from a run of the same questions at ${reused}.`);
+}
+console.log(`Load average after each system's queries: ${systems.map(({ load }) => number(load) || "none").join("; ")}.`);

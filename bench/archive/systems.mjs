@@ -7,6 +7,7 @@ import { join } from "node:path";
 /**
  * @typedef {object} System
  * @property {string} version
+ * @property {import("./subject.mjs").Dialect} [dialect] of a peer
  * @property {() => number} [bytes] size of the table, where the folder also holds files that await removal
  * @property {(files: string, schema: import("./data.mjs").Schema) => Promise<void>} [load] stores the CSV files that match a pattern
  * @property {(query: import("./queries.mjs").Query) => Promise<() => Buffer | string>} run computes all CSV; the result fetches it
@@ -14,17 +15,17 @@ import { join } from "node:path";
  * @property {() => void} close
  */
 
-/** @type {import("./kinds.mjs").Dialect} */
+/** @type {import("./subject.mjs").Dialect} */
 const DUCKDB = {
-  bucket: (unit, time = "time") => `date_trunc('${unit}', ${time})`,
+  bucket: (unit, time) => `date_trunc('${unit}', ${time})`,
   localDate: (zone) => `timezone('${zone}', timezone('UTC', time))::DATE`,
   quantile: (column, fraction) => `quantile_cont(${column}::DOUBLE, ${fraction})`,
   matches: (pattern) => `regexp_full_match(station, '${pattern}')`,
 };
 
-/** @type {import("./kinds.mjs").Dialect} */
+/** @type {import("./subject.mjs").Dialect} */
 const CLICKHOUSE = {
-  bucket: (unit, time = "time") => `toDateTime(date_trunc('${unit}', ${time}), 'UTC')`,
+  bucket: (unit, time) => `toDateTime(date_trunc('${unit}', ${time}), 'UTC')`,
   localDate: (zone) => `toDate(time, '${zone}')`,
   quantile: (column, fraction) => `quantileExactInclusive(${fraction})(toFloat64(${column}))`,
   matches: (pattern) => `match(station, '^(${pattern})$')`,
@@ -57,10 +58,11 @@ export const SYSTEMS = {
             const parts = [];
             response.on("data", (part) => parts.push(part)).on("error", reject);
             response.on("end", () => {
-              // ERDDAP answers 404 where SQL has no rows.
-              if (response.statusCode === 200) resolve(() => Buffer.concat(parts));
-              else if (response.statusCode === 404) resolve(() => "");
-              else reject(new Error(`HTTP ${response.statusCode}`));
+              const start = parts[0]?.toString("utf8", 0, 300) ?? "";
+              // Where SQL has no rows, ERDDAP answers 404, EDR 204 and the Mesonet API code 2. Its errors have status 200.
+              if (response.statusCode === 204 || (response.statusCode === 404 && start.includes("no matching results"))) resolve(() => "");
+              else if (response.statusCode === 200 && !/"RESPONSE_CODE":(?![12],)/.test(start)) resolve(() => Buffer.concat(parts));
+              else reject(new Error(`HTTP ${response.statusCode}: ${start.replace(/\s+/g, " ")}`));
             });
           }).on("error", reject);
         }),
@@ -75,6 +77,7 @@ export const SYSTEMS = {
     const connection = await database.connect();
     const answer = join(folder, "..", "results", "duckdb.csv");
     return {
+      dialect: DUCKDB,
       version: api.version().replace(/^v/, ""),
       async load(files, { labels, values, scale }) {
         const columns = [...labels.map((name) => `${name}: 'VARCHAR'`), ...values.map((name) => `${name}: 'DECIMAL(9,${scale})'`)];
@@ -86,7 +89,7 @@ export const SYSTEMS = {
         await connection.run(`COPY obs TO '${file}' (FORMAT parquet, COMPRESSION zstd)`);
       },
       async run(query) {
-        await connection.run(`COPY (${query.sql(DUCKDB)}) TO '${answer}' (HEADER false)`);
+        await connection.run(`COPY (${query.sql?.(DUCKDB)}) TO '${answer}' (HEADER false)`);
         return () => readFileSync(answer);
       },
       close() {
@@ -101,6 +104,7 @@ export const SYSTEMS = {
     session.query("CREATE DATABASE IF NOT EXISTS bench");
     session.query("USE bench");
     return {
+      dialect: CLICKHOUSE,
       version: session.query("SELECT version()", "TSV").trim(),
       bytes: () => Number(session.query("SELECT sum(bytes_on_disk) FROM system.parts WHERE active AND table = 'obs'", "TSV")),
       async load(files, { labels, values, scale }) {
@@ -117,7 +121,7 @@ export const SYSTEMS = {
       },
       async run(query) {
         // The condition cache would remember which granules matched in the run before.
-        const text = session.query(`${query.sql(CLICKHOUSE)} SETTINGS use_query_condition_cache = 0`, "CSV");
+        const text = session.query(`${query.sql?.(CLICKHOUSE)} SETTINGS use_query_condition_cache = 0, cast_keep_nullable = 1`, "CSV");
         return () => text;
       },
       close: () => session.close(),
