@@ -8,6 +8,7 @@
 # --times random: those rows are of random minutes of one day, which is read whole for each such put (forward: each 5 min after the last).
 # --terms any: with no faults of its own, the leader may change all the same: somebody else breaks things (same).
 # MESOHUB_TEST_JVM: options of the nodes. Without it they have heaps of 1 GiB and, on fewer than 4 cores, -XX:TieredStopAtLevel=1.
+# MESOHUB_TEST_FOLLOWER_READS=true: in the cluster that it makes, followers answer reads.
 # MESOHUB_CHAOS_HEAP: memory of clients and checker (1g), for long runs of many clients.
 # Without a cluster it makes one of three nodes: as root with namespaces and small disks, and removes it when all was good.
 set -euo pipefail

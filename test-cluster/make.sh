@@ -6,9 +6,9 @@ port_free() { ! (exec 3<>"/dev/tcp/127.0.0.1/$1") 2>/dev/null; }
 
 # Ports below those that the kernel gives to clients.
 free_port() {
-  local port
+  local port range=${MESOHUB_TEST_PORTS:-20000-29999}
   while :; do
-    port=$((20000 + RANDOM % 10000))
+    port=$((${range%-*} + RANDOM % (${range#*-} - ${range%-*} + 1)))
     [[ " ${taken_ports:-} " != *" $port "* ]] && port_free "$port" && break
   done
   taken_ports="${taken_ports:-} $port"
@@ -54,6 +54,7 @@ write_config() {
   echo "  id: test-cluster"
   if [ "$nodes" -gt 1 ]; then
     echo "  replication: 3"
+    [ -z "${MESOHUB_TEST_FOLLOWER_READS:-}" ] || echo "  followerReads: $MESOHUB_TEST_FOLLOWER_READS"
     echo "  members:"
     for number in $(seq 1 "$nodes"); do
       echo "    - {id: node$number, number: $number, host: $(host_of "$number"), discoveryPort: ${port[discovery$number]}, busPort: ${port[bus$number]}," \

@@ -7,7 +7,8 @@
 # --no-wait: does not ask the nodes how they are, which takes a JVM of its own.
 # --quiet: does not fail if a node is not ready in time.
 # Environment: MESOHUB_JAR (another jar), MESOHUB_TEST_JVM (options of the nodes), MESOHUB_TEST_CONFIG (lines to add to the configuration
-# of a new cluster), MESOHUB_TEST_RUN (another folder than run/).
+# of a new cluster), MESOHUB_TEST_RUN (another folder than run/), MESOHUB_TEST_PORTS (20000-29999), MESOHUB_TEST_FOLLOWER_READS (true sets
+# cluster.followerReads in a new cluster).
 set -euo pipefail
 # shellcheck source=test-cluster/lib.sh
 . "$(dirname "${BASH_SOURCE[0]}")/lib.sh"

@@ -176,13 +176,14 @@ final class StopAndWaitAppender extends LogAppenderBase {
   }
 
   /**
-   * Ratis takes a heartbeat without a previous entry for a match at index 0. A follower would
-   * commit its own first entry, even one of an older term, and then refuse the leader's.
+   * Ratis takes a request without a previous entry to follow index 0. A follower would commit one
+   * entry more than it has compared, even one of an older term, and then refuse the leader's.
    */
   static AppendEntriesRequestProto withSafeCommit(AppendEntriesRequestProto request) {
-    return request.hasPreviousLog() || request.getEntriesCount() > 0
+    long compared = request.getEntriesCount() - 1L;
+    return request.hasPreviousLog() || request.getLeaderCommit() <= compared
         ? request
-        : request.toBuilder().setLeaderCommit(RaftLog.INVALID_LOG_INDEX).build();
+        : request.toBuilder().setLeaderCommit(compared).build();
   }
 
   private void sendChunk(SnapshotInfo snapshot, Iterator<InstallSnapshotRequestProto> chunks) {

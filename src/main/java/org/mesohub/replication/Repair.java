@@ -74,6 +74,7 @@ public final class Repair {
 
   private volatile Progress progress = Progress.NONE;
   private volatile long previousUnderReplicated;
+  private long sentBytes;
 
   /** For each chunk of the current round, the ids of its holders; few of these sets differ. */
   private final Set<Set<String>> replicaSets = new HashSet<>();
@@ -196,6 +197,8 @@ public final class Repair {
    * @param referenced supplies the ids that the catalogue references
    */
   public Progress run(Supplier<Set<ChunkId>> leased, Supplier<Set<ChunkId>> referenced) {
+    long begunNanos = clockNanos.getAsLong();
+    sentBytes = 0;
     // Drain the puts in flight; later ones go only to members that are not leaving.
     StoreFutures.await(store.settled(), timeoutMs());
     SortedSet<ChunkId> remaining = new TreeSet<>(leased.get());
@@ -218,6 +221,10 @@ public final class Repair {
     }
     incomplete.retainAll(unrepaired);
     previousUnderReplicated = progress.lacking;
+    if (progress.copied > 0) {
+      long millis = (clockNanos.getAsLong() - begunNanos) / 1_000_000;
+      LOG.info("replicas repaired copies={} bytes={} ms={}", progress.copied, sentBytes, millis);
+    }
     return progress;
   }
 
@@ -344,6 +351,7 @@ public final class Repair {
     List<Blob> chunks = List.copyOf(batch.chunks);
     batch.sent = chunks.stream().map(Blob::id).toList();
     batch.stored = Futures.attempt(() -> store.copy(member, chunks));
+    sentBytes += batch.bytes;
     throttle.done(batch.bytes);
     busyThrottle.done(batch.yields ? batch.bytes : 0);
     batch.clear();

@@ -8,6 +8,13 @@ import org.junit.jupiter.api.Test;
 
 class StopAndWaitAppenderTest {
   @Test
+  void theFirstAppendCommitsOnlyItsOwnEntries() {
+    var append = AppendEntriesRequestProto.newBuilder().setLeaderCommit(5);
+    append.addEntriesBuilder().setIndex(0);
+    assertThat(StopAndWaitAppender.withSafeCommit(append.build()).getLeaderCommit()).isZero();
+  }
+
+  @Test
   void aHeartbeatThatComparesNoEntryCommitsNone() {
     var heartbeat = AppendEntriesRequestProto.newBuilder().setLeaderCommit(1);
     assertThat(StopAndWaitAppender.withSafeCommit(heartbeat.build()).getLeaderCommit())

@@ -1,0 +1,238 @@
+package org.mesohub.node;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mesohub.node.NodeFixture.await;
+import static org.mesohub.node.NodeFixture.eventually;
+
+import io.vertx.grpc.common.GrpcStatus;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.bus.BusFaults;
+import org.mesohub.config.NodeConfig;
+import org.mesohub.node.access.Client;
+import org.mesohub.placement.Member;
+import org.mesohub.placement.Members;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.Scope;
+import org.mesohub.query.ReadProfile;
+import org.mesohub.retrieval.Retrieval;
+import org.mesohub.tls.LocalTls;
+import org.mesohub.tls.PeerTls;
+
+/**
+ * Three nodes with {@code cluster.followerReads}. The steps share one cluster, which starts slowly.
+ */
+@Tag("long")
+class FollowerReadsIT {
+  private static final String TABLE = "/erddap/tabledap/observations.csv0?station,time";
+  private static final QueryRequest ALL = QueryRequest.getDefaultInstance();
+
+  @TempDir Path folder;
+  private final List<NodeFixture> nodes = new ArrayList<>();
+  private final List<Runnable> assigned = new ArrayList<>();
+  private final Random random = new Random(75);
+  private NodeFixture leader;
+  private NodeFixture follower;
+  private NodeFixture other;
+  private BusFaults fromLeader;
+  private int rows;
+
+  @AfterEach
+  void close() {
+    NodeFixture.closeAll(nodes);
+  }
+
+  @Test
+  void everyMemberAnswersWithAllAcknowledgedRowsOrNotAtAll() throws Exception {
+    start();
+    followersReadTheirClientsWrites();
+    followersGiveTheLeadersBytes();
+    aBusyLeaderDelegates();
+    aFollowerWithoutEntriesLeavesReadsToTheLeader();
+    aPartitionedClusterRefuses();
+    aClusterWithPeersReadsAtTheLeader();
+    aLaggingFollowerRefusesARevokedToken();
+  }
+
+  private void start() throws Exception {
+    List<Member> members = NodeFixture.three();
+    PeerTls tls = LocalTls.in(folder);
+    nodes.addAll(NodeFixture.startAll(members, one -> node(new Members(one.id(), members), tls)));
+    findRoles();
+  }
+
+  private void findRoles() throws Exception {
+    leader =
+        eventually(
+            "a leader",
+            () ->
+                nodes.stream()
+                    .filter(node -> node.node().cluster().leadership().isSelf())
+                    .findAny()
+                    .orElseThrow(AssertionError::new));
+    follower = nodes.get((nodes.indexOf(leader) + 1) % 3);
+    other = nodes.get((nodes.indexOf(leader) + 2) % 3);
+    fromLeader = faults(leader);
+  }
+
+  private NodeFixture node(Members members, PeerTls tls) {
+    var cluster =
+        new NodeConfig.Cluster(
+            "trio", members, 3, NodeConfig.Cluster.DEAD_AFTER, tls, null, true, 1 << 20);
+    return new NodeFixture(
+        NodeFixture.config(folder.resolve(members.selfId()), members).toBuilder()
+            .cluster(cluster)
+            .build());
+  }
+
+  private void followersReadTheirClientsWrites() throws Exception {
+    for (int round = 0; round < 10; round++) {
+      put();
+      assertCurrent(random.nextBoolean() ? follower : other);
+    }
+    assertThat(servedBy(() -> follower.rows(ALL), follower)).isEqualTo(leader.rows(ALL));
+  }
+
+  private void followersGiveTheLeadersBytes() throws Exception {
+    for (String path :
+        List.of(
+            TABLE,
+            "/stats.csv?var=TMPF&stat=min,mean&every=hour",
+            "/indices.csv?index=max(air_temperature.max)&every=month")) {
+      assertThat(servedBy(() -> get(follower, path), follower)).isEqualTo(get(leader, path));
+    }
+    servedBy(() -> get(follower, "/v2/stations/latest?stid=A"), follower);
+    servedBy(() -> get(follower, "/report.json?station=A&year=2018"), follower);
+    servedBy(() -> get(follower, "/erddap/tabledap/observations.parquet"), leader);
+    assertThat(get(follower, "/overview.csv")).contains(",A,");
+  }
+
+  private void aBusyLeaderDelegates() throws Exception {
+    eventually(
+        "a follower that takes reads",
+        () -> assertThat(leader.node().cluster().reads.assign(assigned::add)).isNotNull());
+    assigned.remove(assigned.size() - 1).run();
+    put();
+    assertThat(servedBy(() -> leader.rows(ALL), follower, other)).hasSize(rows);
+    assertThat(servedBy(() -> get(leader, TABLE), follower, other)).hasLineCount(rows);
+    var http = new HttpProbe(leader.port());
+    assertThat(
+            servedBy(() -> http.send(http.json("Query", "{}")).expect(200).text(), follower, other))
+        .contains("2018-03-16");
+
+    // The leader learns only with its next poll that they decline.
+    List.of(follower, other).forEach(node -> node.node().cluster().reads.start(() -> false));
+    assertCurrent(leader);
+    List.of(follower, other).forEach(node -> node.node().cluster().reads.start(() -> true));
+    assigned.forEach(Runnable::run);
+  }
+
+  private void aFollowerWithoutEntriesLeavesReadsToTheLeader() throws Exception {
+    fromLeader.starve(id(follower));
+    put();
+    long before = reads(follower);
+    assertCurrent(follower);
+    assertThat(reads(follower)).isEqualTo(before);
+    fromLeader.heal();
+    assertThat(servedBy(() -> follower.rows(ALL), follower)).hasSize(rows);
+  }
+
+  private void aPartitionedClusterRefuses() throws Exception {
+    // No vote passes either, so the partition elects nobody.
+    List<BusFaults> links = List.of(fromLeader, faults(follower), faults(other));
+    links.forEach(link -> link.misbehave(1, 0, 0, 1));
+    assertThatThrownBy(() -> follower.rows(ALL))
+        .hasFieldOrPropertyWithValue("status", GrpcStatus.UNAVAILABLE);
+    new HttpProbe(follower.port()).get(TABLE).expect(503);
+    links.forEach(link -> link.misbehave(0, 0, 0, 1));
+    findRoles();
+  }
+
+  private void aClusterWithPeersReadsAtTheLeader() throws Exception {
+    var admin = new Client(leader.port(), "", List.of());
+    admin.ok("peer add far --dial in");
+    var local = ALL.toBuilder().setScope(Scope.SCOPE_LOCAL).build();
+    eventually("the peer", () -> assertThat(follower.node().cluster().reads.isServing()).isFalse());
+    assertThat(servedBy(() -> follower.rows(local), leader)).hasSize(rows);
+    admin.ok("peer remove far");
+  }
+
+  private void aLaggingFollowerRefusesARevokedToken() throws Exception {
+    String secret =
+        new Client(leader.port(), "", List.of()).ok("token create ops --rights read,admin");
+    var admin = new Client(leader.port(), secret.strip(), List.of());
+    String bearer = "Bearer " + admin.ok("token create guest --rights read").strip();
+    Supplier<HttpProbe.Reply> read =
+        () -> new HttpProbe(follower.port()).get(TABLE, "authorization", bearer);
+    servedBy(read, follower).expect(200);
+    fromLeader.starve(id(follower));
+    admin.ok("token revoke guest");
+    read.get().expect(401);
+    fromLeader.heal();
+  }
+
+  private void put() throws Exception {
+    Instant time = Instant.parse("2018-03-16T00:00:00Z").plusSeconds(600L * ++rows);
+    String csv = "network,station,time,TMPF\n1,A,%s,%d\n".formatted(time, random.nextInt(90));
+    eventually("a put", () -> leader.put(csv.getBytes(StandardCharsets.UTF_8), rows));
+  }
+
+  private void assertCurrent(NodeFixture node) {
+    var overGrpc = node.call(ObservationServiceGrpcClient.Query, List.of(ALL));
+    assertThat(get(node, TABLE)).hasLineCount(rows);
+    assertThat(NodeFixture.rowsOf(await(overGrpc))).hasSize(rows);
+  }
+
+  /** Repeats a read until one of some nodes has run it; a slow barrier sends it to the leader. */
+  private static <T> T servedBy(Supplier<T> read, NodeFixture... servers) throws Exception {
+    return eventually(
+        "a read at the expected member",
+        () -> {
+          long before = reads(servers);
+          T result = read.get();
+          assertThat(reads(servers)).isGreaterThan(before);
+          return result;
+        });
+  }
+
+  private static String get(NodeFixture node, String path) {
+    return new HttpProbe(node.port()).get(path, "cache-control", "no-cache").expect(200).text();
+  }
+
+  private static long reads(NodeFixture... servers) {
+    return Stream.of(servers)
+        .map(node -> ((Retrieval) part(node, "retrieval")).totals())
+        .mapToLong(all -> all.get(ReadProfile.Count.PREPARED) + all.get(ReadProfile.Count.READS))
+        .sum();
+  }
+
+  private static String id(NodeFixture node) {
+    return node.node().config().nodeId();
+  }
+
+  private static BusFaults faults(NodeFixture node) {
+    return new BusFaults(((ClusterBus) part(node, "bus")).vertx(), 1);
+  }
+
+  private static Object part(NodeFixture node, String name) {
+    try {
+      var field = Node.class.getDeclaredField(name);
+      field.setAccessible(true);
+      return field.get(node.node());
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+}
