@@ -63,7 +63,8 @@ record DependentRead(
     AnswerName name = rows.name();
     return name == null || listPeers.stream().anyMatch(DependentRead::hasFailed)
         ? null
-        : new AnswerName(name.text() + " " + variant, name.lasting(), name.deadlineNanos());
+        : new AnswerName(
+            name.text() + " " + variant, name.lasting(), name.deadlineNanos(), name.validator());
   }
 
   @Override

@@ -210,8 +210,11 @@ public final class StatisticsQuery {
     return Future.succeededFuture(
         new DeferredRead(
             split.read.commit(),
-            new AnswerName(text, false, routed.deadlineNanos()),
-            () -> plan.prepare(rows)));
+            new AnswerName(text, false, routed.deadlineNanos(), routed.validator()),
+            () -> {
+              AnswerName.discard(routed); // the rows have a plan of their own
+              return plan.prepare(rows);
+            }));
   }
 
   /**
@@ -244,12 +247,13 @@ public final class StatisticsQuery {
       return Future.succeededFuture(all);
     }
     Optional<AnswerName> planned = Optional.ofNullable(split).map(one -> one.read.name());
+    planned.ifPresent(AnswerName::discard);
     return plan.node()
         .peerVersions(true)
         .compose(versions -> route())
         .map(
             again -> {
-              if (!again.map(SplitRead::name).equals(planned)) {
+              if (!again.map(one -> one.name().text()).equals(planned.map(AnswerName::text))) {
                 throw SplitRead.declined("the digests were stale");
               }
               return all;

@@ -109,6 +109,16 @@ public interface FederationApi {
     return Future.failedFuture(ApiException.invalid("statistics: query the rows instead"));
   }
 
+  /**
+   * Returns a text that changes with anything that can change a peer's read of a selection, here or
+   * at a cluster behind this one. Only its hash may leave the node. Fails as {@link #answer}, and
+   * as UNAVAILABLE if such a cluster has no tag.
+   */
+  @Internal(shared = true)
+  default Future<String> state(RelayedList request, @Nullable String caller, Reach reach) {
+    return Future.failedFuture(ApiException.unavailable("this cluster has no tag; query the rows"));
+  }
+
   /** Lists stations for a peer. TOKEN_CONFLICT and {@code reach} are as in {@link #answer}. */
   Future<Listed<NodeApi.StationInfo>> stations(
       RelayedList request, @Nullable String caller, Reach reach);

@@ -3,6 +3,7 @@ package org.mesohub.api;
 import io.vertx.core.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 
 /**
  * A read whose snapshot is pinned but which has not started. It holds no query slot. Thread-safe.
@@ -28,8 +29,29 @@ public interface PreparedRead {
    *
    * @param lasting whether that always holds; otherwise only for reads that start together
    * @param deadlineNanos of the read, by {@link System#nanoTime}; Long.MAX_VALUE for none
+   * @param validator lets a result be cached although its key is not lasting; null for none
    */
-  record AnswerName(String text, boolean lasting, long deadlineNanos) {
+  record AnswerName(
+      String text,
+      boolean lasting,
+      long deadlineNanos,
+      @Internal(shared = true) @Nullable Validator validator) {
+    @Internal(shared = true)
+    public AnswerName {}
+
+    /** Without a validator. */
+    public AnswerName(String text, boolean lasting, long deadlineNanos) {
+      this(text, lasting, deadlineNanos, null);
+    }
+
+    /** See {@link Validator#discard}. */
+    @Internal(shared = true)
+    public static void discard(@Nullable AnswerName name) {
+      if (name != null && name.validator != null) {
+        name.validator.discard();
+      }
+    }
+
     /** A key that is always valid. */
     public static AnswerName lasting(String text) {
       return new AnswerName(text, true, Long.MAX_VALUE);

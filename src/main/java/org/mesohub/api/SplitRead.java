@@ -33,7 +33,7 @@ public interface SplitRead {
   /** The commit of this cluster from which it was planned. */
   long commit();
 
-  /** Equal for equal plans; never lasting. */
+  /** Its text is equal for equal plans; never lasting. */
   AnswerName name();
 
   /** How long a cluster may make no progress with it. */

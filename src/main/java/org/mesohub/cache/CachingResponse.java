@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.Validator;
 
 /**
  * Fills the cache while a response streams. The first part is stored last, so that no lookup finds
@@ -20,6 +21,7 @@ final class CachingResponse implements Pages {
   private final String key;
   private final long bytesMax;
   private final BooleanSupplier isFrequent;
+  private final @Nullable Validator validator;
   private final long startedNanos = System.nanoTime();
   private final long recordingId = ThreadLocalRandom.current().nextLong();
 
@@ -34,9 +36,16 @@ final class CachingResponse implements Pages {
   /**
    * @param bytesMax longest answer that is kept
    * @param isFrequent whether an answer of more than one part is worth it
+   * @param validator null for a lasting name
    */
   CachingResponse(
-      Pages pages, PartStore store, String key, long bytesMax, BooleanSupplier isFrequent) {
+      Pages pages,
+      PartStore store,
+      String key,
+      long bytesMax,
+      BooleanSupplier isFrequent,
+      @Nullable Validator validator) {
+    this.validator = validator;
     this.pages = pages;
     this.store = store;
     this.key = key;
@@ -46,7 +55,8 @@ final class CachingResponse implements Pages {
 
   @Override
   public Future<?> stored() {
-    return stored;
+    // Until it completes, requests join this response, and would skip their validation.
+    return validator == null ? stored : Future.succeededFuture();
   }
 
   @Override
@@ -95,6 +105,10 @@ final class CachingResponse implements Pages {
   }
 
   private void finish() {
+    if (validator != null && !validator.isStorable()) {
+      drop();
+      return;
+    }
     recording = false;
     endPart(true);
     List<Page> begin = first;

@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
+import org.mesohub.api.Validator;
 import org.mesohub.cache.ComputedResponse.Position;
 import org.mesohub.hash.Sha256;
 import org.mesohub.heap.HeapPlan;
@@ -165,7 +167,7 @@ public final class ResultCache {
     if (name == null) {
       return alone(read, form);
     }
-    return open(name, form.name(), new RefCountedRead(read, form), name.lasting());
+    return open(name, form.name(), new RefCountedRead(read, form), name.lasting(), true);
   }
 
   /**
@@ -178,10 +180,18 @@ public final class ResultCache {
    */
   public Pages open(AnswerName name, String form, Supplier<Pages> make, Runnable close) {
     var held = new RefCountedRead(from -> Future.succeededFuture(make.get()), close);
-    return open(name, form, held, true);
+    return open(name, form, held, true, true);
   }
 
-  private Pages open(AnswerName name, String form, RefCountedRead held, boolean resumable) {
+  /** The same without request coalescing, for a name that is not lasting: it never restarts. */
+  @Internal(shared = true)
+  public Pages openUnshared(AnswerName name, String form, Supplier<Pages> make, Runnable close) {
+    var held = new RefCountedRead(from -> Future.succeededFuture(make.get()), close);
+    return open(name, form, held, false, false);
+  }
+
+  private Pages open(
+      AnswerName name, String form, RefCountedRead held, boolean resumable, boolean joins) {
     String key = key(name, form);
     asked.asMap().merge(key, 1, Integer::sum);
     var place = new AtomicReference<@Nullable Pages>();
@@ -190,7 +200,9 @@ public final class ResultCache {
     flights.compute(
         flight,
         (same, flying) -> {
-          if (flying != null && (name.lasting() || flying.isOfNow(now, name.deadlineNanos()))) {
+          if (joins
+              && flying != null
+              && (name.lasting() || flying.isOfNow(now, name.deadlineNanos()))) {
             place.set(flying.join(held, resumable));
           }
           if (place.get() != null) {
@@ -203,7 +215,9 @@ public final class ResultCache {
           SingleFlight begun =
               new SingleFlight(
                   vertx.getOrCreateContext(),
-                  name.lasting() ? () -> find(key, own, taken) : () -> make(own),
+                  name.lasting()
+                      ? () -> find(key, own, taken)
+                      : () -> findValidated(key, name.validator(), own, taken),
                   settings.sharedBytesMax(),
                   now,
                   name.deadlineNanos(),
@@ -285,29 +299,88 @@ public final class ResultCache {
                                 parts,
                                 key,
                                 settings.answerBytesMax(),
-                                () -> isFrequent(key)));
+                                () -> isFrequent(key),
+                                null));
               }
               CachePart first = CachePart.decode(part);
               long bytes = first.last() ? part.length : 2L * PartStore.PART_BYTES_MAX;
-              if (taken.compareAndSet(0, bytes)
-                  && keptBytes.addAndGet(bytes) > settings.keptBytesMax()) {
-                if (taken.compareAndSet(bytes, 0)) {
-                  keptBytes.addAndGet(-bytes);
-                }
-                return make(read); // in turn with all others that are made
-              }
-              counts.hits().increment();
-              counts
-                  .savedNanos()
-                  .add(Math.max(0, first.nanos() - (System.nanoTime() - begunNanos)));
-              return Future.succeededFuture(
-                  new CachedResponse(
+              return take(bytes, taken)
+                  ? replay(
+                      key,
                       first,
                       number -> parts.get(CachingResponse.key(key, number)),
-                      read::compute,
-                      () -> broken.put(key, true),
-                      counts));
+                      read,
+                      begunNanos)
+                  : make(read); // in turn with all others that are made
             });
+  }
+
+  /** As {@link #find}, for a result of peers. */
+  private Future<Pages> findValidated(
+      String key, @Nullable Validator validator, RefCountedRead read, AtomicLong taken) {
+    PartStore parts = store;
+    if (parts == null || validator == null) {
+      return make(read);
+    }
+    long begunNanos = System.nanoTime();
+    return new ValidatedLookup(
+            parts, validator, tag -> key(AnswerName.lasting(tag), key), bytes -> take(bytes, taken))
+        .find()
+        .compose(
+            found -> {
+              if (taken.get() == DONE) {
+                return Future.failedFuture(ApiException.unavailable("the request was cancelled"));
+              }
+              List<byte[]> all = found.parts();
+              if (!all.isEmpty()) {
+                return replay(
+                    key,
+                    CachePart.decode(all.get(0)),
+                    number -> Future.succeededFuture(all.get((int) number)),
+                    read,
+                    begunNanos);
+              }
+              giveBack(taken);
+              return found.key().isEmpty()
+                  ? make(read)
+                  : make(read)
+                      .map(
+                          pages ->
+                              new CachingResponse(
+                                  pages,
+                                  parts,
+                                  found.key(),
+                                  settings.answerBytesMax(),
+                                  () -> isFrequent(key),
+                                  validator));
+            });
+  }
+
+  /** Charges cached bytes to one response; without room, releases all that it has taken. */
+  private boolean take(long bytes, AtomicLong taken) {
+    boolean fits =
+        taken.getAndUpdate(held -> held == DONE ? DONE : held + bytes) != DONE
+            && keptBytes.addAndGet(bytes) <= settings.keptBytesMax();
+    if (!fits) {
+      giveBack(taken);
+    }
+    return fits;
+  }
+
+  private void giveBack(AtomicLong taken) {
+    keptBytes.addAndGet(-Math.max(0, taken.getAndUpdate(held -> held == DONE ? DONE : 0)));
+  }
+
+  private Future<Pages> replay(
+      String key,
+      CachePart first,
+      LongFunction<Future<byte @Nullable []>> parts,
+      RefCountedRead read,
+      long begunNanos) {
+    counts.hits().increment();
+    counts.savedNanos().add(Math.max(0, first.nanos() - (System.nanoTime() - begunNanos)));
+    return Future.succeededFuture(
+        new CachedResponse(first, parts, read::compute, () -> broken.put(key, true), counts));
   }
 
   private boolean isFrequent(String key) {

@@ -721,6 +721,14 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         relayed, caller, reach, started(forwarder), started(publisher)::filter);
   }
 
+  @Override
+  @Internal(shared = true)
+  public Future<String> state(RelayedList relayed, @Nullable String caller, Reach reach) {
+    return queryHandler
+        .state(relayed, caller, reach, started(forwarder), started(publisher)::filter)
+        .map(state -> state + " " + commits.now().commit());
+  }
+
   /** Corrects merged lists by the reads of a federated node. */
   ListCorrections corrections(NodeApi node) {
     return new ListCorrections(node, commits.now(), trackers(), workers);

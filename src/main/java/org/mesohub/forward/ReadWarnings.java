@@ -82,7 +82,10 @@ record ReadWarnings(
         return name == null || (name.lasting() && frozen.isEmpty())
             ? name
             : new AnswerName(
-                name.text() + " " + maxCopyAge + frozen + conflicts, false, name.deadlineNanos());
+                name.text() + " " + maxCopyAge + frozen + conflicts,
+                false,
+                name.deadlineNanos(),
+                name.validator());
       }
 
       @Override

@@ -16,6 +16,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -58,12 +59,13 @@ public final class SharingPolicies implements PassedPolicies {
   private final Supplier<List<PeerTracker>> trackers;
   private final LocalCommits commits;
   private volatile Decoded cached = new Decoded(new TreeMap<>(), Map.of());
-  private volatile Snapshot snapshot = new Snapshot(List.of(), AccessRules.of(Sharing.OPEN));
+  private volatile Snapshot snapshot =
+      new Snapshot(List.of(), AccessRules.of(Sharing.OPEN), UUID.randomUUID());
 
   /** Removed owners stay, because caches and alerts may still name their networks. */
   private final Set<String> owners = ConcurrentHashMap.newKeySet();
 
-  private record Snapshot(List<Object> inputs, AccessRules shares) {}
+  private record Snapshot(List<Object> inputs, AccessRules shares, UUID id) {}
 
   /**
    * A snapshot of the registers, with the policies of the replication sources.
@@ -81,6 +83,15 @@ public final class SharingPolicies implements PassedPolicies {
 
   /** Who may read what now; the same instance while nothing changes. */
   public AccessRules now() {
+    return current().shares;
+  }
+
+  /** Changes with {@link #now}, with every setting and at a restart, and never recurs. */
+  public UUID version() {
+    return current().id;
+  }
+
+  private Snapshot current() {
     List<PeerTracker> peers = trackers.get();
     var inputs =
         new ArrayList<Object>(
@@ -92,10 +103,10 @@ public final class SharingPolicies implements PassedPolicies {
     peers.forEach(peer -> inputs.add(isUnknown(peer) ? peer : peer.announced()));
     Snapshot last = snapshot;
     if (!last.inputs.equals(inputs)) {
-      last = new Snapshot(inputs, derive(peers));
+      last = new Snapshot(inputs, derive(peers), UUID.randomUUID());
       snapshot = last;
     }
-    return last.shares;
+    return last;
   }
 
   private AccessRules derive(List<PeerTracker> peers) {

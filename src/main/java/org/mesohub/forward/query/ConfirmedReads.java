@@ -5,7 +5,6 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
@@ -119,7 +118,9 @@ public final class ConfirmedReads {
     }
 
     private boolean isSame(PreparedRead other) {
-      return name() != null && Objects.equals(name(), other.name());
+      AnswerName own = name();
+      AnswerName others = other.name();
+      return own != null && others != null && own.text().equals(others.text());
     }
 
     @Override
@@ -138,6 +139,7 @@ public final class ConfirmedReads {
       if (!result.isEmpty() || result.peers().stream().anyMatch(PeerOutcome::isIncomplete)) {
         return Future.succeededFuture(result);
       }
+      AnswerName.discard(name()); // a cache hit would skip the barrier
       result.close();
       return confirmed
           .get()

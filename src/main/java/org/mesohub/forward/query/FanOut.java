@@ -95,6 +95,7 @@ public final class FanOut {
 
   private final Vertx vertx;
   private final EditAuthority authority;
+  private final PeerTags tags;
   private final FederationSettings settings;
   private final WorkerExecutor workers;
   private final Function<String, PeerTracker> peers;
@@ -114,6 +115,7 @@ public final class FanOut {
       WorkerExecutor workers,
       Function<String, PeerTracker> peers,
       Function<String, PeerClient> clients,
+      PeerTags tags,
       Function<Request, Future<AnswerStream>> router,
       Function<Request, Future<Ticket>> skipping) {
     this.vertx = vertx;
@@ -122,14 +124,12 @@ public final class FanOut {
     this.workers = workers;
     this.peers = peers;
     this.clients = clients;
+    this.tags = tags;
     this.router = router;
     this.skipping = skipping;
   }
 
-  /**
-   * Prepares a read that follows the plan. Peers' results are not cacheable, but concurrent reads
-   * with the same sub-queries and the same local rows may share one.
-   */
+  /** Prepares a read that follows the plan. */
   Future<PreparedRead> prepare(Request request, FanOutPlan plan) {
     List<EditUnion.Report> unknown =
         plan.shares().stream()
@@ -174,6 +174,7 @@ public final class FanOut {
                 sums(request.order(), part),
                 request.query().rules(),
                 plan.edits().union().all().stream().map(Edit::id).toList());
+    PeerTags.Read validator = tags.new Read(request, plan, "");
     // The merge needs key order.
     return request
         .prepareLocal(part.hinting(ScanHint.NONE))
@@ -183,17 +184,20 @@ public final class FanOut {
                     read,
                     name,
                     request.reach().deadlineNanos(),
+                    validator,
                     // Take the local query slot first: never wait for it while holding a peer's.
                     onCancel ->
                         read.begin()
                             .compose(
                                 local ->
                                     queryPeers(
-                                        request.withCancelHook(onCancel),
-                                        plan,
-                                        part,
-                                        local,
-                                        pass))));
+                                        request.withCancelHook(onCancel), plan, part, local, pass))
+                            .andThen(
+                                begun -> {
+                                  if (begun.succeeded()) {
+                                    validator.observe(begun.result()::peers);
+                                  }
+                                })));
   }
 
   /** The partial sums that clusters may contribute; null if their rows have to be merged first. */

@@ -10,6 +10,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.Validator;
 
 /**
  * A prepared read that queries other clusters on top of a local read. Closing it before they begin
@@ -28,19 +29,21 @@ final class FederatedRead implements PreparedRead {
   /**
    * @param subqueries identifies the peers and their sub-queries; equal for equal plans
    * @param deadlineNanos when waiting for peers ends, by {@link System#nanoTime}
+   * @param validator null if the result cannot be cached
    * @param begin starts the read, given a cancellation hook as in {@link org.mesohub.api.Reach}
    */
   FederatedRead(
       PreparedRead local,
       String subqueries,
       long deadlineNanos,
+      @Nullable Validator validator,
       Function<Consumer<Runnable>, Future<AnswerStream>> begin) {
     this.local = local;
     AnswerName localName = local.name();
     this.name =
         localName == null
             ? null
-            : new AnswerName(localName.text() + " " + subqueries, false, deadlineNanos);
+            : new AnswerName(localName.text() + " " + subqueries, false, deadlineNanos, validator);
     this.begin = begin;
   }
 

@@ -15,6 +15,7 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.Reach;
+import org.mesohub.api.RelayedList;
 import org.mesohub.api.RelayedQuery;
 import org.mesohub.api.SplitRead;
 import org.mesohub.forward.FederationSettings;
@@ -155,6 +156,42 @@ public record ForwardedQueryHandler(
             split ->
                 split.orElseThrow(
                     () -> SplitRead.declined("the rows of several clusters have to be merged")));
+  }
+
+  /** Implements {@link org.mesohub.api.FederationApi#state}. */
+  public Future<String> state(
+      RelayedList relayed,
+      @Nullable String caller,
+      Reach reach,
+      Forwarder forwarder,
+      OwnFilter filter) {
+    Ticket ticket = guard.admit(relayed.ticket(), caller);
+    NodeApi node = local.relayed(ticket.clusters());
+    Query query = Query.of(node.canonical(relayed.selection()));
+    Duration timeout = settings.patience(relayed.patienceMillis());
+    var request = new Request(node, query, Order.KEYS, Scope.ALL, ticket, timeout, reach);
+    return node.version()
+        .compose(
+            version -> {
+              String own = policies.version() + " " + version.epoch() + " " + ticket.path();
+              List<PeerTracker> sources = policies.sources(ticket.path());
+              if (sources.isEmpty()) {
+                return Future.succeededFuture(own);
+              }
+              return forwarder
+                  .among(sources)
+                  .tag(request, filter)
+                  .map(
+                      behind -> {
+                        if (behind.isEmpty()) {
+                          throw ApiException.unavailable(
+                              "a cluster behind "
+                                  + settings.cluster()
+                                  + " has no tag; query the rows");
+                        }
+                        return own + query.selection() + behind;
+                      });
+            });
   }
 
   /** A rule also counts for the days of the query that the caller reads elsewhere. */

@@ -44,6 +44,7 @@ public final class Forwarder {
   private final List<PeerTracker> peers;
   private final Map<String, PeerClient> clients = new HashMap<>();
   private final FanOut fanOut;
+  private final PeerTags tags;
   private final ReadSplitter splitter;
 
   /** The clients are keyed by cluster id. */
@@ -58,6 +59,7 @@ public final class Forwarder {
     this.planner = planner;
     this.peers = peers;
     this.clients.putAll(clients);
+    this.tags = new PeerTags(vertx, planner, this::peer, this::client);
     this.fanOut =
         new FanOut(
             vertx,
@@ -65,9 +67,10 @@ public final class Forwarder {
             workers,
             this::peer,
             this::client,
+            tags,
             request -> execute(request, commit -> null),
             request -> skippingUnaffected(request).map(Request::ticket));
-    this.splitter = new ReadSplitter(vertx, planner, this::peer, this::client);
+    this.splitter = new ReadSplitter(vertx, planner, tags, this::peer, this::client);
   }
 
   private Forwarder(Forwarder all, List<PeerTracker> peers) {
@@ -75,6 +78,7 @@ public final class Forwarder {
     this.planner = all.planner;
     this.peers = peers;
     this.fanOut = all.fanOut;
+    this.tags = all.tags;
     this.splitter = all.splitter;
   }
 
@@ -141,6 +145,22 @@ public final class Forwarder {
                 routed ->
                     plan(routed, wanted, filter, observer)
                         .compose(plan -> splitter.split(routed, plan)));
+  }
+
+  /** The tag of the peers that a request would query, and of their parts; empty if one has none. */
+  Future<String> tag(Request request, OwnFilter filter) {
+    Wanted wanted = wanted(request.query().selection(), request.scope());
+    return wanted == null
+        ? Future.succeededFuture("")
+        : skippingUnaffected(request)
+            .compose(
+                routed ->
+                    plan(routed, wanted, filter, RouteCounts.UNCOUNTED)
+                        .compose(
+                            plan ->
+                                plan.shares().isEmpty()
+                                    ? Future.succeededFuture("no peers")
+                                    : tags.new Read(routed, plan, plan.name()).tag(true)));
   }
 
   private Future<Request> skippingUnaffected(Request request) {

@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -17,11 +18,13 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.RelayedQuery;
 import org.mesohub.api.SplitRead;
 import org.mesohub.api.StatisticsPart;
 import org.mesohub.api.StatisticsTask;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.forward.peer.EditAuthority;
 import org.mesohub.forward.peer.LinkMessages;
 import org.mesohub.forward.peer.PeerClient;
@@ -49,10 +52,14 @@ import org.mesohub.statistics.Workspace;
 record ReadSplitter(
     Vertx vertx,
     RoutePlanner planner,
+    PeerTags tags,
     Function<String, PeerTracker> peers,
     Function<String, PeerClient> clients) {
   /** The longest wait for a peer's heartbeat. */
   private static final Duration IDLE_TIMEOUT_MAX = Duration.ofSeconds(3);
+
+  /** A cluster that is recreated under its name repeats its commits, and memcached outlives it. */
+  private static final UUID PROCESS = UUID.randomUUID();
 
   /** Splits a read; empty if the rows of the clusters have to be merged. */
   Future<Optional<SplitRead>> split(Request request, FanOutPlan plan) {
@@ -134,13 +141,16 @@ record ReadSplitter(
     private final List<Selection> remote;
 
     private final Set<String> peerNetworks = new HashSet<>();
-    private final long commit = planner.commits().now().commit();
+    private final CatalogueState state = planner.commits().now();
+    private final PeerTags.Read validator;
 
     Split(Request request, FanOutPlan plan, @Nullable Selection local, List<Selection> remote) {
       this.request = request;
       this.plan = plan;
       this.local = local;
       this.remote = remote;
+      this.validator =
+          tags.new Read(request, plan, local == null ? "" : PROCESS + " " + state.runsEpoch());
       remote.forEach(part -> peerNetworks.addAll(part.networks()));
     }
 
@@ -156,14 +166,15 @@ record ReadSplitter(
 
     @Override
     public long commit() {
-      return commit;
+      return state.commit();
     }
 
     @Override
     public AnswerName name() {
+      String commit = local == null ? "edits " + state.edits().commit() : "rows " + commit();
       String text =
           request.ticket().origin() + " " + commit + " " + plan.name() + " " + request.query();
-      return new AnswerName(text, false, request.reach().deadlineNanos());
+      return new AnswerName(text, false, request.reach().deadlineNanos(), validator);
     }
 
     @Override
@@ -198,6 +209,8 @@ record ReadSplitter(
     }
 
     private Future<List<StatisticsPart>> checked(List<StatisticsPart> parts) {
+      List<PeerOutcome> outcomes = parts.stream().flatMap(part -> part.peers().stream()).toList();
+      validator.observe(() -> outcomes);
       if (parts.stream().allMatch(part -> part.edits().isEmpty())) {
         return Future.succeededFuture(parts);
       }

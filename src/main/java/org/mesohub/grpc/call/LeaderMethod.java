@@ -80,6 +80,7 @@ public record LeaderMethod(@Nullable Right right, boolean changes, int staleness
           read(V1 + "FederationService/Object", Right.PEER),
           read(V1 + "FederationService/Objects", Right.PEER),
           read(V1 + "FederationService/Confirm", Right.PEER),
+          read(V1 + "FederationService/Validate", Right.PEER),
           change(V1 + "FederationService/TakeDeletions", Right.PEER),
           change(V1 + "FederationService/AddPeer", Right.ADMIN),
           change(V1 + "FederationService/RemovePeer", Right.ADMIN),

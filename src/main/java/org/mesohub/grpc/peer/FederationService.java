@@ -5,7 +5,9 @@ import io.vertx.core.Future;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.Service;
 import io.vertx.grpc.server.StatusException;
+import java.nio.charset.StandardCharsets;
 import java.time.LocalDate;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
@@ -34,6 +36,7 @@ import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.ObjectReadLimiter;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.service.ObservationReads;
+import org.mesohub.hash.Sha256;
 import org.mesohub.http.WebGuard;
 import org.mesohub.proto.v1.AddPeerRequest;
 import org.mesohub.proto.v1.ClusterBehind;
@@ -53,6 +56,7 @@ import org.mesohub.proto.v1.PeersRequest;
 import org.mesohub.proto.v1.PeersResponse;
 import org.mesohub.proto.v1.RelayedList;
 import org.mesohub.proto.v1.RemovePeerRequest;
+import org.mesohub.proto.v1.StateTag;
 import org.mesohub.proto.v1.TakenDeletions;
 import org.mesohub.proto.v1.TakenRows;
 import org.mesohub.routing.Digest;
@@ -106,6 +110,7 @@ public final class FederationService {
         .serverStream(
             "TakeDeletions", Right.PEER, PassedDeletions.parser(), service::receiveDeletions)
         .unary("Confirm", Right.PEER, RelayedList.parser(), service::confirm)
+        .serverStream("Validate", Right.PEER, RelayedList.parser(), service::validate)
         .serverStream("Policies", Right.PEER, PassedPolicies.parser(), service::policies)
         .unary(
             "Peers",
@@ -178,6 +183,14 @@ public final class FederationService {
     return federation
         .confirm(request)
         .map(versions -> ConfirmedVersions.newBuilder().putAllVersions(versions).build());
+  }
+
+  private void validate(Call call, RelayedList request) {
+    federation
+        .state(FederationCodec.read(request), call.principal().authenticatedName(), reach(call))
+        .map(state -> (state + call.principal().scope()).getBytes(StandardCharsets.UTF_8))
+        .map(state -> HexFormat.of().formatHex(Sha256.newDigest().digest(state)))
+        .onComplete(tag -> call.end(StateTag.newBuilder().setTag(tag).build()), call::fail);
   }
 
   private void receiveDeletions(Call call, PassedDeletions message) {

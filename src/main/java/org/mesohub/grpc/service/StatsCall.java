@@ -75,9 +75,17 @@ record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
     }
 
     PreparedRead.AnswerName name = read.name();
-    return name == null || !name.lasting() || ReadCalls.bypassesCache(call)
-        ? new Resuming(make.get(), read::close)
-        : new Resuming(results.open(name, form, make, read::close), () -> {});
+    if (name == null
+        || ReadCalls.bypassesCache(call)
+        || (!name.lasting() && name.validator() == null)) {
+      return new Resuming(make.get(), read::close);
+    }
+    // Pages can be skipped by their number only if a restart gives the same ones.
+    return new Resuming(
+        name.lasting()
+            ? results.open(name, form, make, read::close)
+            : results.openUnshared(name, form, make, read::close),
+        () -> {});
   }
 
   /** Skips the pages that were sent before a restart. */

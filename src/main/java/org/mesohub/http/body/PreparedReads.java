@@ -1,12 +1,14 @@
 package org.mesohub.http.body;
 
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
+import org.mesohub.api.Validator;
 import org.mesohub.query.Query;
 
 /**
@@ -45,6 +47,8 @@ public record PreparedReads(List<PreparedRead> list) {
       return null;
     }
     var text = new StringBuilder();
+    var validators = new ArrayList<Validator>();
+    boolean validated = true;
     boolean lasting = true;
     long deadlineNanos = Long.MAX_VALUE;
     for (PreparedRead read : list) {
@@ -54,9 +58,35 @@ public record PreparedReads(List<PreparedRead> list) {
       }
       text.append(name.text()).append('\n');
       lasting &= name.lasting();
+      if (name.validator() != null) {
+        validators.add(name.validator());
+      } else {
+        validated &= name.lasting();
+      }
       deadlineNanos = Math.min(deadlineNanos, name.deadlineNanos());
     }
-    return new AnswerName(text.toString(), lasting, deadlineNanos);
+    return new AnswerName(
+        text.toString(),
+        lasting,
+        deadlineNanos,
+        validated && !lasting ? new All(validators) : null);
+  }
+
+  private record All(List<Validator> validators) implements Validator {
+    @Override
+    public Future<String> tag(boolean confirm) {
+      return Validator.join(validators.stream().map(one -> one.tag(confirm)).toList());
+    }
+
+    @Override
+    public boolean isStorable() {
+      return validators.stream().allMatch(Validator::isStorable);
+    }
+
+    @Override
+    public void discard() {
+      validators.forEach(Validator::discard);
+    }
   }
 
   void close() {

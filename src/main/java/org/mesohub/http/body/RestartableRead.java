@@ -43,9 +43,11 @@ final class RestartableRead implements PreparedRead {
 
   @Override
   public Future<AnswerStream> begin() {
-    return begun.compareAndSet(false, true)
-        ? first.begin()
-        : prepare.get().compose(read -> read.begin().onComplete(answered -> read.close()));
+    if (begun.compareAndSet(false, true)) {
+      return first.begin();
+    }
+    AnswerName.discard(name());
+    return prepare.get().compose(read -> read.begin().onComplete(answered -> read.close()));
   }
 
   @Override

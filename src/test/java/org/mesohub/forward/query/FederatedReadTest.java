@@ -17,6 +17,7 @@ class FederatedReadTest {
           PreparedRead.unnamed(() -> Future.failedFuture("not asked")),
           "",
           Long.MAX_VALUE,
+          null,
           whenGone -> {
             whenGone.accept(takenBack::incrementAndGet);
             return answer.future();
@@ -39,6 +40,7 @@ class FederatedReadTest {
             PreparedRead.unnamed(() -> Future.failedFuture("not asked")),
             "",
             Long.MAX_VALUE,
+            null,
             whenGone -> {
               whenGone.accept(takenBack::incrementAndGet);
               whenGone.accept(takenBack::incrementAndGet);

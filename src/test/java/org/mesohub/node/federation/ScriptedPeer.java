@@ -119,6 +119,10 @@ final class ScriptedPeer implements AutoCloseable {
       tell(response);
       return;
     }
+    if (request.path().endsWith("/Validate")) { // UNIMPLEMENTED, as in 0.3.0
+      response.putTrailer("grpc-status", "12").end();
+      return;
+    }
     if (request.path().endsWith("/Stations")) { // it knows none
       response.putTrailer("grpc-status", "0").end();
       return;
