@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Measures federated queries on single-node clusters on loopback. Writes bench/out/federation.md. PARTS selects from:
 #   forward   the same reads at the cluster that holds the rows and at one that forwards to it
+#   repeat    forwarded reads over HTTP with and without the result cache; MEMCACHED=HOST:PORT adds that server
 #   split     the same rows with no peer, a skipped peer, a mirror and a split day; OLD_JAR adds the second with another release
 #   sums      daily means of a year: at the cluster that holds the rows, and at one that gets partial sums or single rows from it
 #   stats     statistics at the cluster that holds the rows and at one that forwards to it, over HTTP and by the command
@@ -8,6 +9,7 @@
 #   faults    dead and slow simulated peers
 #   release   on request: the queries of split, in turns, at OLD_JAR and at this release, both without peers
 # Environment: ROUNDS (5, after a warm-up), ROWS (1000000), JAR: another jar of the product, JFR=1: profiles in bench/out/federation.
+# PORT (28181) and the next one are the ports of forward and repeat.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 root=$PWD
@@ -17,7 +19,9 @@ jar=${JAR:-$root/target/mesohub.jar}
 mkdir -p "$out/federation-classes"
 rm -rf "$out/federation" && mkdir -p "$out/federation"
 javac -nowarn -proc:none -cp "$jar" -d "$out/federation-classes" bench/java/org/mesohub/cli/{Federation,Split,FanOut,Fault}Bench.java
-parts=${PARTS:-forward split sums stats fan faults}
+parts=${PARTS:-forward repeat split sums stats fan faults}
+here_port=${PORT:-28181}
+there_port=$((here_port + 1))
 pids=()
 finish() {
   local pid
@@ -46,20 +50,20 @@ cluster: {id: $name}
 data: $out/federation/$name
 listen: 127.0.0.1:$port
 compaction: {enabled: false}
-cache: {enabled: false}
+cache: {${cache:-enabled: false}}
 peers: [$peer]
 YAML
   start "$name" "$port"
 }
 forward() {
-  serve here 28181 there 28182
-  serve there 28182 here 28181
+  serve here "$here_port" there "$there_port"
+  serve there "$there_port" here "$here_port"
   java -jar "$jar" generate --rows "${ROWS:-1000000}" --rows-per-file 50000 -o "$out/federation/files" >/dev/null
-  java -jar "$jar" put --node 127.0.0.1:28182 "$out/federation/files"/* >/dev/null
-  java -jar "$jar" compact --node 127.0.0.1:28182 >/dev/null
-  java -Xmx1g -cp "$out/federation-classes:$jar" -Dbench.rounds="${ROUNDS:-5}" -Dbench.there=28182 -Dbench.here=28181 \
+  java -jar "$jar" put --node "127.0.0.1:$there_port" "$out/federation/files"/* >/dev/null
+  java -jar "$jar" compact --node "127.0.0.1:$there_port" >/dev/null
+  java -Xmx1g -cp "$out/federation-classes:$jar" -Dbench.rounds="${ROUNDS:-5}" -Dbench.there="$there_port" -Dbench.here="$here_port" \
     org.mesohub.cli.FederationBench | tee -a "$out/federation.md"
-  java -jar "$jar" peer status --node 127.0.0.1:28181
+  java -jar "$jar" peer status --node "127.0.0.1:$here_port"
   finish
 }
 load() { # PORT FILE...
@@ -103,11 +107,32 @@ release() {
     OLD_JAR=28194 "this release=28195" | tee -a "$out/federation.md"
   finish
 }
-median_ms() { # URL
+median_ms() { # CURL_ARGUMENT...
   local round rounds=${ROUNDS:-5}
   for ((round = 0; round < 3 * rounds; round++)); do
-    curl -fs -o "$out/federation/means.csv" -w '%{time_total}\n' "$1"
+    curl -fs -o "$out/federation/means.csv" -w '%{time_total}\n' "$@"
   done | tail -n "$rounds" | sort -n | awk '{ ms[NR] = $1 * 1000 } END { printf "%.0f", ms[int((NR + 1) / 2)] }'
+}
+repeat() {
+  local name path uncached cached
+  serve owner "$there_port"
+  cache="enabled: true${MEMCACHED:+, memcached: [\"$MEMCACHED\"]}" serve reader "$here_port" owner "$there_port"
+  java -jar "$jar" generate -q --stations 200 --networks 1 --interval 60 --days $((1 + ${ROWS:-1000000} / 4800)) --from 2010-01-01 --daily \
+    -o "$out/federation/repeat"
+  load "$there_port" "$out/federation/repeat"/*
+  printf '\n| repeated | forwarded, ms | from the cache, ms |\n|---|---|---|\n' | tee -a "$out/federation.md"
+  while IFS='|' read -r name path; do
+    uncached=$(median_ms -H 'cache-control: no-cache' "http://127.0.0.1:$here_port/$path")
+    cp "$out/federation/means.csv" "$out/federation/uncached.csv"
+    cached=$(median_ms "http://127.0.0.1:$here_port/$path")
+    cmp "$out/federation/uncached.csv" "$out/federation/means.csv"
+    echo "| $name | $uncached | $cached |" | tee -a "$out/federation.md"
+  done <<PATHS
+rows of a month|erddap/tabledap/observations.csv?station,time,air_temperature&time%3C2010-02-01
+daily extremes of all stations|stats.csv?var=air_temperature&stat=min,max
+PATHS
+  java -jar "$jar" status --node "127.0.0.1:$here_port"
+  finish
 }
 sums() {
   local name url ms means='erddap/tabledap/observations.csv0?station,time,air_temperature&orderByMean(%22station,time/1day%22)'

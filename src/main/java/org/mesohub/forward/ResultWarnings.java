@@ -145,8 +145,8 @@ final class ResultWarnings {
     withoutRules = findLostRules();
     if (!current.equals(lists)) {
       conflicts = PositionConflict.among(current);
-      lists = current;
     }
+    lists = current; // even if equal: the same instances compare in constant time
     return null;
   }
 

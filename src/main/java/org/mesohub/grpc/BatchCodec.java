@@ -50,20 +50,20 @@ public final class BatchCodec {
    */
   @Internal
   public static List<Buffer> queryResponses(AnswerBatch batch) {
-    byte[] message =
+    Buffer message =
         BatchEncoder.message(QueryResponse.BATCH_FIELD_NUMBER, batch.compact(), batch.sources());
     int count = batch.rows().rows();
-    if (!needsSplit(message, batch.rows())) {
-      return List.of(Buffer.buffer(message));
+    if (!needsSplit(message.length(), batch.rows())) {
+      return List.of(message);
     }
     var messages = new ArrayList<>(queryResponses(batch.first(count / 2)));
     messages.addAll(queryResponses(batch.after(count / 2)));
     return messages;
   }
 
-  private static boolean needsSplit(byte[] message, ObservationBatch rows) {
+  private static boolean needsSplit(int bytes, ObservationBatch rows) {
     return rows.rows() > 1
-        && (message.length > MESSAGE_BYTES_MAX
+        && (bytes > MESSAGE_BYTES_MAX
             || (long) rows.rows() * rows.columns().size() > BatchDecoder.CELLS_MAX);
   }
 
@@ -77,7 +77,7 @@ public final class BatchCodec {
   public static List<PutRequest> putRequests(ObservationBatch rows) {
     byte[] message = putRequest(rows);
     int count = rows.rows();
-    if (needsSplit(message, rows)) {
+    if (needsSplit(message.length, rows)) {
       var messages = new ArrayList<>(putRequests(Batches.slice(rows, 0, count / 2)));
       messages.addAll(putRequests(Batches.slice(rows, count / 2, count)));
       return messages;

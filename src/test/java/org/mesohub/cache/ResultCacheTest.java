@@ -16,6 +16,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PreparedRead.AnswerName;
+import org.mesohub.api.Validator;
 
 class ResultCacheTest {
   private static final AnswerName NAME = AnswerName.lasting("all numbers");
@@ -59,6 +60,61 @@ class ResultCacheTest {
       assertThat(question.released).hasValue(1_000);
     }
     assertThat(cache.counts().shared()).isEqualTo(2 * 999);
+  }
+
+  private record Tags(String known, String current, boolean isStorable) implements Validator {
+    @Override
+    public Future<String> tag(boolean confirm) {
+      return Future.succeededFuture(confirm ? current : known);
+    }
+
+    @Override
+    public void discard() {
+      throw new AssertionError("only a read discards its result");
+    }
+  }
+
+  private boolean isHit(ResultCache in, NumberedRead question, Tags tags) throws Exception {
+    int begun = question.begun.get();
+    var name = new AnswerName("numbers of a peer", false, Long.MAX_VALUE, tags);
+    assertThat(await(drain(in.open(question.read(name), question.form()))))
+        .isEqualTo(question.expected());
+    return question.begun.get() == begun;
+  }
+
+  @Test
+  void servesAResultOfPeersOnlyUnderAConfirmedTag() throws Exception {
+    var question = new NumberedRead(50, 100);
+    assertThat(isHit(cache, question, new Tags("a", "a", false))).isFalse();
+    assertThat(isHit(cache, question, new Tags("a", "a", true))).isFalse();
+    assertThat(isHit(cache, question, new Tags("a", "a", true))).isTrue();
+    assertThat(isHit(cache, question, new Tags("a", "", true))).isFalse();
+    assertThat(isHit(cache, question, new Tags("", "", true))).isFalse();
+    assertThat(isHit(cache, question, new Tags("a", "b", true))).isFalse();
+    assertThat(isHit(cache(parts, 1 << 20), question, new Tags("a", "b", true))).isTrue();
+  }
+
+  @Test
+  void aResultOfPeersWithALostPartIsAMiss() throws Exception {
+    var question = new NumberedRead(3_000, 1_000);
+    boolean[] lose = new boolean[1];
+    ResultCache forgetful =
+        cache(
+            new HeapParts(ANSWER_MAX) {
+              @Override
+              public Future<byte @Nullable []> get(String key) {
+                return lose[0] && key.endsWith(".2")
+                    ? Future.succeededFuture(null)
+                    : super.get(key);
+              }
+            },
+            1 << 20);
+    for (int time = 1; time <= 5; time++) {
+      lose[0] = time == 4;
+      assertThat(isHit(forgetful, question, new Tags("a", "a", true)))
+          .isEqualTo(time == 3 || time == 5);
+    }
+    assertThat(forgetful.counts().hits()).isEqualTo(2);
   }
 
   @Test

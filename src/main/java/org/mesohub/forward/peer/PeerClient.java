@@ -47,6 +47,7 @@ public final class PeerClient {
   private static final long LARGE_MESSAGE_BYTES_MAX = 16L << 20;
 
   private static final int STREAM_WINDOW_BYTES = 1 << 20;
+  private static final int FRAME_BYTES_MAX = 1 << 16;
 
   /** Flow-control window of digest streams; small, to limit heartbeat delay on slow links. */
   public static final int DIGEST_WINDOW_BYTES = 1 << 16;
@@ -110,7 +111,10 @@ public final class PeerClient {
             .setHttp2ClearTextUpgrade(false)
             .setTcpNoDelay(true)
             .setConnectTimeout(CONNECT_MS)
-            .setInitialSettings(new Http2Settings().setInitialWindowSize(windowBytes))
+            .setInitialSettings(
+                new Http2Settings()
+                    .setInitialWindowSize(windowBytes)
+                    .setMaxFrameSize(Math.min(FRAME_BYTES_MAX, windowBytes / 4)))
             // Fits the windows of all concurrent calls, so that unread responses block no others.
             .setHttp2ConnectionWindowSize(
                 (PeerTracker.QUERIES_MAX + PeerTracker.STREAMS_MAX + 2) * windowBytes);

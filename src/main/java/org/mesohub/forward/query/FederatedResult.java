@@ -15,6 +15,7 @@ import org.mesohub.forward.peer.PeerOutcomes;
 import org.mesohub.quality.InapplicableRuleException;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
+import org.mesohub.query.AnswerMerge;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.Query;
 import org.mesohub.query.RowMerge;
@@ -22,9 +23,14 @@ import org.mesohub.query.grid.GridMerge;
 
 /**
  * Merges the result streams of this cluster and of others, fetching rows in parallel and on demand.
- * Confined to one context; merging runs on workers.
+ * Confined to one context; all but small merges run on workers.
  */
 final class FederatedResult implements AnswerStream {
+  private static final long INLINE_CELLS_MAX = 1 << 14;
+
+  /** The least that a batch counts for, which bounds the recursion of inline steps. */
+  private static final long BATCH_CELLS = INLINE_CELLS_MAX / 8;
+
   private final AnswerSources sources;
   private final AnswerStream localRows;
   private final String cluster;
@@ -37,6 +43,7 @@ final class FederatedResult implements AnswerStream {
   private final WorkerExecutor workers;
   private @Nullable Future<Void> filling;
   private long remaining;
+  private long fetchedCells;
   private boolean ended;
   private boolean closed;
 
@@ -109,7 +116,7 @@ final class FederatedResult implements AnswerStream {
     Future<Void> filled = filling == null ? fill() : filling;
     filling = null;
     filled
-        .compose(full -> workers.executeBlocking(() -> merged(encode), false))
+        .compose(full -> Work.<@Nullable T>run(workers, isQuick(encode), () -> merged(encode)))
         .onComplete(
             value -> {
               if (closed) {
@@ -133,6 +140,13 @@ final class FederatedResult implements AnswerStream {
               close();
               promise.tryFail(translated(e));
             });
+  }
+
+  /** Any other encoder may block, and other merges apply rules or add sums. */
+  private boolean isQuick(Function<AnswerBatch, ?> encode) {
+    return encode.equals(Function.identity())
+        && merge instanceof AnswerMerge
+        && fetchedCells <= INLINE_CELLS_MAX;
   }
 
   private static Throwable translated(Throwable e) {
@@ -169,6 +183,8 @@ final class FederatedResult implements AnswerStream {
                 if (batch == null) {
                   merge.end(source);
                 } else {
+                  fetchedCells +=
+                      BATCH_CELLS + (long) batch.rows().rows() * header.columns().size();
                   merge.give(source, batch);
                 }
                 return batch;

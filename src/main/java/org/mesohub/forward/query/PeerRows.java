@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -55,6 +56,9 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
 
   private static final long READ_AHEAD_BYTES = 1 << 20;
 
+  /** Bytes times columns, a bound on its cells, up to which a first batch needs no worker. */
+  private static final long INLINE_MAX = 1 << 18;
+
   /** More columns than any cluster has. */
   private static final int COLUMNS_MAX = 1 << 14;
 
@@ -75,6 +79,8 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   private final Promise<Void> responding = Promise.promise();
 
   private long bufferedBytes;
+  private long receivedBytes;
+  private boolean decodedAny;
   private boolean requested;
   private @Nullable AnswerCall call;
 
@@ -300,22 +306,23 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   private void decode(AnswerMessage message, Promise<@Nullable AnswerBatch> promise) {
     long began = System.nanoTime();
     var singleRows = new AtomicInteger();
-    workers
-        .executeBlocking(
-            () -> {
-              AnswerBatch wanted = check.wanted(qualify(message.batch(columns)));
-              AnswerBatch batch = wanted == null ? null : LinkMessages.toLocal(names, wanted);
-              if (batch != null) {
-                if (batch.sources() == null) {
-                  unattributed = true;
-                  sources.add(batch);
-                }
-                singleRows.set(summed ? SumGrid.singleRows(batch.rows()) : batch.rows().rows());
-                reorder.add(batch);
-              }
-              return reorder.next();
-            },
-            false)
+    Supplier<@Nullable AnswerBatch> decode =
+        () -> {
+          AnswerBatch wanted = check.wanted(qualify(message.batch(columns)));
+          AnswerBatch batch = wanted == null ? null : LinkMessages.toLocal(names, wanted);
+          if (batch != null) {
+            if (batch.sources() == null) {
+              unattributed = true;
+              sources.add(batch);
+            }
+            singleRows.set(summed ? SumGrid.singleRows(batch.rows()) : batch.rows().rows());
+            reorder.add(batch);
+          }
+          return reorder.next();
+        };
+    boolean quick = !decodedAny && receivedBytes * (columns.size() + 3) <= INLINE_MAX;
+    decodedAny = true;
+    Work.run(workers, quick, decode)
         .onComplete(
             batch -> {
               budget.creditRows(singleRows.get());
@@ -401,6 +408,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   }
 
   private void receive(Buffered next) {
+    receivedBytes += next.bytes();
     requested = false;
     Promise<@Nullable AnswerMessage> promise = waiting;
     waiting = null;

@@ -32,6 +32,7 @@ import org.mesohub.query.QueryEdits;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
+import org.mesohub.routing.Digest;
 import org.mesohub.routing.Forwarding;
 import org.mesohub.routing.Held;
 import org.mesohub.routing.HeldInPart;
@@ -49,6 +50,11 @@ public record RoutePlanner(
     LocalCommits commits,
     OverflowLocations overflow,
     WorkerExecutor workers) {
+  /** The pairs of a day and a network up to which a plan needs no worker. */
+  private static final long INLINE_PAIRS_MAX = 1_024;
+
+  private static final long INLINE_DAYS_MAX = 8;
+
   /**
    * The clusters that are down or have a stale digest, and that a selection cannot concern. They
    * are not queried, neither by this cluster nor by a hub.
@@ -185,7 +191,33 @@ public record RoutePlanner(
     return local
         .version()
         .compose(
-            current -> workers.executeBlocking(() -> plan(wanted, peers, views, filter), false));
+            current ->
+                Work.run(
+                    workers, isQuick(wanted, views), () -> plan(wanted, peers, views, filter)));
+  }
+
+  private boolean isQuick(Wanted wanted, List<PeerView> views) {
+    CatalogueState state = commits.now();
+    long pairs = 0;
+    for (PeerView view : views) {
+      if (!view.isCurrent(System.nanoTime())) {
+        return false;
+      }
+      for (Digest digest : view.digests()) {
+        long days =
+            1L
+                + Math.min(wanted.lastDay(), digest.lastDay())
+                - Math.max(wanted.firstDay(), digest.firstDay());
+        pairs +=
+            Math.max(0, days)
+                * Objects.requireNonNullElse(wanted.networks(), digest.networks()).size();
+      }
+    }
+    long localDays = Math.min(state.days().size(), 1L + wanted.lastDay() - wanted.firstDay());
+    return pairs <= INLINE_PAIRS_MAX
+        && localDays <= INLINE_DAYS_MAX
+        && state.tombstones().isEmpty()
+        && (state.edits().isEmpty() || state.edits().isIndexed());
   }
 
   private FanOutPlan plan(

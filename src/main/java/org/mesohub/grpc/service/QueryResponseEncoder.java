@@ -14,8 +14,8 @@ import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
-import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.call.PeerFailures;
+import org.mesohub.grpc.wire.BatchEncoder;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.observation.Provenance;
 import org.mesohub.proto.v1.QueryResponse;
@@ -67,7 +67,8 @@ final class QueryResponseEncoder implements Form {
   public List<Buffer> rows(AnswerBatch batch) {
     BatchWriter writer = arrow;
     if (writer == null) {
-      return List.of(Buffer.buffer(BatchCodec.queryResponse(batch)));
+      // Unused origins may name the files of networks that the client may not read.
+      return List.of(BatchEncoder.message(QueryResponse.BATCH_FIELD_NUMBER, batch.compact(), null));
     }
     ByteString rows = written(out -> writer.rows(HistoryColumns.with(batch), out));
     return List.of(Buffer.buffer(QueryResponse.newBuilder().setArrow(rows).build().toByteArray()));

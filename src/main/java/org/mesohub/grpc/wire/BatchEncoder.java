@@ -1,5 +1,6 @@
 package org.mesohub.grpc.wire;
 
+import io.vertx.core.buffer.Buffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
@@ -25,23 +26,31 @@ public final class BatchEncoder {
 
   /** The serialized message that holds a batch in its length-delimited field {@code field}. */
   public static byte[] message(int field, AnswerBatch batch) {
-    return message(field, batch, null);
+    return written(field, batch, null).toBytes();
   }
 
   /**
    * Serializes a batch as a field of a message, with the sources of its rows for another cluster.
    */
-  public static byte[] message(int field, AnswerBatch batch, @Nullable RowSources sources) {
+  public static Buffer message(int field, AnswerBatch batch, @Nullable RowSources sources) {
+    return written(field, batch, sources).toBuffer();
+  }
+
+  private static ReverseWriter written(int field, AnswerBatch batch, @Nullable RowSources sources) {
     int rows = batch.rows().rows();
-    var out =
-        new ReverseWriter(rows * CELL_BYTES_GUESS * (batch.rows().columns().size() + 3) + 1024);
+    List<ColumnVector> columns = batch.rows().columns();
+    int bytes =
+        columns instanceof WireColumns wire && wire.station(batch.rows()) != null
+            ? wire.messageBytes
+            : rows * CELL_BYTES_GUESS * (columns.size() + 3);
+    var out = new ReverseWriter(bytes + 1024);
     if (sources != null) {
       out.bytes(
           ColumnBatch.ROW_SOURCES_FIELD_NUMBER, SourceRunsCodec.write(sources, rows).toByteArray());
     }
     write(batch, out);
     out.close(field, 0);
-    return out.toBytes();
+    return out;
   }
 
   /** Serializes a batch without an enclosing message. */

@@ -1,5 +1,8 @@
 package org.mesohub.grpc.wire;
 
+import io.netty.buffer.Unpooled;
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.internal.buffer.BufferInternal;
 import java.util.Arrays;
 
 /**
@@ -25,6 +28,14 @@ final class ReverseWriter {
   /** Bytes written so far. */
   int size() {
     return bytes.length - start;
+  }
+
+  /** Copies only if the array has much unused room, which a response would keep alive. */
+  Buffer toBuffer() {
+    return BufferInternal.buffer(
+        start <= size() / 8
+            ? Unpooled.wrappedBuffer(bytes, start, size())
+            : Unpooled.wrappedBuffer(toBytes()));
   }
 
   byte[] toBytes() {

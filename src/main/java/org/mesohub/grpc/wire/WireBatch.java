@@ -53,6 +53,9 @@ public final class WireBatch implements WireReader.Fields {
   /** The encoded columns, used instead of {@link #columns} when decoding is deferred. */
   final List<MessageBytes> cells = new ArrayList<>(0);
 
+  /** The length of the message, if its columns stay encoded. */
+  int messageBytes;
+
   /** Number of columns in the message, including those skipped beyond the expected number. */
   int columnsGiven;
 
@@ -76,6 +79,7 @@ public final class WireBatch implements WireReader.Fields {
   /** Parses a serialized batch, leaving its columns encoded. */
   public static WireBatch withoutColumns(MessageBytes message, int columnsExpected) {
     var batch = new WireBatch(columnsExpected, true);
+    batch.messageBytes = message.length();
     WireReader.read(message, batch);
     return batch;
   }

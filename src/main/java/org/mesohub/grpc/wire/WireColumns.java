@@ -27,6 +27,7 @@ final class WireColumns extends AbstractList<ColumnVector> implements RandomAcce
     }
   }
 
+  final int messageBytes;
   private final List<Column> columns;
   private final List<MessageBytes> cells;
   private final int rows;
@@ -37,6 +38,7 @@ final class WireColumns extends AbstractList<ColumnVector> implements RandomAcce
 
   /** Validates the columns; fails as INVALID. */
   WireColumns(List<Column> columns, WireBatch batch, Keys keys) {
+    this.messageBytes = batch.messageBytes;
     this.columns = columns;
     this.cells = new ArrayList<>(batch.cells);
     this.rows = batch.rows;

@@ -1,0 +1,165 @@
+package org.mesohub.node.federation;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mesohub.node.NodeFixture.eventually;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Function;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.node.HttpProbe;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.QueryRequest;
+
+/** Cached and uncached reads of lab's rows, at its partner hub and at the hub's partner farm. */
+@Tag("long")
+class ForwardedCacheIT {
+  private static final long SEED = 75;
+  private static final List<String> READERS = List.of("hub", "farm");
+  private static final String STATS =
+      "/stats.csv?var=air_temperature&from=2020-01-01&to=2020-01-02";
+  private static final String TABLE =
+      "/erddap/tabledap/observations.csv?station,time,air_temperature";
+  private static final List<Question> QUESTIONS = new ArrayList<>();
+  private static Organisations all;
+
+  /**
+   * @param ask takes whether the cache may be used
+   */
+  private record Question(String at, String name, Function<Boolean, String> ask) {}
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    all = new Organisations(folder);
+    for (String name : List.of("lab", "hub", "farm")) {
+      all.start(name);
+    }
+    for (String station : List.of("valley,A", "valley,B", "valley,C", "soil,SOIL")) {
+      put(station, 1);
+    }
+    all.partners("hub", "", "lab", "");
+    all.partners("hub", "", "farm", "");
+    all.run("lab", "peer share hub valley soil --allow forward");
+    eventually("granted", () -> all.run("hub", "peer share farm valley soil"));
+    for (String at : READERS) {
+      var http = new HttpProbe(all.node(at).port());
+      QUESTIONS.add(new Question(at, "rows", cached -> rows(at, cached)));
+      for (String url : List.of(STATS, TABLE)) {
+        QUESTIONS.add(
+            new Question(
+                at, url, cached -> http.get(url, "cache-control", control(cached)).text()));
+      }
+      String stats = "stats -v air_temperature --from 2020-01-01 --to 2020-01-02";
+      QUESTIONS.add(
+          new Question(
+              at,
+              stats,
+              cached ->
+                  all.attempt(at, (cached ? stats : stats + " --no-cache").split(" ")).toString()));
+    }
+  }
+
+  @AfterAll
+  static void stop() {
+    all.close();
+    QUESTIONS.clear();
+  }
+
+  private static void put(String station, int value) {
+    all.put("lab", "network,station,time,TMPF", station + ",2020-01-01T06:00Z," + value);
+  }
+
+  private static String control(boolean cached) {
+    return cached ? "private" : "no-cache";
+  }
+
+  private static String rows(String at, boolean cached) {
+    return NodeFixture.await(
+            all.node(at)
+                .call(
+                    ObservationServiceGrpcClient.Query,
+                    List.of(QueryRequest.getDefaultInstance()),
+                    Map.of("cache-control", control(cached))))
+        .toString();
+  }
+
+  /** Repeats each question until it is a cache hit that has all networks. */
+  private static void awaitHits() throws InterruptedException {
+    for (Question question : QUESTIONS) {
+      NodeFixture node = all.node(question.at);
+      eventually(
+          question.toString(),
+          () -> {
+            long hits = node.status().getCache().getHits();
+            assertThat(question.ask.apply(true))
+                .contains("SOIL")
+                .isEqualTo(question.ask.apply(false));
+            return assertThat(node.status().getCache().getHits()).isGreaterThan(hits);
+          });
+    }
+  }
+
+  @Test
+  void a_change_at_the_owner_shows_at_once() throws Exception {
+    var random = new Random(SEED);
+    var changes =
+        new ArrayList<Runnable>(
+            List.of(
+                () -> put("valley,A", 2 + random.nextInt(50)),
+                () ->
+                    all.run(
+                        "lab",
+                        "adjust valley/A -v air_temperature --offset 5K --from 2020-01-01 --reason drift"),
+                () -> all.run("lab", "station rename valley/B BARN"),
+                () -> all.run("lab", "delete --yes -s valley/C")));
+    Collections.shuffle(changes, random);
+    for (Runnable change : changes) {
+      awaitHits();
+      String before = rows("farm", true);
+      change.run();
+      assertThat(rows("farm", true)).isNotEqualTo(before);
+      for (Question question : QUESTIONS) {
+        assertThat(question.ask.apply(true))
+            .as("%s, seed %d", question, SEED)
+            .isEqualTo(question.ask.apply(false));
+      }
+    }
+  }
+
+  @Test
+  void a_withdrawn_share_shows_at_once() throws Exception {
+    awaitHits();
+    try {
+      all.run("lab", "peer share hub soil");
+      assertThat(rows("farm", true)).contains("valley").doesNotContain("SOIL");
+      assertThat(rows("hub", true)).contains("SOIL");
+      all.run("lab", "peer unshare hub soil");
+      assertThat(QUESTIONS)
+          .allSatisfy(one -> assertThat(one.ask.apply(true)).doesNotContain("SOIL"));
+    } finally {
+      all.run("lab", "peer share hub soil --allow forward");
+    }
+  }
+
+  @Test
+  void a_stopped_owner_shows_at_once() throws Exception {
+    awaitHits();
+    all.node("lab").stop();
+    try {
+      assertThat(QUESTIONS)
+          .allSatisfy(
+              one -> assertThat(one.ask.apply(true)).contains("lab").doesNotContain("SOIL"));
+    } finally {
+      all.node("lab").start();
+    }
+  }
+}
