@@ -58,6 +58,11 @@ public final class Aggregation {
 
   private final List<Input> round = new ArrayList<>();
   private long roundBytes;
+
+  /** Completes the round that the workers aggregate while the next is collected. */
+  private Runnable running = () -> {};
+
+  private long runningBytes;
   private boolean ended;
   private volatile long removed;
   private volatile List<String> notices = List.of();
@@ -97,7 +102,7 @@ public final class Aggregation {
     this.workspace = new SharedWorkspace(workspace, workers.threads());
     this.workers = workers;
     this.roundBytesMax =
-        workers.threads() == 1 ? 0 : Math.min(ROUND_BYTES_MAX, workspace.bufferBytes() / 2);
+        workers.threads() == 1 ? 0 : Math.min(ROUND_BYTES_MAX, workspace.bufferBytes() / 4);
     this.partitions = new Partition[workers.threads()];
     listed.forEach(station -> facts.put(station.key(), station));
   }
@@ -143,6 +148,7 @@ public final class Aggregation {
     workers.forEach(
         round.stream().filter(input -> input.rows == null).toList(),
         input -> input.rows = input.source.get());
+    finishRound();
     for (Input input : round) {
       ObservationBatch batch = Objects.requireNonNull(input.rows);
       for (int from = 0, to; from < batch.rows(); from = to) {
@@ -151,9 +157,17 @@ public final class Aggregation {
       }
     }
     round.clear();
-    workers.forEach(partitions(), Partition::addAssigned);
-    workspace.hold(-roundBytes);
+    running = workers.start(partitions(), Partition::addAssigned);
+    runningBytes = roundBytes;
     roundBytes = 0;
+  }
+
+  /** Partitions may be used only between this and the next round. */
+  private void finishRound() {
+    running.run();
+    running = () -> {};
+    workspace.hold(-runningBytes);
+    runningBytes = 0;
   }
 
   /** Takes stored summaries between the calls of {@link #add}. */
@@ -179,6 +193,7 @@ public final class Aggregation {
           runRound();
           queued = days;
         }
+        finishRound();
         long bytes =
             blocks.stream()
                 .flatMap(one -> one.values().stream())
@@ -235,6 +250,7 @@ public final class Aggregation {
   private void end() {
     ended = true;
     runRound();
+    finishRound();
     if (request.listsEmpty()) {
       facts.keySet().forEach(station -> partition(station).list(station));
     }
@@ -243,7 +259,7 @@ public final class Aggregation {
     var unadjustable = new Unadjustable();
     partitions().forEach(one -> unadjustable.addAll(one.unadjustable));
     var skipped = partitions().stream().flatMap(one -> one.skipped.stream()).toList();
-    var coarse = partitions().stream().flatMap(Partition::tooCoarse).toList();
+    var coarse = partitions().stream().flatMap(one -> one.tooCoarse.stream()).toList();
     var all = new ArrayList<>(unadjustable.notices());
     skippedAmounts(skipped).ifPresent(all::add);
     notice(TOO_COARSE, coarse).ifPresent(all::add);

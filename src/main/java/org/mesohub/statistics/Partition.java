@@ -3,7 +3,6 @@ package org.mesohub.statistics;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
@@ -15,7 +14,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -50,6 +48,9 @@ final class Partition {
   /** The stations with amounts that are in no total because their period is unknown. */
   final Set<StationKey> skipped = new HashSet<>();
 
+  /** The stations whose amounts are too long for the periods; valid after {@link #end}. */
+  final Set<StationKey> tooCoarse = new HashSet<>();
+
   final RemovedValues removed;
   final StationBlocks stored;
   private final StatisticsRequest request;
@@ -59,7 +60,7 @@ final class Partition {
 
   private final AdjustedPeriods adjusted;
   private final Map<StationKey, StationFacts> facts;
-  private final Map<StationKey, @Nullable Series[]> stations = new HashMap<>();
+  private final Map<StationKey, @Nullable Series[]> stations = new LinkedHashMap<>();
   private final Map<Calendar, Periods> calendars = new HashMap<>();
   private final List<Run> assigned = new ArrayList<>();
   private final List<Runnable> skips = new ArrayList<>();
@@ -68,6 +69,10 @@ final class Partition {
   private final Deque<StatisticsRow> computed = new ArrayDeque<>();
   private Iterator<StationKey> remaining = Collections.emptyIterator();
   private Iterator<StatisticsRow> current = Collections.emptyIterator();
+
+  /** Those of the stations without facts. */
+  private @Nullable Periods unlisted;
+
   private boolean exhausted;
   private long stateBytes;
   private long heldBytes;
@@ -190,7 +195,11 @@ final class Partition {
   }
 
   private static long bytesOf(@Nullable Series[] all) {
-    return Arrays.stream(all).filter(Objects::nonNull).mapToLong(Series::bytes).sum();
+    long bytes = 0;
+    for (Series series : all) {
+      bytes += series == null ? 0 : series.bytes();
+    }
+    return bytes;
   }
 
   /** Ends the series of a station, and returns them as {@link StationBlocks#of} does. */
@@ -219,6 +228,16 @@ final class Partition {
 
   private Periods periods(StationKey station) {
     StationFacts known = facts.get(station);
+    if (known != null) {
+      return periods(station, known);
+    }
+    if (unlisted == null) {
+      unlisted = periods(station, null);
+    }
+    return unlisted;
+  }
+
+  private Periods periods(StationKey station, @Nullable StationFacts known) {
     ZoneChoice choice = request.timing().zone();
     String listed = known == null ? "" : known.zone();
     double longitude = known == null ? Double.NaN : known.longitude();
@@ -246,13 +265,22 @@ final class Partition {
 
   /** Ends the first pass. */
   void end() {
-    stations.values().stream()
-        .flatMap(Arrays::stream)
-        .filter(Objects::nonNull)
-        .forEach(Series::end);
-    var keys = new TreeSet<>(stations.keySet());
-    keys.addAll(expected);
+    var keys = new ArrayList<>(stations.keySet());
+    stations.forEach(this::end);
+    expected.stream().filter(station -> !stations.containsKey(station)).forEach(keys::add);
+    Collections.sort(keys);
     remaining = keys.iterator();
+  }
+
+  private void end(StationKey station, @Nullable Series[] all) {
+    for (Series series : all) {
+      if (series != null) {
+        series.end();
+      }
+      if (series instanceof AmountSeries amounts && amounts.isTooCoarse()) {
+        tooCoarse.add(station);
+      }
+    }
   }
 
   /** The values in the range that failed a check and were left out; valid after {@link #end}. */
@@ -260,16 +288,6 @@ final class Partition {
     return removed.count()
         + stored.removed()
         + inputs.stream().mapToLong(SeriesInput::removed).sum();
-  }
-
-  /** The stations whose amounts are too long for the periods; valid right after {@link #end}. */
-  Stream<StationKey> tooCoarse() {
-    return stations.entrySet().stream()
-        .filter(
-            station ->
-                Arrays.stream(station.getValue())
-                    .anyMatch(one -> one instanceof AmountSeries amounts && amounts.isTooCoarse()))
-        .map(Map.Entry::getKey);
   }
 
   /** Whether {@link #computeRows} must run before the next station is known. */
@@ -343,6 +361,9 @@ final class Partition {
     Supplier<@Nullable PeriodResult> results = series.finish();
     StationFacts known = facts.get(station);
     boolean assumesZone = known != null && known.zoneChanged();
+    if (!assumesZone && !adjusted.isPossible()) {
+      return results;
+    }
     return () -> {
       PeriodResult one = results.get();
       if (one == null) {

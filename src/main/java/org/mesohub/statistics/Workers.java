@@ -20,9 +20,18 @@ public record Workers(Executor executor, int threads) {
 
   /** Applies an action to all items, and throws the failure of the first that has one. */
   public <T> void forEach(List<T> items, Consumer<T> action) {
+    start(items, action).run();
+  }
+
+  /**
+   * As {@link #forEach}, but the caller may do other work meanwhile.
+   *
+   * @return completes the work, and throws its failure
+   */
+  <T> Runnable start(List<T> items, Consumer<T> action) {
     if (threads == 1 || items.size() <= 1) {
       items.forEach(action);
-      return;
+      return () -> {};
     }
     List<FutureTask<Boolean>> tasks =
         items.stream().map(item -> new FutureTask<>(() -> action.accept(item), true)).toList();
@@ -31,8 +40,10 @@ public record Workers(Executor executor, int threads) {
     for (int helper = 1; helper < Math.min(threads, tasks.size()); helper++) {
       executor.execute(all);
     }
-    all.run();
-    tasks.forEach(Workers::await);
+    return () -> {
+      all.run();
+      tasks.forEach(Workers::await);
+    };
   }
 
   private static void await(FutureTask<Boolean> task) {

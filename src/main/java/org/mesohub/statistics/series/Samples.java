@@ -1,5 +1,8 @@
 package org.mesohub.statistics.series;
 
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
@@ -24,6 +27,13 @@ final class Samples {
 
   /** A bit for the {@link #index} of each state that has a factor. */
   private static final long SCALABLE = ((2L << COMMON_SCALE) - 1) * (1 + (1L << Integer.SIZE));
+
+  /** Rows that are tested for gaps together. */
+  private static final int STRIDE = 16;
+
+  private static final VarHandle WORDS =
+      MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+  private static final long SIGNS = 0x8080_8080_8080_8080L;
 
   /** Doubles near this one are consecutive integers. */
   private static final double INTEGERS = 0x1.8p52;
@@ -76,12 +86,22 @@ final class Samples {
     byte[] ownStates = states;
     long[] ownDigits = digits;
     int count = 0;
-    for (int row = first; row < end; row++) {
-      byte state = rowStates[row];
-      ownTimes[count] = rowTimes[row];
-      ownDigits[count] = rowDigits[row];
-      ownStates[count] = state;
-      count += oneIfPresent(state);
+    for (int row = first; row < end; ) {
+      int full = fullStrides(rowStates, row, end);
+      if (full > 0) {
+        System.arraycopy(rowTimes, row, ownTimes, count, full);
+        System.arraycopy(rowDigits, row, ownDigits, count, full);
+        System.arraycopy(rowStates, row, ownStates, count, full);
+        count += full;
+        row += full;
+      }
+      for (int stop = Math.min(end, row + STRIDE); row < stop; row++) {
+        byte state = rowStates[row];
+        ownTimes[count] = rowTimes[row];
+        ownDigits[count] = rowDigits[row];
+        ownStates[count] = state;
+        count += oneIfPresent(state);
+      }
     }
     size = count;
     from = 0;
@@ -118,6 +138,17 @@ final class Samples {
     size = count;
     from = 0;
     to = count;
+  }
+
+  /** The number of rows from one on, in whole strides, that all have a value. */
+  private static int fullStrides(byte[] states, int from, int to) {
+    int row = from;
+    while (row + STRIDE <= to
+        && (((long) WORDS.get(states, row) | (long) WORDS.get(states, row + Long.BYTES)) & SIGNS)
+            == 0) {
+      row += STRIDE;
+    }
+    return row - from;
   }
 
   private void reserve(int count) {

@@ -79,7 +79,7 @@ public final class Periods {
   /** The reporting interval that the station's record states for a time; 0 for none. */
   @Internal
   public long recordedInterval(long time) {
-    Map.Entry<Long, Long> entry = intervals.floorEntry(time);
+    Map.Entry<Long, Long> entry = intervals.isEmpty() ? null : intervals.floorEntry(time);
     return entry == null ? 0 : entry.getValue();
   }
 

@@ -3,10 +3,8 @@ package org.mesohub.web.statistics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
 import org.mesohub.Internal;
-import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsRow;
@@ -14,6 +12,7 @@ import org.mesohub.statistics.index.IndexColumn;
 import org.mesohub.web.table.Cells;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableColumn;
+import org.mesohub.web.table.TypedTable;
 
 /** Statistics as a table, with the same columns in every format and on the command line. */
 public final class StatisticsTable {
@@ -26,12 +25,37 @@ public final class StatisticsTable {
     }
   }
 
-  private record Field(TableColumn column, Function<List<StatisticsRow>, Cells> cells) {}
+  private record Field(TableColumn column, Function<StatisticsRow[], Cells> cells) {}
+
+  /**
+   * The text columns. A switch is inlined into the loop over the rows, unlike a function for each.
+   */
+  private enum Text {
+    NETWORK,
+    STATION,
+    PERIOD,
+    VARIABLE,
+    UNIT,
+    BASIS,
+    ZONE;
+
+    String of(StatisticsRow row) {
+      return switch (this) {
+        case NETWORK -> row.station().network();
+        case STATION -> row.station().station();
+        case PERIOD -> row.period();
+        case VARIABLE -> row.variable();
+        case UNIT -> row.unit();
+        case BASIS -> row.basis();
+        case ZONE -> row.zone();
+      };
+    }
+  }
 
   private StatisticsTable() {
-    text("network", row -> row.station().network());
-    text("station", row -> row.station().station());
-    text("period", StatisticsRow::period);
+    text("network", Text.NETWORK);
+    text("station", Text.STATION);
+    text("period", Text.PERIOD);
   }
 
   /** The table of the indices if there are any, else of the statistics. */
@@ -50,9 +74,12 @@ public final class StatisticsTable {
       int at = i;
       IndexColumn index = indices.get(i);
       if (index.kind() == IndexColumn.Kind.NUMBER) {
-        table.number(index.name(), row -> row.values()[at]);
+        table.number(index.name(), at);
       } else {
-        table.text(index.name(), row -> index.dateText(row.values()[at]));
+        table.add(
+            index.name(),
+            ValueKind.TEXT,
+            rows -> Cells.texts(rows.length, row -> index.dateText(rows[row].values()[at])));
       }
     }
     table.addTrailing();
@@ -61,8 +88,8 @@ public final class StatisticsTable {
 
   public StatisticsTable(List<Heading> statistics) {
     this();
-    text("variable", StatisticsRow::variable);
-    text("unit", StatisticsRow::unit);
+    text("variable", Text.VARIABLE);
+    text("unit", Text.UNIT);
     for (int i = 0; i < statistics.size(); i++) {
       int at = i;
       if (statistics.get(i).isTime) {
@@ -70,7 +97,7 @@ public final class StatisticsTable {
             statistics.get(i).name,
             row -> Double.isNaN(row.values()[at]) ? Cells.Times.MISSING : (long) row.values()[at]);
       } else if (!Statistic.isExplanation(statistics.get(i).name)) {
-        number(statistics.get(i).name, row -> row.values()[at]);
+        number(statistics.get(i).name, at);
       }
     }
     addTrailing();
@@ -78,17 +105,20 @@ public final class StatisticsTable {
     for (int i = 0; i < statistics.size(); i++) {
       int at = i;
       if (Statistic.isExplanation(statistics.get(i).name)) {
-        number(statistics.get(i).name, row -> row.values()[at]);
+        number(statistics.get(i).name, at);
       }
     }
   }
 
   private void addTrailing() {
-    number("coverage", StatisticsRow::coverage);
-    text("basis", StatisticsRow::basis);
+    add(
+        "coverage",
+        ValueKind.DECIMAL,
+        rows -> Cells.numbers(rows.length, row -> rows[row].coverage()));
+    text("basis", Text.BASIS);
     time("start", row -> row.range().fromMicros());
     time("end", row -> row.range().toMicros());
-    text("zone", StatisticsRow::zone);
+    text("zone", Text.ZONE);
   }
 
   public List<TableColumn> columns() {
@@ -96,32 +126,32 @@ public final class StatisticsTable {
   }
 
   public Rows rows(List<StatisticsRow> rows) {
-    return new Rows(rows.size(), fields.stream().map(field -> field.cells.apply(rows)).toList());
+    StatisticsRow[] all = rows.toArray(StatisticsRow[]::new);
+    return new Rows(rows.size(), fields.stream().map(field -> field.cells.apply(all)).toList());
   }
 
-  private static TableColumn column(String name, ValueKind kind) {
-    return new TableColumn(
-        name, TableColumn.Source.VALUE, new Column(name, "", 0, 0, "", kind), "");
+  private void add(String name, ValueKind kind, Function<StatisticsRow[], Cells> cells) {
+    fields.add(new Field(TypedTable.column(name, kind), cells));
   }
 
-  private void text(String name, Function<StatisticsRow, String> value) {
-    fields.add(
-        new Field(
-            column(name, ValueKind.TEXT),
-            rows -> Cells.texts(rows.size(), row -> value.apply(rows.get(row)))));
+  private void text(String name, Text text) {
+    add(name, ValueKind.TEXT, rows -> Cells.texts(rows.length, row -> text.of(rows[row])));
   }
 
-  private void number(String name, ToDoubleFunction<StatisticsRow> value) {
-    fields.add(
-        new Field(
-            column(name, ValueKind.DECIMAL),
-            rows -> Cells.numbers(rows.size(), row -> value.applyAsDouble(rows.get(row)))));
+  private void number(String name, int at) {
+    add(name, ValueKind.DECIMAL, rows -> Cells.numbers(rows.length, row -> rows[row].values()[at]));
   }
 
   private void time(String name, ToLongFunction<StatisticsRow> value) {
     fields.add(
         new Field(
             new TableColumn(name, TableColumn.Source.TIME, null, "UTC"),
-            rows -> new Cells.Times(rows.stream().mapToLong(value).toArray())));
+            rows -> {
+              var micros = new long[rows.length];
+              for (int row = 0; row < rows.length; row++) {
+                micros[row] = value.applyAsLong(rows[row]);
+              }
+              return new Cells.Times(micros);
+            }));
   }
 }

@@ -32,12 +32,16 @@ public sealed interface Cells {
   static Cells texts(int rows, IntFunction<String> value) {
     var codes = new int[rows];
     var runs = new ArrayList<String>();
+    String last = "";
+    int code = -1;
     for (int row = 0; row < codes.length; row++) {
       String text = value.apply(row);
-      if (runs.isEmpty() || !text.equals(runs.get(runs.size() - 1))) {
+      if (!text.equals(last)) {
+        last = text;
+        code = text.isEmpty() ? -1 : runs.size();
         runs.add(text);
       }
-      codes[row] = text.isEmpty() ? -1 : runs.size() - 1;
+      codes[row] = code;
     }
     return new Texts(codes, runs.toArray(String[]::new));
   }
@@ -50,7 +54,9 @@ public sealed interface Cells {
     for (int row = 0; row < states.length; row++) {
       double number = value.applyAsDouble(row);
       int scale = Math.abs(number) < 1e-3 ? 12 : 6;
-      while (scale > 0 && Math.abs(number) * Decimal.pow10(scale) >= 1e15) {
+      while (Math.abs(number) >= 1e8
+          && scale > 0
+          && Math.abs(number) * Decimal.pow10(scale) >= 1e15) {
         scale--;
       }
       states[row] = Math.abs(number) < 1e18 ? (byte) scale : CellState.MISSING;

@@ -91,10 +91,13 @@ public final class SeparatedWriter implements TableWriter {
       for (Cells column : cells) {
         if (column instanceof Cells.Texts texts) {
           if (texts.has(row)) {
-            out.advance(at);
-            out.append(texts.encoded(row, encoder));
-            to = out.reserve(roomForAll);
-            at = out.size();
+            byte[] text = texts.encoded(row, encoder);
+            if (text.length > CellText.BYTES_MAX) {
+              out.advance(at);
+              to = out.reserve(text.length + roomForAll);
+            }
+            System.arraycopy(text, 0, to, at, text.length);
+            at += text.length;
           }
         } else if (remembered != null
             && column instanceof Cells.Numbers number
