@@ -58,6 +58,7 @@ final class ComponentSettings {
 
   /** Without a release, so that the files survive upgrades that keep their format. */
   static TileSettings tiles(NodeConfig.Limits limits) {
-    return TileSettings.of("", HeapPlan.HEAP_BYTES, cacheBytes(limits) / 3);
+    return TileSettings.of(
+        "", HeapPlan.HEAP_BYTES, Math.min(limits.cacheMemoryBytes(), HeapPlan.TILE_CACHE.bytes()));
   }
 }

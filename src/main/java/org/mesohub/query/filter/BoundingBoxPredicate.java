@@ -2,13 +2,13 @@ package org.mesohub.query.filter;
 
 import java.util.Arrays;
 import java.util.List;
-import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.InsideStations;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.query.result.ColumnarRows;
 import org.mesohub.query.result.Moves;
 
@@ -138,10 +138,13 @@ public record BoundingBoxPredicate(
       ColumnVector stored = cells.column(columns.get(i));
       ColumnVector vector = stored == null ? null : moves.apply(stored, rows, cells, null);
       if (vector instanceof ColumnVector.Decimals decimals) {
-        for (int row = 0; row < rows; row++) {
-          int state = decimals.states()[row];
-          if (state > CellState.ABSENT) {
-            values[row] = Decimal.toDouble(decimals.unscaled()[row], state);
+        long[] digits = decimals.unscaled();
+        // A station repeats its position.
+        for (int from = 0, to; from < rows; from = to) {
+          int equal = Arrays.mismatch(digits, from, rows - 1, digits, from + 1, rows);
+          to = RunBounds.end(decimals.states(), from, equal < 0 ? rows : from + equal + 1);
+          if (decimals.isPresent(from)) {
+            Arrays.fill(values, from, to, Decimal.toDouble(digits[from], decimals.states()[from]));
           }
         }
       } else if (vector instanceof ColumnVector.Floats floats) {

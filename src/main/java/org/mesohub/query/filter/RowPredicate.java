@@ -149,7 +149,8 @@ public record RowPredicate(
   /** The same without the exemptions of a version read. */
   public boolean valuesMayMatch(ZoneMap stats) {
     StationKey station = stats.onlyStation();
-    if (stations != null && station != null && !stations.test(station)) {
+    if ((stations != null && station != null && !stations.test(station))
+        || (box != null && !box.mayMatch(stats))) {
       return false;
     }
     for (IntervalPredicate test : intervals) {
@@ -166,7 +167,7 @@ public record RowPredicate(
         return false;
       }
     }
-    return box == null || box.mayMatch(stats);
+    return true;
   }
 
   private boolean mayMatch(ColumnPredicate test, ZoneMap stats) {
@@ -201,9 +202,12 @@ public record RowPredicate(
       box.narrow(cells, rows, keep);
     }
     for (IntervalPredicate test : intervals) {
+      if (isEmpty(keep, rows)) {
+        return;
+      }
       test.narrow(cells, rows, keep);
     }
-    if (clauses.isEmpty()) {
+    if (clauses.isEmpty() || isEmpty(keep, rows)) {
       return;
     }
     var hit = new boolean[rows];
@@ -227,6 +231,10 @@ public record RowPredicate(
       }
       SelectionVector.intersect(keep, hit, rows);
     }
+  }
+
+  private static boolean isEmpty(boolean[] keep, int rows) {
+    return rows == 0 || (!keep[0] && Arrays.equals(keep, 0, rows - 1, keep, 1, rows));
   }
 
   private static void testStations(

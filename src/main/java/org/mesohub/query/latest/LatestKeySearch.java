@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -37,6 +38,9 @@ public record LatestKeySearch(
   /** Fewer days are searched about as quickly as the summaries are brought up to date. */
   private static final int SUMMED_DAYS_MIN = 32;
 
+  /** The same for the rows after the first day. */
+  private static final int SUMMED_ROWS_MIN = 2 << 20;
+
   /** For stations that are named with their networks, which mostly have rows on the newest day. */
   public NavigableMap<StationKey, Long> named(long wanted) {
     var windows = new DayWindows(at, scope);
@@ -65,10 +69,14 @@ public record LatestKeySearch(
 
   private @Nullable Collection<StationSummary> summaries() {
     TimeRange range = scope.range();
+    if (range.isEmpty()) {
+      return null;
+    }
+    Collection<DayEntry> days =
+        at.days().subMap(range.firstDay(), true, range.lastDay(), true).values();
     boolean isLong =
-        !range.isEmpty()
-            && at.days().subMap(range.firstDay(), true, range.lastDay(), true).size()
-                >= SUMMED_DAYS_MIN;
+        days.size() >= SUMMED_DAYS_MIN
+            || days.stream().skip(1).mapToLong(DayEntry::rows).sum() >= SUMMED_ROWS_MIN;
     return isLong ? stations.get() : null;
   }
 

@@ -5,14 +5,35 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.query.InvalidQueryException;
 
-/** Converts the cells of one column to the unit of another. */
+/** Converts the cells of one column to the unit of another. Not thread-safe. */
 public final class CellConversion {
   private static final int TABLE_ROWS_MIN = 256;
 
-  private CellConversion() {}
+  private final Column target;
+  private final Units.Conversion conversion;
+  private final boolean hasTraces;
+  private final boolean missing;
+  private long rowsSeen;
+
+  /** For the scale of the first value after enough rows. */
+  private @Nullable ConversionTable known;
+
+  /**
+   * For many short vectors, which then share a table.
+   *
+   * @param missing whether a number that is too long in the other unit is missing: for readers who
+   *     cannot ask for another
+   */
+  public CellConversion(Column source, Column target, boolean missing) {
+    this.target = target;
+    this.conversion = Units.conversion(source.unit(), target.unit());
+    this.hasTraces = Trace.of(source) != null;
+    this.missing = missing;
+  }
 
   /**
    * The cells in the unit of the target column; the same cells when units are equal. Throws {@link
@@ -22,15 +43,14 @@ public final class CellConversion {
     return apply(cells, rows, target, false);
   }
 
-  /**
-   * @param missing whether a number that is too long in the other unit is missing: for readers who
-   *     cannot ask for another
-   */
+  /** Converts a single vector. */
   public static ColumnVector apply(ColumnVector cells, int rows, Column target, boolean missing) {
-    if (cells.column().equals(target)) {
-      return cells;
-    }
-    Units.Conversion conversion = Units.conversion(cells.column().unit(), target.unit());
+    return cells.column().equals(target)
+        ? cells
+        : new CellConversion(cells.column(), target, missing).apply(cells, rows);
+  }
+
+  public ColumnVector apply(ColumnVector cells, int rows) {
     if (cells instanceof ColumnVector.Floats floats) {
       var values = new float[rows];
       for (int row = 0; row < rows; row++) {
@@ -42,22 +62,19 @@ public final class CellConversion {
           cells, new ColumnVector.Floats(target, rows, floats.states(), values));
     }
     var decimals = (ColumnVector.Decimals) cells;
-    return conversion.isIdentity()
-        ? new ColumnVector.Decimals(target, rows, decimals.states(), decimals.unscaled())
-        : TraceCells.restore(cells, converted(decimals, rows, target, conversion, missing));
+    if (conversion.isIdentity()) {
+      return new ColumnVector.Decimals(target, rows, decimals.states(), decimals.unscaled());
+    }
+    ColumnVector converted = converted(decimals, rows);
+    return hasTraces ? TraceCells.restore(cells, converted) : converted;
   }
 
-  private static ColumnVector converted(
-      ColumnVector.Decimals cells,
-      int rows,
-      Column target,
-      Units.Conversion conversion,
-      boolean missing) {
+  private ColumnVector converted(ColumnVector.Decimals cells, int rows) {
     byte[] from = cells.states();
     long[] digits = cells.unscaled();
     var states = new byte[rows];
     var unscaled = new long[rows];
-    ConversionTable table = table(cells, rows, target);
+    ConversionTable table = table(cells, rows);
     for (int row = 0; row < rows; row++) {
       if (table != null && (row = table.convert(cells, row, states, unscaled)) == rows) {
         break;
@@ -87,15 +104,15 @@ public final class CellConversion {
     return new ColumnVector.Decimals(target, rows, states, unscaled);
   }
 
-  /** For the scale of the first value; null if there are few. */
-  private static @Nullable ConversionTable table(ColumnVector cells, int rows, Column target) {
-    for (int row = 0; row <= rows - TABLE_ROWS_MIN; row++) {
+  private @Nullable ConversionTable table(ColumnVector cells, int rows) {
+    rowsSeen += rows;
+    for (int row = 0; known == null && row < rows && row <= rowsSeen - TABLE_ROWS_MIN; row++) {
       if (cells.states()[row] >= 0) {
         int scale = CellState.scale(cells.states()[row]);
-        return ConversionTable.of(cells.column().unit(), target.unit(), scale);
+        known = ConversionTable.of(cells.column().unit(), target.unit(), scale);
       }
     }
-    return null;
+    return known;
   }
 
   /** Null for a number that no decimal can hold then. */

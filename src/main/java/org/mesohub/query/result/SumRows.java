@@ -3,7 +3,9 @@ package org.mesohub.query.result;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
@@ -24,6 +26,12 @@ import org.mesohub.query.aggregate.TimeKey;
 public final class SumRows {
   private static final int CAPACITY_MIN = 64;
 
+  /** Networks that are remembered times buckets. */
+  private static final int REMEMBERED_MAX = 1 << 18;
+
+  @SuppressWarnings("ArrayRecordComponent")
+  private record Network(int owner, int[] newest) {}
+
   private final ScanHint.Sums hint;
   private final TimeKey buckets;
   private final Sums[] sums;
@@ -34,10 +42,15 @@ public final class SumRows {
   /** By bucket: its newest group plus one. */
   private int[] newest = new int[CAPACITY_MIN];
 
+  /** Tiles order stations by id, so that a network comes back after others. */
+  private final Map<String, Network> networks = new HashMap<>();
+
+  private int current = -1;
   private long[] time = new long[CAPACITY_MIN];
   private int[] owner = new int[CAPACITY_MIN];
   private int[] source = new int[CAPACITY_MIN];
   private int groups;
+  private int bucketsMax = CAPACITY_MIN;
 
   /**
    * The finished rows.
@@ -72,7 +85,7 @@ public final class SumRows {
       int from,
       int to) {
     if (!isCurrentOwner(station)) {
-      owners.add(station);
+      select(station);
     }
     for (int row = from, sourceEnd = from, end; row < to; row = end) {
       if (row == sourceEnd) {
@@ -91,20 +104,35 @@ public final class SumRows {
   }
 
   private boolean isCurrentOwner(StationKey station) {
-    StationKey current = owners.isEmpty() ? null : owners.get(owners.size() - 1);
-    return current != null
-        && (hint.byStation()
-            ? current.equals(station)
-            : current.network().equals(station.network()));
+    StationKey first = owners.isEmpty() ? null : owners.get(current);
+    return first != null
+        && (hint.byStation() ? first.equals(station) : first.network().equals(station.network()));
+  }
+
+  /** Beyond the limit, a network starts new groups each time, as a station does. */
+  private void select(StationKey station) {
+    Network known = null;
+    if (!hint.byStation()
+        && current >= 0
+        && (networks.size() + 1L) * bucketsMax <= REMEMBERED_MAX) {
+      networks.put(owners.get(current).network(), new Network(current, newest));
+      known = networks.get(station.network());
+      newest = known == null ? new int[CAPACITY_MIN] : known.newest;
+    }
+    current = known == null ? owners.size() : known.owner;
+    if (known == null) {
+      owners.add(station);
+    }
   }
 
   private int group(int bucket, long firstTime, int ownSource) {
-    if (bucket == newest.length) {
+    if (bucket >= newest.length) {
+      bucketsMax = Math.max(bucketsMax, 2 * bucket);
       newest = Arrays.copyOf(newest, 2 * bucket);
     }
     int group = newest[bucket] - 1;
-    if (group < 0 || owner[group] != owners.size() - 1 || source[group] != ownSource) {
-      group = append(firstTime, owners.size() - 1, ownSource);
+    if (group < 0 || owner[group] != current || source[group] != ownSource) {
+      group = append(firstTime, current, ownSource);
       newest[bucket] = group + 1;
     }
     return group;

@@ -51,6 +51,9 @@ final class BestRows {
   /** Buckets have no shared floors, and gain from longer searches instead. */
   private static final int BUCKET_SEARCH_BLOCKS = 8_192;
 
+  /** A block with more buckets, or with buckets of unknown ends, is tested by its rows' times. */
+  private static final int BUCKET_STEPS_MAX = 64;
+
   /** Up to this many blocks stay decoded until their rows are copied. */
   private static final int KEPT_BLOCKS_MAX = 64;
 
@@ -221,13 +224,13 @@ final class BestRows {
         int tile = tiles.next();
         list(tile, read.open(tile, tested));
       }
-      candidates.sort(Comparator.comparing(one -> one.station.station()));
+      // Tiles and their blocks are in the order of ids.
       for (int i = 1; i < candidates.size(); i++) {
         Candidate before = candidates.get(i - 1);
         boolean same = before.station.station().equals(candidates.get(i).station.station());
         candidates.get(i).idRank = before.idRank + (same ? 0 : 1);
       }
-      candidates.sort(Comparator.comparing(one -> one.station));
+      candidates.sort(Comparator.comparing(one -> one.station.network()));
       for (int i = 0; i < candidates.size(); i++) {
         candidates.get(i).ordinal = i;
       }
@@ -321,10 +324,7 @@ final class BestRows {
       Map<Integer, TopPositions> byBucket =
           groups.computeIfAbsent(group(one.station), added -> new HashMap<>());
       Floor floor = floor(sign, one.station);
-      int first = time == null ? 0 : time.numberOf(one.firstMicros);
-      boolean isOneGroup = time == null || time.knownLast(first) >= one.lastMicros;
-      if (!floor.admits(one.score, one.tie)
-          || (isOneGroup && !best(byBucket, first).admits(one.score, one.tie))) {
+      if (!floor.admits(one.score, one.tie) || !mayGain(one, byBucket)) {
         return;
       }
       SeriesBlock block =
@@ -352,6 +352,21 @@ final class BestRows {
           held += best.size();
         }
       }
+    }
+
+    /** Whether a bucket between the first and the last time of a block may need one of its rows. */
+    private boolean mayGain(Candidate one, Map<Integer, TopPositions> byBucket) {
+      long last = Math.min(one.lastMicros, window.toMicros() - 1);
+      long micros = Math.max(one.firstMicros, window.fromMicros());
+      for (int step = 0; micros <= last; step++) {
+        int bucket = time == null ? 0 : time.numberOf(micros);
+        TopPositions best = byBucket.get(bucket);
+        if (best == null || step == BUCKET_STEPS_MAX || best.admits(one.score, one.tie)) {
+          return true;
+        }
+        micros = (time == null ? last : Math.min(last, time.knownLast(bucket))) + 1;
+      }
+      return false;
     }
 
     private TopPositions best(Map<Integer, TopPositions> byBucket, int bucket) {

@@ -50,7 +50,7 @@ final class DistinctRows {
     last = station;
     var needed = new boolean[keep.length];
     TileBlock only = returned.length == 1 ? block.cells(returned[0]) : null;
-    if (only != null && hint.cutsMicros().isEmpty() && !isConstant(only)) {
+    if (only != null && hint.cutsMicros().isEmpty() && !only.isConstant()) {
       markUnseen(only, keep, needed);
     } else {
       markChanges(block, keep, needed);
@@ -74,11 +74,15 @@ final class DistinctRows {
     return plain;
   }
 
-  /** A span of one number has one spelling. */
-  private static boolean isConstant(TileBlock cells) {
-    long[] digits = cells.scaled();
-    return cells.spans() == 1
-        && Arrays.equals(digits, 0, digits.length - 1, digits, 1, digits.length);
+  /** Whether the rows of a block differ only in their times and sources. */
+  boolean isConstant(SeriesBlock block) {
+    for (int column : returned) {
+      TileBlock cells = block.cells(column);
+      if (cells != null && !cells.isConstant()) {
+        return false;
+      }
+    }
+    return hasPlainCells(block);
   }
 
   private void markUnseen(TileBlock cells, boolean[] keep, boolean[] needed) {
@@ -110,7 +114,7 @@ final class DistinctRows {
     changes.set(keep.length);
     for (int column : returned) {
       TileBlock cells = block.cells(column);
-      if (cells == null || isConstant(cells)) {
+      if (cells == null || cells.isConstant()) {
         continue;
       }
       long[] digits = cells.values();

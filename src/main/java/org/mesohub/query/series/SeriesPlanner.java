@@ -34,8 +34,11 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
   /** The same for a single day. */
   private static final int FEW_STATIONS = 8;
 
-  /** A scan of all stations reads every tile, and so needs this share of a period to gain. */
+  /** A scan of all stations gains if it uses one in this many of the days that it pays for. */
   private static final int PERIOD_SHARE = 8;
+
+  /** About this many tiles are read in the time that it takes to decode one. */
+  private static final int READS_PER_DECODE = 4;
 
   /**
    * Tiles per task for sums, best and distinct rows: one tile takes little more than a thread
@@ -57,14 +60,22 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
             : (isNarrow(scope) || query.selection().hasFilter())
                 && query.hint().equals(ScanHint.NONE)
                 && RenamedIds.of(at, query).isEmpty();
-    // Over a few days, tiles gain only if they skip most rows or need not be sorted.
-    boolean isCheap = isFew(scope) || !query.hint().unfiltered().equals(ScanHint.NONE);
-    boolean hasDay = scope.range().toMicros() - scope.range().fromMicros() >= Day.MICROS;
-    int daysMin = isCheap && hasDay ? 1 : settings.queryDaysMin();
+    int daysMin = isDirect(query, scope) ? 1 : settings.queryDaysMin();
     return isFolded
         && gains
         && TilePeriod.days(scope.range()) >= daysMin
-        && periods(at, scope).stream().mapToInt(period -> days(period, scope)).sum() >= daysMin;
+        && periods(at, query, scope).stream().mapToInt(period -> days(period, scope)).sum()
+            >= daysMin;
+  }
+
+  /** Whether a scan skips most blocks or need not sort, and so gains even over a few days. */
+  private static boolean isDirect(Query query, KeyScope scope) {
+    boolean hasDay = scope.range().toMicros() - scope.range().fromMicros() >= Day.MICROS;
+    return query.selection().bbox() != null
+        || (hasDay
+            && (isFew(scope)
+                || query.selection().hasFilter()
+                || !query.hint().equals(ScanHint.NONE)));
   }
 
   private static boolean isFew(KeyScope scope) {
@@ -86,14 +97,25 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
     return TilePeriod.days(period.range().intersect(scope.range()));
   }
 
-  private List<TilePeriod> periods(CatalogueState at, KeyScope scope) {
+  private List<TilePeriod> periods(CatalogueState at, Query query, KeyScope scope) {
+    boolean takesAll =
+        isFew(scope)
+            || (isNarrow(scope) && TilePeriod.days(scope.range()) >= settings.queryDaysMin());
+    boolean isDirect = isDirect(query, scope);
     return files.periods(at, scope.range()).stream()
         .filter(period -> scope.mayMatchNetworks(period.networks()))
         .filter(
-            period ->
-                isNarrow(scope)
-                    || days(period, scope) * PERIOD_SHARE >= TilePeriod.days(period.range()))
+            period -> takesAll || days(period, scope) * PERIOD_SHARE >= costDays(period, isDirect))
         .toList();
+  }
+
+  /** The days that any scan of a period pays for: it reads all tiles, and decodes whole slabs. */
+  private static int costDays(TilePeriod period, boolean isDirect) {
+    int days = TilePeriod.days(period.range());
+    TileSet set = period.files();
+    return isDirect && set != null
+        ? Math.max(days / READS_PER_DECODE, Math.min(days, set.manifest().slabDays()))
+        : days;
   }
 
   /** The tasks of a query that {@link #suits}: tiles where they exist, and chunks between them. */
@@ -108,7 +130,7 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
             ? List.of()
             : files.reads(
                 at,
-                periods(at, scan.scope()),
+                periods(at, query, scan.scope()),
                 scan,
                 query.selection(),
                 period -> stretchMin(period, scan.scope()));
@@ -156,7 +178,8 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
     var matching = new ArrayList<PeriodRead>();
     var tasks = new ArrayList<ScanTask>();
     for (PeriodRead part : parts) {
-      List<Integer> tiles = matchingTiles(part);
+      // A search for the best rows also opens only the tested columns at first.
+      List<Integer> tiles = shared.best() == null ? matchingTiles(part) : part.tiles();
       if (!tiles.isEmpty()) {
         matching.add(part);
         tasks.add(

@@ -190,11 +190,12 @@ final class SeriesScan implements HitCursor {
     if (!predicate.valuesMayMatch(block)) {
       return;
     }
-    if (predicate.isTrue() && repeats == null) {
-      int from = block.rowAt(range.fromMicros());
+    if (predicate.isTrue() && (repeats == null || repeats.isConstant(block))) {
       int to = block.rowAt(range.toMicros());
-      if (from < to) {
-        into.add(block, from, to);
+      for (int from = block.rowAt(range.fromMicros()), next; from < to; from = next) {
+        // Of equal rows, the first of each source is enough.
+        next = repeats == null ? to : block.keys().spanEnd(block.keys().spanOf(from));
+        into.add(block, from, repeats == null ? to : from + 1);
       }
       return;
     }

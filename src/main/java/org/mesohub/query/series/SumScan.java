@@ -1,6 +1,7 @@
 package org.mesohub.query.series;
 
 import java.io.IOException;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +47,7 @@ final class SumScan implements HitCursor {
   private final Plan plan;
   private final SeriesScan.Shared shared;
   private final ColumnVector.@Nullable Decimals[] cells;
+  private final CellConversion[] conversions;
   private int[] source = {};
   private HitCursor fromChunks = () -> null;
   private @Nullable OpenTile tile;
@@ -60,6 +62,12 @@ final class SumScan implements HitCursor {
     this.plan = plan;
     this.shared = shared;
     this.cells = new ColumnVector.Decimals[plan.stored.size()];
+    this.conversions = new CellConversion[cells.length];
+    Arrays.setAll(
+        conversions,
+        i ->
+            new CellConversion(
+                plan.stored.get(i), plan.hint.quantities().get(i), /* missing= */ true));
   }
 
   @Override
@@ -145,11 +153,9 @@ final class SumScan implements HitCursor {
               : block.reviewed(stored, plan.review, coverage);
       if (values != null) {
         values =
-            CellConversion.apply(
-                picks == null ? values : Vectors.gather(values, picks),
-                picks == null ? block.timeMicros().length : picks.length,
-                shown,
-                true);
+            picks == null
+                ? conversions[i].apply(values, block.rows())
+                : conversions[i].apply(Vectors.gather(values, picks), picks.length);
       }
       cells[i] = (ColumnVector.Decimals) values;
     }

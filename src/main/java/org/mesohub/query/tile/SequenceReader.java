@@ -76,7 +76,14 @@ final class SequenceReader {
     }
   }
 
-  /** Fills a part of an array. */
+  /** Whether the next {@link #values} are all equal; reads only their start. */
+  boolean areEqual() {
+    sequence(integer());
+    number();
+    return number() == 0;
+  }
+
+  /** Fills a part of an array. After fewer values than were written, nothing more can be read. */
   void values(long[] into, int at, int count) {
     long[] dictionary = sequence(integer());
     sequence(into, at, at + count);

@@ -64,6 +64,12 @@ public final class TileBlock {
     return spanEnd(spans() - 1);
   }
 
+  /** Whether all cells have one state, source and number, and thus one spelling. Decodes none. */
+  public boolean isConstant() {
+    SequenceReader in = encoded.at(0);
+    return spans() == 1 && (in.integer() == 0 || in.areEqual());
+  }
+
   /** Writes the scaled values of all rows. */
   private void decode(long[] into, int at) {
     SequenceReader in = encoded.at(0);
@@ -183,6 +189,10 @@ public final class TileBlock {
   public void copyScaled(int from, int to, long[] into, int at) {
     if (scaled == null && to - from == rows()) {
       decode(into, at);
+    } else if (scaled == null && from == 0 && to <= spanEnd(0) && spanHasValues(0)) {
+      SequenceReader in = encoded.at(0);
+      in.integer();
+      in.values(into, at, to);
     } else {
       System.arraycopy(scaled(), from, into, at, to - from);
     }

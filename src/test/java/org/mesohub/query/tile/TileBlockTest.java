@@ -78,12 +78,21 @@ class TileBlockTest {
     assertThat(actual).as("seed %d", seed).hasToString(expected.toString());
     assertThat(copied).as("seed %d", seed).isEqualTo(states);
     int from = seed % 7 < 4 ? 0 : seed % digits.length;
-    var numbers = new long[digits.length - from + 2];
+    int to = seed % 11 < 5 ? digits.length : from + 1 + seed % (digits.length - from);
+    var numbers = new long[to - from + 2];
     var spelled = new byte[numbers.length];
-    tile.decode(0).copy(from, digits.length, numbers, spelled, 2);
-    assertThat(numbers).startsWith(0, 0).endsWith(Arrays.copyOfRange(digits, from, digits.length));
-    assertThat(spelled).startsWith(0, 0).endsWith(Arrays.copyOfRange(states, from, states.length));
+    tile.decode(0).copy(from, to, numbers, spelled, 2);
+    assertThat(numbers).startsWith(0, 0).endsWith(Arrays.copyOfRange(digits, from, to));
+    assertThat(spelled).startsWith(0, 0).endsWith(Arrays.copyOfRange(states, from, to));
     assertThat(List.of(tile.min(0), tile.max(0))).containsExactly((float) min, (float) max);
+  }
+
+  @Test
+  void aBlockIsConstantOnlyWithOneNumberAndSpelling() {
+    assertThat(encode(new long[] {5, 5}, new byte[] {1, 1}, null).decode(0).isConstant()).isTrue();
+    assertThat(encode(new long[] {5, 6}, new byte[] {1, 1}, null).decode(0).isConstant()).isFalse();
+    assertThat(encode(new long[] {5, 50}, new byte[] {0, 1}, null).decode(0).isConstant())
+        .isFalse();
   }
 
   @Test
