@@ -111,16 +111,17 @@ record CalendarStatistics(
 
   @Override
   public StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
-    return series.retainTimes(in(Times.zone(site, this::in))::contains);
+    return series.retainTimes(in(Times.zone(site, this::in)));
   }
 
   @Override
-  public @Nullable String members(MesonetRequest request, Site site, StationColumns series) {
+  public @Nullable String members(
+      MesonetRequest request, Site site, StationColumns series, SeriesStatistics engine) {
     ZoneId zone = Times.zone(site, this::in);
     var json = new JsonMembers();
     for (int i = 0; i < series.sensors.size(); i++) {
       var options = SeriesStatistics.options(in(zone), period, zone, statistics);
-      var results = SeriesStatistics.of(site, series, i, request.checks(), options, nowMicros);
+      var results = engine.of(site, series, i, request.checks(), options, nowMicros);
       if (!results.isEmpty()) {
         json.json(
             series.sensors.get(i).series(), JsonMembers.array(results.stream().map(this::json)));

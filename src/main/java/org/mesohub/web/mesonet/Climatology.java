@@ -3,6 +3,7 @@ package org.mesohub.web.mesonet;
 import java.time.LocalDate;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 
@@ -47,9 +48,24 @@ record Climatology(int first, int last) implements Product {
     return TimeRange.ALL;
   }
 
-  /** Includes the neighbours by which five-minute reports are recognised. */
   @Override
-  public boolean needs(long micros) {
+  public int find(boolean needed, long[] times, int from, int to) {
+    int row = from;
+    while (row < to && needs(times[row]) != needed) {
+      // Months have at least 28 days, so the start is no nearer than this.
+      int days = Math.floorMod(shortDay(first) - shortDay(position(times[row])), 12 * 28) - 2;
+      row = needed ? RunBounds.after(times, row + 1, to, times[row] + days * Times.DAY) : row + 1;
+    }
+    return row;
+  }
+
+  /** The day of a position in a year whose months end on the 28th. */
+  private static int shortDay(int position) {
+    return position / 1_000_000 * 28 + Math.min(28, position / 10_000 % 100);
+  }
+
+  /** Includes the neighbours by which five-minute reports are recognised. */
+  private boolean needs(long micros) {
     long reach = HighFrequencyReports.NEIGHBOUR_MICROS;
     for (long shift = -reach; shift <= reach; shift += reach / 2) {
       if (contains(micros + shift)) {

@@ -1,5 +1,6 @@
 package org.mesohub.web.mesonet;
 
+import java.util.BitSet;
 import java.util.List;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -63,15 +64,15 @@ final class HighFrequencyReports {
 
   /** Removes them, and the rows that were only read to recognise them. */
   static void remove(StationColumns series, MesonetRequest request) {
-    var keep = new boolean[series.rows];
+    var keep = new BitSet(series.rows);
     TimeRange range = request.inputRange();
     boolean oneRow = request.isAnyAge() && request.wanted().asked().isEmpty();
     for (int row = series.rows - 1; row >= 0; row--) {
       long age = series.time[series.rows - 1] - series.time[row];
       boolean requested =
           request.isAnyAge() ? age <= LOOKBACK_MICROS : range.contains(series.time[row]);
-      keep[row] = requested && !isHighFrequency(series, row);
-      if (keep[row] && oneRow) {
+      keep.set(row, requested && !isHighFrequency(series, row));
+      if (keep.get(row) && oneRow) {
         break;
       }
     }
@@ -80,9 +81,9 @@ final class HighFrequencyReports {
 
   /** Removes them whatever their time. */
   static void remove(StationColumns series) {
-    var keep = new boolean[series.rows];
+    var keep = new BitSet(series.rows);
     for (int row = 0; row < series.rows; row++) {
-      keep[row] = !isHighFrequency(series, row);
+      keep.set(row, !isHighFrequency(series, row));
     }
     series.retain(keep);
   }

@@ -1,7 +1,6 @@
 package org.mesohub.web.mesonet;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -14,7 +13,6 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
@@ -23,7 +21,6 @@ import org.mesohub.query.GaugeRules;
 import org.mesohub.query.ScanHint;
 import org.mesohub.segment.Origin;
 import org.mesohub.statistics.Subject;
-import org.mesohub.statistics.precipitation.Amounts;
 import org.mesohub.statistics.precipitation.Reports;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.web.Site;
@@ -190,10 +187,7 @@ final class Inputs {
     if (reports != null) {
       reports.read(read);
       for (int i = 0; i < productCount; i++) {
-        double[] depths =
-            Arrays.stream(reports.millimetres(i), 0, read.rows())
-                .map(depth -> depth == Amounts.TRACE ? Trace.CODE.toDouble() : depth)
-                .toArray();
+        double[] depths = reports.millimetres(i);
         columns.set(
             first + i, StationColumns.decimals(sensors.get(i).column(), depths, read.rows()));
       }
@@ -229,6 +223,9 @@ final class Inputs {
     own.gaugeRules = all.gaugeRules;
     if (dated) {
       own.dates = all.textsByTime(--end);
+    }
+    if (request.wanted().derived().isEmpty()) {
+      return all.slice(0, first).withInputs(own);
     }
     return DerivedSensors.add(
             request, site, all.slice(0, first), all.slice(first + productCount, end))

@@ -1,18 +1,21 @@
 package org.mesohub.web.mesonet;
 
 import java.math.BigDecimal;
-import java.util.StringJoiner;
+import java.nio.charset.StandardCharsets;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.mesohub.format.DecimalText;
 import org.mesohub.format.JsonText;
 import org.mesohub.web.Site;
 
 /** Builds a small JSON object. NaN is written as null. */
 final class JsonMembers {
-  private final StringJoiner members = new StringJoiner(",", "{", "}");
+  private static final int SCALE = 6;
+
+  private final StringBuilder members = new StringBuilder(128);
 
   void json(String name, Object json) {
-    members.add(JsonText.quote(name) + ":" + json);
+    members.append(isEmpty() ? "" : ",").append(JsonText.quote(name)).append(':').append(json);
   }
 
   void text(String name, String text) {
@@ -28,6 +31,15 @@ final class JsonMembers {
     if (!Double.isFinite(value)) {
       return "null";
     }
+    long unscaled = Math.round(value * 1e6);
+    if (Math.abs(value) < 1e8 && (double) unscaled / 1e6 == value) {
+      var text = new byte[DecimalText.BYTES_MAX];
+      return new String(
+          text,
+          0,
+          DecimalText.writeTrimmed(text, 0, unscaled, SCALE, 1),
+          StandardCharsets.ISO_8859_1);
+    }
     String digits = BigDecimal.valueOf(value).stripTrailingZeros().toPlainString();
     return digits.contains(".") ? digits : digits + ".0";
   }
@@ -41,11 +53,11 @@ final class JsonMembers {
   }
 
   boolean isEmpty() {
-    return members.length() == "{}".length();
+    return members.isEmpty();
   }
 
   @Override
   public String toString() {
-    return members.toString();
+    return "{" + members + "}";
   }
 }

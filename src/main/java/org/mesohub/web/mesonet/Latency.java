@@ -46,7 +46,8 @@ record Latency(TimeRange range, @Nullable StatisticFields statistics) implements
   }
 
   @Override
-  public @Nullable String members(MesonetRequest request, Site site, StationColumns series) {
+  public @Nullable String members(
+      MesonetRequest request, Site site, StationColumns series, SeriesStatistics engine) {
     if (series.rows == 0) {
       return null;
     }
@@ -68,7 +69,9 @@ record Latency(TimeRange range, @Nullable StatisticFields statistics) implements
                             : Long.toString(minutes.unscaled[0][row]))));
     return "\"LATENCY\":"
         + json
-        + (statistics == null ? "" : ",\"STATISTICS\":" + statistics.of(request, site, minutes, 0));
+        + (statistics == null
+            ? ""
+            : ",\"STATISTICS\":" + statistics.of(request, site, minutes, 0, engine));
   }
 
   private static StationColumns minutes(StationColumns versions) {

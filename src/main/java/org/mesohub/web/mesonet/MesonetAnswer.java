@@ -5,14 +5,12 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -28,6 +26,7 @@ import org.mesohub.query.Channels;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.StationTimeline;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.segment.RowKey;
 import org.mesohub.statistics.Aggregation;
 import org.mesohub.web.Site;
@@ -57,6 +56,7 @@ public final class MesonetAnswer {
   private final QualitySummary quality;
   private final EmptyVariables emptyVariables;
   private final AnswerSources sources = new AnswerSources();
+  private final SeriesStatistics engine = new SeriesStatistics();
   private int objects;
 
   /** Selected stations whose turn has not come, in output order. */
@@ -187,11 +187,16 @@ public final class MesonetAnswer {
     long periods = product instanceof Product.Summary summary ? summary.periods() : 0;
     int requested = sensors.size() - extra.sensors().size();
     int start = out.size();
+    int stationEnd = from;
     int row = from;
     while (row < batch.rows() && out.size() - start < bytesMax) {
-      int end = runEnd(batch, row);
+      if (row == stationEnd) {
+        stationEnd = RunBounds.end(batch.station(), row, batch.rows());
+      }
+      row = product.find(true, batch.timeMicros(), row, stationEnd);
+      int end = row == stationEnd ? row : runEnd(batch, row, stationEnd);
       if (end == row) {
-        row++;
+        row = Math.min(row + 1, stationEnd);
         continue;
       }
       StationColumns series = seriesOf(batch, row, out);
@@ -229,19 +234,14 @@ public final class MesonetAnswer {
   }
 
   /** The end of the consecutive rows of one station that are buffered. */
-  private int runEnd(ObservationBatch batch, int from) {
-    Product product = request.product();
+  private int runEnd(ObservationBatch batch, int from, int to) {
     StationTimeline timeline = partial.isEmpty() ? null : partial.get(batch.stationAt(from));
-    int[] station = batch.station();
     long[] time = batch.timeMicros();
-    int row = from;
-    while (row < batch.rows()
-        && station[row] == station[from]
-        && product.needs(time[row])
-        && (timeline == null || isSelected(timeline, time[row]))) {
-      row++;
+    int end = timeline == null ? to : from;
+    while (timeline != null && end < to && isSelected(timeline, time[end])) {
+      end++;
     }
-    return row;
+    return request.product().find(false, time, from, end);
   }
 
   /** Where a new station completes the one before, that is appended. */
@@ -327,21 +327,10 @@ public final class MesonetAnswer {
 
   private void addExtremes(StationKey key, StationColumns series) {
     Map<Sensor, String> own =
-        Objects.requireNonNull(request.options().minMax()).of(request, found(key).site(), series);
-    extremes.put(key, new Extremes(own, sourcesOf(series)));
+        Objects.requireNonNull(request.options().minMax())
+            .of(request, found(key).site(), series, engine);
+    extremes.put(key, new Extremes(own, series.sources()));
     extremesCells += own.values().stream().mapToLong(String::length).sum() / Long.BYTES;
-  }
-
-  private static List<Source> sourcesOf(StationColumns series) {
-    var all = new LinkedHashSet<Source>();
-    List<Source> previous = List.of();
-    for (List<Source> own : series.sources) {
-      if (own != previous) {
-        all.addAll(own);
-        previous = own;
-      }
-    }
-    return List.copyOf(all);
   }
 
   /** Appends all stations that are held: no later answer has rows of this group. */
@@ -427,7 +416,7 @@ public final class MesonetAnswer {
       quality.add(read.inputs());
       reporting.addAll(reporting(read.inputs()));
     }
-    boolean unknown = IntStream.range(0, read.sensors.size()).anyMatch(read::hasUnadjustable);
+    boolean unknown = read.hasUnadjustable();
     if (!(present.isEmpty() ? unknown || request.showEmpty() : request.wanted().isMet(reporting))) {
       return;
     }
@@ -470,12 +459,12 @@ public final class MesonetAnswer {
   private void summarize(
       Product.Summary summary, Found found, StationColumns rows, ByteBuilder out) {
     Site site = found.site();
-    String members = summary.members(request, site, rows);
-    List<Source> used = sourcesOf(rows);
+    String members = summary.members(request, site, rows, engine);
+    List<Source> used = rows.sources();
     StationColumns series = summary.observations(request, site, rows);
     quality.add(series);
     Sensor.Wanted wanted = request.wanted();
-    boolean unknown = IntStream.range(0, rows.sensors.size()).anyMatch(rows::hasUnadjustable);
+    boolean unknown = rows.hasUnadjustable();
     if (members == null
         ? !request.showEmpty() && !unknown
         : wanted.all() && !wanted.isMet(reporting(series))) {
@@ -491,13 +480,16 @@ public final class MesonetAnswer {
   }
 
   private void credit(String network, StationColumns series, List<Integer> present) {
-    boolean everyRow = request.kind() == MesonetRequest.Kind.TIMESERIES && !present.isEmpty();
+    if (request.kind() == MesonetRequest.Kind.TIMESERIES && !present.isEmpty()) {
+      sources.add(network, series.sources());
+      return;
+    }
     List<Source> previous = List.of();
-    for (int i = 0; i < (everyRow ? series.rows : present.size()); i++) {
-      int row = everyRow ? i : series.nearest(present.get(i), request.attimeMicros());
-      if (!series.sources.get(row).equals(previous)) {
-        previous = series.sources.get(row);
-        sources.add(network, previous);
+    for (int sensor : present) {
+      List<Source> own = series.sources(series.nearest(sensor, request.attimeMicros()));
+      if (!own.equals(previous)) {
+        previous = own;
+        sources.add(network, own);
       }
     }
   }
@@ -547,7 +539,7 @@ public final class MesonetAnswer {
 
   /** Rows times sensors that are held, or what takes as much memory. */
   public long cells() {
-    return cells + extremesCells;
+    return cells + extremesCells + engine.cells();
   }
 
   /** Stations written. */

@@ -47,7 +47,8 @@ record MinMax(int days, long nowMicros, String dayZone, String timeZone) {
   }
 
   /** The JSON of each sensor that has extremes. */
-  Map<Sensor, String> of(MesonetRequest request, Site site, StationColumns series) {
+  Map<Sensor, String> of(
+      MesonetRequest request, Site site, StationColumns series, SeriesStatistics engine) {
     ZoneId zone = dayZone.equals("local") ? Times.zone(site, any -> range()) : Times.UTC;
     LocalDate end = Times.at(nowMicros, zone).toLocalDate().plusDays(1);
     var range = new TimeRange(Times.start(end.minusDays(days), zone), Times.start(end, zone));
@@ -56,7 +57,7 @@ record MinMax(int days, long nowMicros, String dayZone, String timeZone) {
     for (int i = 0; i < series.sensors.size(); i++) {
       Sensor sensor = series.sensors.get(i);
       var options = SeriesStatistics.options(range, "day", zone, STATISTICS);
-      var periods = SeriesStatistics.of(site, series, i, request.checks(), options, nowMicros);
+      var periods = engine.of(site, series, i, request.checks(), options, nowMicros);
       if (periods.isEmpty() || Compass.isDirection(sensor.column())) {
         continue;
       }

@@ -15,6 +15,7 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.statistics.precipitation.Amount;
 import org.mesohub.statistics.precipitation.Amounts;
 import org.mesohub.statistics.precipitation.Gauge;
@@ -53,7 +54,7 @@ record PrecipitationSeries(TimeRange range) implements Product {
   public StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
     double[] amounts = amounts(site, series, series.inputs().vectors(request.checks()));
     if (Arrays.stream(amounts).allMatch(Double::isNaN)) {
-      return series.retainTimes(range::contains);
+      return series.retainTimes(range);
     }
     String unit = PrecipitationWindow.unit(request.units());
     Units.Conversion conversion = Units.conversion("mm", unit);
@@ -69,7 +70,7 @@ record PrecipitationSeries(TimeRange range) implements Product {
     }
     return with(with(series, INTERVALS, unit, amounts), ACCUMULATED, unit, sums)
         .withInputs(series.inputs())
-        .retainTimes(range::contains);
+        .retainTimes(range);
   }
 
   private static StationColumns with(
@@ -92,7 +93,8 @@ record PrecipitationSeries(TimeRange range) implements Product {
     var amounts = new double[series.rows];
     Arrays.fill(amounts, Double.NaN);
     for (Amount amount; (amount = merged.get()) != null; ) {
-      int row = ownRows.getOrDefault(amount, rowFrom(series, amount.end()));
+      int row = rowFrom(series, amount.end());
+      row = ownRows.isEmpty() ? row : ownRows.getOrDefault(amount, row);
       if (amount.end() > range.fromMicros()
           && range.contains(amount.end())
           && range.contains(series.time[row])) {
@@ -106,8 +108,7 @@ record PrecipitationSeries(TimeRange range) implements Product {
 
   /** The first row from a time on, or else the last. */
   private static int rowFrom(StationColumns series, long time) {
-    int found = Arrays.binarySearch(series.time, 0, series.rows, time);
-    return Math.min(series.rows - 1, found < 0 ? -found - 1 : found);
+    return Math.min(series.rows - 1, RunBounds.after(series.time, 0, series.rows, time - 1));
   }
 
   /**

@@ -127,11 +127,12 @@ record PrecipitationTotals(
 
   @Override
   public StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
-    return series.inputs().retainTimes(range::contains);
+    return series.inputs().retainTimes(range);
   }
 
   @Override
-  public @Nullable String members(MesonetRequest request, Site site, StationColumns series) {
+  public @Nullable String members(
+      MesonetRequest request, Site site, StationColumns series, SeriesStatistics engine) {
     List<ColumnVector> kinds = series.inputs().vectors(request.checks());
     List<List<ColumnVector>> choices =
         allReports ? kinds.stream().map(kind -> List.of(kind)).toList() : List.of(kinds);
@@ -142,7 +143,8 @@ record PrecipitationTotals(
       int before = found;
       for (List<ColumnVector> choice : choices) {
         for (var total :
-            window.totals(site, series.datedBatch(site, choice), request.units(), nowMicros)) {
+            window.totals(
+                site, series.datedBatch(site, choice), request.units(), nowMicros, engine)) {
           found++;
           JsonMembers json =
               mode.isEmpty() ? flat : entry(window, total.row().range().fromMicros());

@@ -26,7 +26,11 @@ record PrecipitationWindow(long start, long end, int hours, int months) {
 
   /** The intervals that have reports, each from all kinds of them. */
   List<SeriesStatistics.Period> totals(
-      Site site, ObservationBatch reports, MesonetUnits units, long nowMicros) {
+      Site site,
+      ObservationBatch reports,
+      MesonetUnits units,
+      long nowMicros,
+      SeriesStatistics engine) {
     String every = months > 0 ? months + "months" : hours > 0 ? hours + "h" : "all";
     ZoneId zone = zone(site);
     var options = SeriesStatistics.options(new TimeRange(start, end), every, zone, STATISTICS);
@@ -36,7 +40,7 @@ record PrecipitationWindow(long start, long end, int hours, int months) {
     options.fromStart = true;
     options.dayStarts =
         Times.at(start, zone).toLocalTime().truncatedTo(ChronoUnit.MINUTES).toString();
-    return SeriesStatistics.run(options, reports, nowMicros);
+    return engine.run(options, reports, nowMicros);
   }
 
   /**

@@ -18,9 +18,12 @@ interface Product {
     return 0;
   }
 
-  /** Whether a row that was read must be buffered. */
-  default boolean needs(long micros) {
-    return true;
+  /**
+   * The first of some rows of a station that must be buffered, or else that need not; {@code to}
+   * for none.
+   */
+  default int find(boolean needed, long[] times, int from, int to) {
+    return needed ? from : to;
   }
 
   /**
@@ -51,7 +54,8 @@ interface Product {
   /** A product that is written instead of the observations, which only count for quality. */
   interface Summary extends Product {
     /** Members of the station's JSON object; null if it has nothing to report. */
-    @Nullable String members(MesonetRequest request, Site site, StationColumns series);
+    @Nullable String members(
+        MesonetRequest request, Site site, StationColumns series, SeriesStatistics engine);
 
     /** The members for {@code showemptystations=1}. */
     String emptyMembers();
@@ -68,7 +72,7 @@ interface Product {
 
     @Override
     default StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
-      return series.retainTimes(range()::contains);
+      return series.retainTimes(range());
     }
   }
 }

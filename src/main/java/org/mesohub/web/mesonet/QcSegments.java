@@ -86,7 +86,8 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
   }
 
   @Override
-  public @Nullable String members(MesonetRequest request, Site site, StationColumns series) {
+  public @Nullable String members(
+      MesonetRequest request, Site site, StationColumns series, SeriesStatistics engine) {
     var found = new ArrayList<String>();
     TimeRange read = request.inputRange();
     List<Finding> findings = findings(site, series);

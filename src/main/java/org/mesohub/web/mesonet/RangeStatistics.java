@@ -14,8 +14,8 @@ record RangeStatistics(Product rows, StatisticFields fields) implements Product.
   }
 
   @Override
-  public boolean needs(long micros) {
-    return rows.needs(micros);
+  public int find(boolean needed, long[] times, int from, int to) {
+    return rows.find(needed, times, from, to);
   }
 
   @Override
@@ -24,11 +24,12 @@ record RangeStatistics(Product rows, StatisticFields fields) implements Product.
   }
 
   @Override
-  public @Nullable String members(MesonetRequest request, Site site, StationColumns read) {
+  public @Nullable String members(
+      MesonetRequest request, Site site, StationColumns read, SeriesStatistics engine) {
     StationColumns series = rows.observations(request, site, read);
     var json = new JsonMembers();
     for (int i = 0; i < series.sensors.size(); i++) {
-      JsonMembers statistics = fields.of(request, site, series, i);
+      JsonMembers statistics = fields.of(request, site, series, i, engine);
       if (!statistics.isEmpty()) {
         json.json(series.sensors.get(i).series(), statistics);
       }

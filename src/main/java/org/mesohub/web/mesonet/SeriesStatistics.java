@@ -3,7 +3,9 @@ package org.mesohub.web.mesonet;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
@@ -16,16 +18,15 @@ import org.mesohub.observation.Trace;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Selection;
-import org.mesohub.statistics.Aggregation;
-import org.mesohub.statistics.HeapWorkspace;
 import org.mesohub.statistics.PeriodAnchor;
+import org.mesohub.statistics.StationStatistics;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.web.Site;
 import org.mesohub.web.table.Cells;
 
-/** Runs the statistics engine over the buffered rows of one station. */
+/** Runs the statistics engine over the buffered rows of a response's stations. Not thread-safe. */
 final class SeriesStatistics {
   private static final List<String> OF_DIRECTIONS = List.of("mean", "count");
 
@@ -41,7 +42,29 @@ final class SeriesStatistics {
     }
   }
 
-  private SeriesStatistics() {}
+  /** Cells that the engines may hold, and what each counts for beside its longest input. */
+  private static final int CELLS_MAX = 1 << 16;
+
+  private static final int ENGINE_CELLS = 256;
+
+  /** By options and header: making one costs more than the rows of most stations. */
+  private final Map<List<?>, Engine> engines = new HashMap<>();
+
+  private long cells;
+
+  private static final class Engine {
+    final StationStatistics statistics;
+    long cells;
+
+    Engine(StationStatistics statistics) {
+      this.statistics = statistics;
+    }
+  }
+
+  /** The memory of its engines, as in {@link MesonetAnswer#cells}. */
+  long cells() {
+    return cells;
+  }
 
   static StatisticsOptions options(
       TimeRange range, String every, ZoneId zone, List<String> statistics) {
@@ -54,7 +77,7 @@ final class SeriesStatistics {
   }
 
   /** The periods in which a sensor has values; none for text. Completes the options. */
-  static List<Period> of(
+  List<Period> of(
       Site site,
       StationColumns series,
       int sensor,
@@ -69,7 +92,7 @@ final class SeriesStatistics {
     int[] intervals = series.intervalsSeconds(sensor, cells::isPresent);
     Column column = subject(own, intervals.length == 1 ? intervals[0] : own.intervalSeconds());
     var vectors = new ArrayList<ColumnVector>();
-    if (intervals.length == 1) {
+    if (intervals.length == 1 && intervals[0] >= 86_400) {
       vectors.addAll(extremes(series.inputs(), own, intervals[0], checks));
     }
     if (!vectors.isEmpty()) {
@@ -119,7 +142,7 @@ final class SeriesStatistics {
    * For values of several intervals under one name: each is taken as an instant at its {@link
    * PeriodAnchor}, and the times in the result are those of the rows again.
    */
-  private static List<Period> runAnchored(
+  private List<Period> runAnchored(
       StatisticsOptions options,
       ObservationBatch rows,
       IntUnaryOperator intervalSeconds,
@@ -156,16 +179,36 @@ final class SeriesStatistics {
         vector.column(), rows.length, picked.states(), picked.unscaled());
   }
 
-  static List<Period> run(StatisticsOptions options, ObservationBatch rows, long nowMicros) {
+  List<Period> run(StatisticsOptions options, ObservationBatch rows, long nowMicros) {
     if (rows.rows() == 0 || options.selection.range().intersect(TimeRange.ALL).isEmpty()) {
       return List.of();
     }
-    List<Column> header = rows.columns().stream().map(ColumnVector::column).toList();
-    var aggregation =
-        new Aggregation(
-            new StatisticsRequest(options, nowMicros), header, List.of(), new HeapWorkspace());
-    aggregation.add(rows);
-    return aggregation.next(Integer.MAX_VALUE).stream()
+    var header = new ArrayList<Column>();
+    rows.columns().forEach(one -> header.add(one.column()));
+    Engine engine =
+        engines.computeIfAbsent(
+            List.of(
+                header,
+                options.selection.range(),
+                options.variables,
+                options.statistics,
+                options.every,
+                options.zone,
+                options.dayStarts,
+                options.fromStart,
+                options.units,
+                nowMicros),
+            key ->
+                new Engine(
+                    new StationStatistics(new StatisticsRequest(options, nowMicros), header)));
+    long more = Math.max(0, ENGINE_CELLS + (1L + header.size()) * rows.rows() - engine.cells);
+    engine.cells += more;
+    cells += more;
+    if (cells > CELLS_MAX) {
+      engines.clear();
+      cells = 0;
+    }
+    return engine.statistics.of(rows).stream()
         .map(row -> new Period(options.statistics, row))
         .toList();
   }

@@ -2,8 +2,10 @@ package org.mesohub.web.mesonet;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -23,8 +25,11 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Trace;
 import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.GaugeRules;
+import org.mesohub.query.aggregate.RunBounds;
+import org.mesohub.statistics.precipitation.Amounts;
 import org.mesohub.web.Site;
 import org.mesohub.web.table.RowFunction;
 
@@ -57,8 +62,10 @@ final class StationColumns {
   /** By row; filled only for {@code hfmetars=0}. */
   final List<HighFrequencyReports.Evidence> evidence = new ArrayList<>();
 
-  /** By row. */
-  final List<List<Source>> sources = new ArrayList<>();
+  /** By row, a position in {@link #sourceSets}. Shared between selections, like the times. */
+  private int[] sourceCodes;
+
+  private final List<List<Source>> sourceSets;
 
   /** Of {@link #inputs()}: the {@link Day#TABLE_DATE} of the times that have one. */
   Map<Long, String> dates = Map.of();
@@ -73,10 +80,19 @@ final class StationColumns {
   }
 
   private StationColumns(List<Sensor> sensors, long[] time) {
+    this(sensors, time, new int[time.length], new ArrayList<>(2));
+    sourceSets.add(List.of());
+    clearFrom(0);
+  }
+
+  private StationColumns(
+      List<Sensor> sensors, long[] time, int[] sourceCodes, List<List<Source>> sourceSets) {
     this.sensors = sensors;
     this.time = time;
-    this.states = new byte[sensors.size()][time.length];
-    this.unscaled = new long[sensors.size()][time.length];
+    this.sourceCodes = sourceCodes;
+    this.sourceSets = sourceSets;
+    this.states = new byte[sensors.size()][];
+    this.unscaled = new long[sensors.size()][];
     this.texts = new String[sensors.size()][];
     this.failures = new byte[sensors.size()][];
     this.intervals = new int[sensors.size()][];
@@ -86,18 +102,25 @@ final class StationColumns {
   static StationColumns at(long[] time, List<Sensor> sensors) {
     var series = new StationColumns(sensors, time);
     series.rows = time.length;
-    series.sources.addAll(Collections.nCopies(time.length, List.of()));
-    for (byte[] cells : series.states) {
-      Arrays.fill(cells, CellState.ABSENT);
-    }
     return series;
+  }
+
+  private void clearFrom(int sensor) {
+    for (int i = sensor; i < states.length; i++) {
+      states[i] = new byte[time.length];
+      unscaled[i] = new long[time.length];
+      Arrays.fill(states[i], CellState.ABSENT);
+    }
   }
 
   /** Some of the sensors, whose cells are shared with this series, followed by empty ones. */
   StationColumns select(List<Integer> positions, List<Sensor> empty) {
-    List<Sensor> all = Stream.concat(positions.stream().map(sensors::get), empty.stream()).toList();
-    StationColumns selected = at(Arrays.copyOf(time, rows), all);
-    Collections.copy(selected.sources, sources);
+    var all = new ArrayList<Sensor>();
+    positions.forEach(i -> all.add(sensors.get(i)));
+    all.addAll(empty);
+    var selected = new StationColumns(all, time, sourceCodes, sourceSets);
+    selected.rows = rows;
+    selected.clearFrom(positions.size());
     for (int i = 0; i < positions.size(); i++) {
       int from = positions.get(i);
       selected.states[i] = states[from];
@@ -145,10 +168,14 @@ final class StationColumns {
     return this;
   }
 
-  /** A sensor's numbers, without those that failed any of some checks, given as bits. */
+  /**
+   * A sensor's numbers, without those that failed any of some checks, given as bits. Valid until
+   * rows are removed.
+   */
   ColumnVector.Decimals vector(int sensor, int checks) {
-    byte[] passed = Arrays.copyOf(states[sensor], rows);
-    long[] digits = Arrays.copyOf(unscaled[sensor], rows);
+    boolean shared = failures[sensor] == null;
+    byte[] passed = shared ? states[sensor] : Arrays.copyOf(states[sensor], rows);
+    long[] digits = shared ? unscaled[sensor] : Arrays.copyOf(unscaled[sensor], rows);
     for (int row = 0; failures[sensor] != null && row < rows; row++) {
       if ((failures(sensor, row) & checks) != 0) {
         passed[row] = CellState.MISSING;
@@ -221,75 +248,98 @@ final class StationColumns {
     return byTime;
   }
 
-  /** Computed values as cells; NaN is absent. */
+  /** Computed values as cells; NaN is absent, and {@link Amounts#TRACE} the code of a trace. */
   static ColumnVector decimals(Column column, double[] values, int rows) {
     var scales = new byte[rows];
     var digits = new long[rows];
+    Arrays.fill(scales, (byte) SCALE);
     for (int row = 0; row < rows; row++) {
-      double scaled = values[row] * Decimal.pow10(SCALE);
-      boolean fits = Math.abs(scaled) < 1e18;
-      scales[row] = fits ? (byte) SCALE : CellState.ABSENT;
-      digits[row] = fits ? Math.round(scaled) : 0;
+      if (values[row] != 0) {
+        double value = values[row] == Amounts.TRACE ? Trace.CODE.toDouble() : values[row];
+        double scaled = value * Decimal.pow10(SCALE);
+        boolean fits = Math.abs(scaled) < 1e18;
+        scales[row] = fits ? (byte) SCALE : CellState.ABSENT;
+        digits[row] = fits ? Math.round(scaled) : 0;
+      }
     }
     return new ColumnVector.Decimals(column, rows, scales, digits);
   }
 
   /** Removes the rows of other times from this series and its inputs. */
   StationColumns retainTimes(LongPredicate wanted) {
-    var keep = new boolean[rows];
+    var keep = new BitSet(rows);
     for (int row = 0; row < rows; row++) {
-      keep[row] = wanted.test(time[row]);
+      keep.set(row, wanted.test(time[row]));
     }
-    retain(keep);
+    return retain(keep);
+  }
+
+  StationColumns retainTimes(TimeRange range) {
+    int from = RunBounds.after(time, 0, rows, range.fromMicros() - 1);
+    var keep = new BitSet(rows);
+    keep.set(from, RunBounds.after(time, from, rows, range.toMicros() - 1));
+    return retain(keep);
+  }
+
+  /** Removes the other rows, also from its inputs; none may be added afterwards. */
+  StationColumns retain(BitSet keep) {
+    evidence.clear();
+    int kept = keep.cardinality();
+    if (kept == rows) {
+      return this;
+    }
+    time = compact(time, keep, new long[kept]);
+    sourceCodes = compact(sourceCodes, keep, new int[kept]);
+    for (int i = 0; i < states.length; i++) {
+      compact(states[i], keep, states[i]);
+      compact(unscaled[i], keep, unscaled[i]);
+      if (texts[i] != null) {
+        compact(texts[i], keep, texts[i]);
+      }
+      if (failures[i] != null) {
+        compact(failures[i], keep, failures[i]);
+      }
+      if (intervals[i] != null) {
+        compact(intervals[i], keep, intervals[i]);
+      }
+    }
+    rows = kept;
     if (inputs != null) {
       inputs.retain(keep);
     }
     return this;
   }
 
-  /** Removes the other rows; none may be added afterwards. */
-  void retain(boolean[] keep) {
-    int count = 0;
-    for (int row = 0; row < rows; row++) {
-      if (keep[row]) {
-        move(row, count++);
-      }
+  /** Copies some elements of an array to the start of another, or of itself. */
+  private static <T> T compact(T array, BitSet keep, T out) {
+    for (int from = keep.nextSetBit(0), to, at = 0; from >= 0; from = keep.nextSetBit(to)) {
+      to = keep.nextClearBit(from);
+      System.arraycopy(array, from, out, at, to - from);
+      at += to - from;
     }
-    sources.subList(count, rows).clear();
-    evidence.clear();
-    rows = count;
+    return out;
   }
 
-  private void move(int from, int to) {
-    if (from == to) {
-      return;
+  List<Source> sources(int row) {
+    return sourceSets.get(sourceCodes[row]);
+  }
+
+  /** Of all rows. */
+  List<Source> sources() {
+    var all = new LinkedHashSet<Source>();
+    for (int row = 0; row < rows; row = RunBounds.end(sourceCodes, row, rows)) {
+      all.addAll(sources(row));
     }
-    time[to] = time[from];
-    sources.set(to, sources.get(from));
-    for (int i = 0; i < states.length; i++) {
-      states[i][to] = states[i][from];
-      unscaled[i][to] = unscaled[i][from];
-      @Nullable String[] text = texts[i];
-      if (text != null) {
-        text[to] = text[from];
-      }
-      byte[] failed = failures[i];
-      if (failed != null && to < failed.length) {
-        failed[to] = (byte) marks(i, from);
-      }
-      int[] seconds = intervals[i];
-      if (seconds != null && to < seconds.length) {
-        seconds[to] = intervalSeconds(i, from);
-      }
-    }
+    return List.copyOf(all);
   }
 
   /** Sets a cell of a row that has none of this sensor. */
   void set(int sensor, int row, LatestValues.Value value) {
     states[sensor][row] = value.state();
     unscaled[sensor][row] = value.unscaled();
-    if (value.state() >= 0 && !sources.get(row).containsAll(value.sources())) {
-      sources.set(row, Stream.concat(sources.get(row).stream(), value.sources().stream()).toList());
+    if (value.state() >= 0 && !sources(row).containsAll(value.sources())) {
+      sourceSets.add(Stream.concat(sources(row).stream(), value.sources().stream()).toList());
+      sourceCodes[row] = sourceSets.size() - 1;
     }
     if (value.text() != null) {
       texts[sensor] = new String[time.length];
@@ -312,8 +362,13 @@ final class StationColumns {
     if (rows + count > time.length) {
       grow(Math.max(rows + count, 2 * rows));
     }
-    for (int row = from; row < to; row++) {
-      sources.add(rowSources.apply(row));
+    for (int row = from, end = from; row < to; row = end) {
+      List<Source> own = rowSources.apply(end++);
+      while (end < to && rowSources.apply(end) == own) {
+        end++;
+      }
+      Arrays.fill(sourceCodes, rows + row - from, rows + end - from, sourceSets.size());
+      sourceSets.add(own);
     }
     System.arraycopy(batch.timeMicros(), from, time, rows, count);
     for (int i = 0; i < states.length; i++) {
@@ -351,8 +406,8 @@ final class StationColumns {
   /** A value failed checks or was adjusted; it may be missing from now on. */
   void fail(int sensor, int row, int checks, boolean isMissing) {
     byte[] own = failures[sensor];
-    if (own == null || own.length <= row) {
-      own = own == null ? new byte[time.length] : Arrays.copyOf(own, time.length);
+    if (own == null) {
+      own = new byte[time.length];
       failures[sensor] = own;
     }
     own[row] |= (byte) checks;
@@ -364,8 +419,8 @@ final class StationColumns {
   /** Records that a column with an interval supplied a value. */
   void setInterval(int sensor, int row, int seconds) {
     int[] own = intervals[sensor];
-    if (own == null || own.length <= row) {
-      own = own == null ? new int[time.length] : Arrays.copyOf(own, time.length);
+    if (own == null) {
+      own = new int[time.length];
       intervals[sensor] = own;
     }
     own[row] = seconds;
@@ -377,6 +432,9 @@ final class StationColumns {
     for (int row = 0, last = -1; row < rows; row++) {
       int seconds = intervalSeconds(sensor, row);
       if (seconds != last && counts.test(row)) {
+        if (intervals[sensor] == null) {
+          return new int[] {seconds};
+        }
         last = seconds;
         distinct =
             IntStream.concat(IntStream.of(distinct), IntStream.of(seconds)).distinct().toArray();
@@ -388,9 +446,7 @@ final class StationColumns {
   /** The interval over which a value was measured; 0 for an instant. */
   int intervalSeconds(int sensor, int row) {
     int[] own = intervals[sensor];
-    return own == null || row >= own.length
-        ? sensors.get(sensor).column().intervalSeconds()
-        : own[row];
+    return own == null ? sensors.get(sensor).column().intervalSeconds() : own[row];
   }
 
   LatestValues.Value value(int sensor, int row) {
@@ -402,7 +458,7 @@ final class StationColumns {
         unscaled[sensor][row],
         own == null ? null : own[row],
         (byte) marks(sensor, row),
-        sources.get(row));
+        sources(row));
   }
 
   /** Which checks a value failed, as bits; 0 for none. */
@@ -418,6 +474,15 @@ final class StationColumns {
   /** Whether a sensor lacks a value that cannot be adjusted. */
   boolean hasUnadjustable(int sensor) {
     return hasMark(sensor, TimeRange.ALL, UNADJUSTABLE);
+  }
+
+  boolean hasUnadjustable() {
+    for (int sensor = 0; sensor < failures.length; sensor++) {
+      if (hasUnadjustable(sensor)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean hasMark(int sensor, TimeRange range, int bit) {
@@ -449,7 +514,7 @@ final class StationColumns {
 
   private int marks(int sensor, int row) {
     byte[] own = failures[sensor];
-    return own == null || row >= own.length ? 0 : own[row];
+    return own == null ? 0 : own[row];
   }
 
   /** Whether any value of a sensor failed a check. */
@@ -492,9 +557,12 @@ final class StationColumns {
 
   private void grow(int length) {
     time = Arrays.copyOf(time, length);
+    sourceCodes = Arrays.copyOf(sourceCodes, length);
     for (int i = 0; i < states.length; i++) {
       states[i] = Arrays.copyOf(states[i], length);
       unscaled[i] = Arrays.copyOf(unscaled[i], length);
+      failures[i] = failures[i] == null ? null : Arrays.copyOf(failures[i], length);
+      intervals[i] = intervals[i] == null ? null : Arrays.copyOf(intervals[i], length);
       @Nullable String[] own = texts[i];
       if (own != null) {
         texts[i] = Arrays.copyOf(own, length);

@@ -36,14 +36,18 @@ record StatisticFields(Set<String> wanted) {
   }
 
   /** Empty for a sensor without numbers. */
-  JsonMembers of(MesonetRequest request, Site site, StationColumns series, int sensor) {
+  JsonMembers of(
+      MesonetRequest request,
+      Site site,
+      StationColumns series,
+      int sensor,
+      SeriesStatistics engine) {
     var json = new JsonMembers();
     List<String> names =
         ALL.stream().filter(one -> wanted.contains(one) || one.equals("count")).toList();
     var options = SeriesStatistics.options(TimeRange.ALL, "all", Times.UTC, names);
     for (var period :
-        SeriesStatistics.of(
-            site, series, sensor, request.checks(), options, SeriesStatistics.NO_FUTURE)) {
+        engine.of(site, series, sensor, request.checks(), options, SeriesStatistics.NO_FUTURE)) {
       for (String name : names) {
         double value = period.get(name);
         switch (name) {
@@ -57,8 +61,14 @@ record StatisticFields(Set<String> wanted) {
               json.json(name.replace("_", ""), JsonMembers.time(request.times(), site, value));
         }
       }
-      int first = series.nearest(sensor, series.time[0]);
-      int last = series.nearest(sensor, series.time[series.rows - 1]);
+      int first = 0;
+      int last = series.rows - 1;
+      while (series.states[sensor][first] < 0) {
+        first++;
+      }
+      while (series.states[sensor][last] < 0) {
+        last--;
+      }
       json.text("start", request.times().text(series.time[first], site));
       json.text("end", request.times().text(series.time[last], site));
     }

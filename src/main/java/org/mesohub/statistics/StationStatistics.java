@@ -1,0 +1,56 @@
+package org.mesohub.statistics;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.statistics.series.PeriodStore;
+import org.mesohub.statistics.series.Series;
+import org.mesohub.statistics.series.SeriesInput;
+import org.mesohub.statistics.series.SharedWorkspace;
+import org.mesohub.statistics.time.Periods;
+
+/**
+ * Computes plain periods of one variable in a fixed zone, for one whole station after another.
+ * Unlike an {@link Aggregation}, it can be used again. Not thread-safe.
+ */
+@Internal(shared = true)
+public final class StationStatistics {
+  private final StatisticsRequest request;
+  private final List<SeriesInput> inputs;
+  private final Periods periods;
+
+  public StationStatistics(StatisticsRequest request, List<Column> header) {
+    this.request = request;
+    this.inputs = SeriesInput.of(request, request.subjects().get(0), header);
+    this.periods = request.timing().in(Objects.requireNonNull(request.timing().zone().fixed()));
+  }
+
+  /** Takes all rows of a station, at least one, and holds them until the next call. */
+  public List<StatisticsRow> of(ObservationBatch batch) {
+    var store = new PeriodStore(new SharedWorkspace(new HeapWorkspace(), 1));
+    var rows = new ArrayList<StatisticsRow>();
+    for (SeriesInput input : inputs) {
+      input.read(batch);
+      input.select(0, batch.rows());
+      Series series = input.open(0, batch.rows(), () -> periods, store);
+      if (series != null) {
+        series.add(0, batch.rows());
+        series.end();
+        if (!series.isEmpty()) {
+          new PeriodRows(
+                  request,
+                  batch.stationAt(0),
+                  periods,
+                  input.name(),
+                  series.unit(),
+                  series.finish())
+              .forEachRemaining(rows::add);
+        }
+      }
+    }
+    return rows;
+  }
+}
