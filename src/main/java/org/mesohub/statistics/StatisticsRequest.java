@@ -41,7 +41,7 @@ public final class StatisticsRequest {
   public static final long DAY_MARGIN = 50 * Micros.HOUR;
 
   /** Increase it whenever a release computes other statistics from the same rows. */
-  private static final int REVISION = 5;
+  private static final int REVISION = 6;
 
   private static final int SECTORS = 16;
   private static final long PERIODS_MAX = 200_000_000;
@@ -265,8 +265,7 @@ public final class StatisticsRequest {
     long period = Math.min(Micros.length(range), timing.every().seconds() * Micros.SECOND);
     long margin = period >= 23 * Micros.HOUR ? 25 * Micros.HOUR : 0;
     if (amounts) {
-      // Independent of the periods, so that the days of a range add up to its total.
-      margin = Micros.length(range) >= 7 * Micros.DAY ? 8 * Micros.DAY : Reports.MARGIN;
+      margin = Reports.margin(range);
     }
     margin = Math.max(margin, readsDays() ? DAY_MARGIN : 0);
     var read =

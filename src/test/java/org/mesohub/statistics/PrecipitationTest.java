@@ -569,6 +569,37 @@ class PrecipitationTest {
     assertThat(data.notices).isEmpty();
   }
 
+  private void assertDayAloneAndInItsMonth(int day, double millimetres) {
+    String date = "2020-03-%02d".formatted(day);
+    for (String range :
+        List.of(date + "&to=2020-03-%02d".formatted(day + 1), "2020-03-01&to=2020-04-01")) {
+      assertThat(data.lines("var=precipitation&stat=sum&from=" + range))
+          .as(range)
+          .anyMatch(line -> line.startsWith(date + " [" + millimetres + "]"));
+    }
+  }
+
+  @Test
+  void aSummaryCorrectsItsDayAlthoughTheTotalRollsWeeksLater() {
+    for (int hour = 0; hour < 24; hour++) {
+      data.add(AMOUNT + "/3600s", "3T%02d:59=1".formatted(hour));
+      data.add(AMOUNT + "/86400s", "20T%02d:00=0".formatted(hour));
+    }
+    data.add(AMOUNT + "/86400s", "3T23:59=30");
+
+    assertDayAloneAndInItsMonth(3, 30);
+  }
+
+  @Test
+  void theRoutineMinuteIsLearnedAgainAfterAnOutage() {
+    for (int hour = 0; hour < 24; hour++) {
+      data.add(AMOUNT + "/3600s", "3T%02d:30=0".formatted(hour));
+    }
+    data.add(AMOUNT + "/3600s", "20T10:20=1 20T10:53=3 20T11:53=2");
+
+    assertDayAloneAndInItsMonth(20, 5);
+  }
+
   @Test
   void aLateDailyReadingCounts() {
     data.add(AMOUNT + "/86400s", "2T07:00=0 3T08:30=10 4T07:00=25 5T07:00=0");

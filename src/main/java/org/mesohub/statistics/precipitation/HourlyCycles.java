@@ -18,7 +18,7 @@ final class HourlyCycles implements ReportDecoder {
 
   private final Amounts out;
   private final ReportQueue reports = new ReportQueue();
-  private final RoutineMinute routine = new RoutineMinute();
+  private RoutineMinute routine = new RoutineMinute();
   private long lastTime = Long.MIN_VALUE;
   private long dayEnd = Long.MIN_VALUE;
 
@@ -29,9 +29,13 @@ final class HourlyCycles implements ReportDecoder {
   @Override
   public void add(long time, double millimetres) {
     if (time > dayEnd) {
+      // What a shorter read would not see must not decide the minute.
+      boolean resumes =
+          reports.size() > 0 && time - reports.time(reports.size() - 1) > Reports.MARGIN;
       if (reports.size() > 0 && time - reports.time(0) > Micros.DAY / 2) {
         emit(time);
       }
+      routine = resumes ? new RoutineMinute() : routine;
       dayEnd = time + Math.floorMod(-time, Micros.DAY);
     }
     reports.add(time, millimetres);

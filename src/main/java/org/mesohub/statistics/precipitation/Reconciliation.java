@@ -46,11 +46,11 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
   /**
    * The amounts of one kind of report and one {@link #lengthClass}, in time order and then null.
    *
-   * @param rolling whether the kind repeats a long total at short intervals
+   * @param rolling when the kind repeats a long total at short intervals
    */
   @Internal(shared = true)
   public record Layer(
-      Supplier<@Nullable Amount> amounts, int lengthClass, boolean rolling, int kind) {}
+      Supplier<@Nullable Amount> amounts, int lengthClass, RollingDays rolling, int kind) {}
 
   private final List<Column> kinds;
   private final Periods periods;
@@ -84,11 +84,6 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     return found;
   }
 
-  /** Whether a report follows the one before as closely as those of a rolling {@link Layer}. */
-  public static boolean isRepeat(long gap, long interval) {
-    return gap < (interval <= Micros.HOUR ? interval * 3 / 4 : interval / 6);
-  }
-
   /**
    * @param kinds {@link Reports#kinds}
    * @param layers in the order of their kinds
@@ -103,7 +98,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     boolean hasCounter = layers.stream().anyMatch(one -> Reports.isCounter(kinds.get(one.kind)));
     ordered.sort(
         Comparator.comparingInt(Layer::lengthClass)
-            .thenComparing(one -> hasCounter && one.rolling));
+            .thenComparing(one -> hasCounter && one.rolling.prevail()));
     int hoursMax = ordered.stream().mapToInt(one -> CLASS_HOURS[one.lengthClass]).max().orElse(24);
     // Dry reports precede daily totals, so that the rounding of shorter amounts is not spread over
     // them.
@@ -214,7 +209,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     int order = inside.stream().mapToInt(one -> compare(over, one)).max().orElse(1);
     // A rolling total that was cut to follow the one before may repeat part of that.
     long stated = kinds.get(over.kind()).intervalSeconds() * Micros.SECOND;
-    boolean cut = longer.rolling && over.length() < stated - stated / 24;
+    boolean cut = longer.rolling.contains(over) && over.length() < stated - stated / 24;
     boolean corrects =
         whole && !cut && over.length() <= periods.usualMicros() * 3 / 2 && order <= 0;
     if (corrects && summary && fitsDay(over)) {
@@ -262,7 +257,9 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
   private int compare(Amount over, Amount inside) {
     Column first = kinds.get(over.kind());
     Column second = kinds.get(inside.kind());
-    return longer.rolling && Reports.isCounter(second) && first.sensor() == second.sensor()
+    return longer.rolling.contains(over)
+            && Reports.isCounter(second)
+            && first.sensor() == second.sensor()
         ? 0
         : Reports.AUTHORITY.compare(first, second);
   }
@@ -278,7 +275,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
 
   /** Observers and archives correct these, and leave the hours as they were reported. */
   private boolean isDailySummary(Amount amount) {
-    return !longer.rolling
+    return !longer.rolling.contains(amount)
         && !Reports.isCounter(kinds.get(amount.kind()))
         && Math.abs(amount.length() - Micros.DAY) <= Micros.HOUR;
   }

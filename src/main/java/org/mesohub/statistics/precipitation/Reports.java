@@ -121,6 +121,12 @@ public final class Reports {
     millimetres = new double[kinds.size()][0];
   }
 
+  /** The margin of totals. It is independent of their periods, so that days add up to the whole. */
+  @Internal(shared = true)
+  public static long margin(TimeRange range) {
+    return Micros.length(range) >= 7 * Micros.DAY ? 8 * Micros.DAY : MARGIN;
+  }
+
   /** Whether a kind of report accumulates. */
   @Internal(shared = true)
   public static boolean isCounter(Column kind) {

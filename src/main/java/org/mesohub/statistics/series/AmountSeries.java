@@ -22,6 +22,7 @@ import org.mesohub.statistics.precipitation.Gauge;
 import org.mesohub.statistics.precipitation.Reconciliation;
 import org.mesohub.statistics.precipitation.RegularRun;
 import org.mesohub.statistics.precipitation.Reports;
+import org.mesohub.statistics.precipitation.RollingDays;
 import org.mesohub.statistics.series.ReportMaxima.Maximum;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
@@ -68,12 +69,12 @@ public final class AmountSeries implements Series {
     final @Nullable ReportMaxima maxima;
     long lastTime = Long.MIN_VALUE / 2;
 
-    /** Reports that closely follow another, less the others. */
-    long repeats;
+    final RollingDays rolling;
 
     Channel(int kind) {
       this.kind = kind;
       this.interval = kinds.get(kind).intervalSeconds() * Micros.SECOND;
+      this.rolling = new RollingDays(interval);
       this.gauge = new Gauge(kinds.get(kind), periods, this);
       this.maxima =
           input.needsReportMaxima() ? new ReportMaxima(interval, periods, store.new Log()) : null;
@@ -81,7 +82,9 @@ public final class AmountSeries implements Series {
 
     void report(long rowTime, long time, double millimetres, String rules) {
       if (time > lastTime && gauge.add(rowTime, time, millimetres, rules)) {
-        repeats += Reconciliation.isRepeat(time - lastTime, interval) ? 1 : -1;
+        if (direct == null) {
+          rolling.add(time);
+        }
         lastTime = time;
         if (reported != null && interval > 0) {
           reported.accept(new Amount(time - interval, time, millimetres, kind, null));
@@ -97,7 +100,9 @@ public final class AmountSeries implements Series {
       report(run.first(), run.first(), run.millimetres()[run.from()], "");
       RegularRun rest = run.slice(run.from() + 1, run.to());
       if (reported == null && maxima == null && rest.size() > 0 && gauge.addRun(rest)) {
-        repeats += Reconciliation.isRepeat(run.step(), interval) ? rest.size() : -rest.size();
+        for (int i = rest.from(); direct == null && i < rest.to(); i++) {
+          rolling.add(run.time(i));
+        }
         lastTime = run.time(run.to() - 1);
         return;
       }
@@ -255,7 +260,10 @@ public final class AmountSeries implements Series {
       bytes +=
           channel == null
               ? 4
-              : BYTES + channel.gauge.bytes() + (long) channel.logCount * AmountLog.BYTES;
+              : BYTES
+                  + channel.gauge.bytes()
+                  + channel.rolling.bytes()
+                  + (long) channel.logCount * AmountLog.BYTES;
     }
     return bytes;
   }
@@ -308,8 +316,7 @@ public final class AmountSeries implements Series {
       for (int i = 0; channel != null && i < channel.logs.length; i++) {
         AmountLog amounts = channel.logs[i];
         if (amounts != null) {
-          layers.add(
-              new Reconciliation.Layer(amounts.read(), i, channel.repeats > 0, channel.kind));
+          layers.add(new Reconciliation.Layer(amounts.read(), i, channel.rolling, channel.kind));
         }
       }
     }

@@ -53,7 +53,8 @@ record Climatology(int first, int last) implements Product {
     int row = from;
     while (row < to && needs(times[row]) != needed) {
       // Months have at least 28 days, so the start is no nearer than this.
-      int days = Math.floorMod(shortDay(first) - shortDay(position(times[row])), 12 * 28) - 2;
+      int yesterday = shortDay(position(times[row] - Times.DAY));
+      int days = Math.floorMod(shortDay(first) - yesterday, 12 * 28) - 3;
       row = needed ? RunBounds.after(times, row + 1, to, times[row] + days * Times.DAY) : row + 1;
     }
     return row;

@@ -21,6 +21,7 @@ import org.mesohub.statistics.precipitation.Amounts;
 import org.mesohub.statistics.precipitation.Gauge;
 import org.mesohub.statistics.precipitation.Reconciliation;
 import org.mesohub.statistics.precipitation.Reports;
+import org.mesohub.statistics.precipitation.RollingDays;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.web.Site;
 
@@ -137,16 +138,14 @@ record PrecipitationSeries(TimeRange range) implements Product {
               }
             });
     StationColumns inputs = series.inputs();
-    long interval = reports.column().intervalSeconds() * Micros.SECOND;
-    int repeats = 0;
+    var rolling = new RollingDays(reports.column().intervalSeconds() * Micros.SECOND);
     for (int row = 0; row < series.rows; row++) {
       if (reports.isPresent(row)) {
         double depth = Decimal.toDouble(reports.unscaled()[row], reports.states()[row]);
         long time = series.time[row];
         depth = Trace.is(reports.column(), depth) ? Amounts.TRACE : depth;
         if (gauge.add(time, time, depth, inputs.gaugeRulesAt(time))) {
-          long gap = time - series.time[lastRow[0]];
-          repeats += gap > 0 && Reconciliation.isRepeat(gap, interval) ? 1 : -1;
+          rolling.add(time);
           lastRow[0] = row;
         }
       }
@@ -157,7 +156,7 @@ record PrecipitationSeries(TimeRange range) implements Product {
       int lengthClass = Reconciliation.lengthClass(one.length());
       byClass.computeIfAbsent(lengthClass, absent -> new ArrayDeque<>()).add(one);
     }
-    boolean rolling = repeats > 0;
+
     return byClass.entrySet().stream()
         .map(one -> new Reconciliation.Layer(one.getValue()::poll, one.getKey(), rolling, kind))
         .toList();

@@ -102,7 +102,7 @@ record PrecipitationTotals(
 
   @Override
   public long marginMicros() {
-    return Reports.MARGIN;
+    return Reports.margin(range);
   }
 
   @Override

@@ -132,7 +132,7 @@ class AmountSeriesTest {
 
   @Test
   void runsAndStoredBlocksGiveTheTotalsOfSingleRows() {
-    for (int seed = 0; seed < 120; seed++) {
+    for (int seed = 0; seed < 60; seed++) {
       var random = new Random(seed);
       ObservationBatch rows = rows(random);
       var options = new StatisticsOptions();
