@@ -2,6 +2,7 @@ package org.mesohub.segment;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.mesohub.Internal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.segment.vector.ColumnGather;
@@ -31,6 +32,21 @@ public final class Sorter {
         order == null ? identity(sorted.rows()) : order);
   }
 
+  /** Sorts the {@link #concat} of batches, and copies their cells only once. */
+  @Internal(shared = true)
+  public static Sorted sort(List<ObservationBatch> batches, Origin origin) {
+    if (batches.size() == 1) {
+      return sort(batches.get(0), origin);
+    }
+    Sorted keys = sort(concatKeys(batches), origin);
+    var target = new int[keys.inputRow.length];
+    for (int row = 0; row < target.length; row++) {
+      target[keys.inputRow[row]] = row;
+    }
+    ObservationBatch rows = withCells(keys.batch.rows(), batches, target);
+    return new Sorted(new VersionBatch(rows, List.of(origin), keys.batch.origin()), keys.inputRow);
+  }
+
   /**
    * One batch of all rows, in the order given, over the union of stations and columns, both
    * ascending.
@@ -39,22 +55,40 @@ public final class Sorter {
     if (batches.size() == 1) {
       return ascendingStations(Batches.ascendingColumns(batches.get(0)));
     }
+    ObservationBatch keys = concatKeys(batches);
+    return withCells(keys, batches, identity(keys.rows()));
+  }
+
+  private static ObservationBatch concatKeys(List<ObservationBatch> batches) {
     List<StationKey> stations =
         StationUnion.of(batches.stream().map(ObservationBatch::stations).distinct().toList());
     int rows = batches.stream().mapToInt(ObservationBatch::rows).reduce(0, Math::addExact);
     var station = new int[rows];
     var timeMicros = new long[rows];
-    var parts = new ArrayList<ColumnScatter.Part>(batches.size());
     int place = 0;
     for (ObservationBatch batch : batches) {
       int[] rank = StationUnion.ranks(stations, batch.stations());
       renumber(batch, rank, station, place);
       System.arraycopy(batch.timeMicros(), 0, timeMicros, place, batch.rows());
+      place += batch.rows();
+    }
+    return new ObservationBatch(rows, stations, station, timeMicros, List.of());
+  }
+
+  /**
+   * @param target for each row of the batches, its row in {@code keys}
+   */
+  private static ObservationBatch withCells(
+      ObservationBatch keys, List<ObservationBatch> batches, int[] target) {
+    var parts = new ArrayList<ColumnScatter.Part>(batches.size());
+    int place = 0;
+    for (ObservationBatch batch : batches) {
       parts.add(new ColumnScatter.Part(batch, 0, batch.rows(), place));
       place += batch.rows();
     }
-    var scatter = new ColumnScatter(parts, identity(rows), rows);
-    return new ObservationBatch(rows, stations, station, timeMicros, scatter.columns());
+    var scatter = new ColumnScatter(parts, target, keys.rows());
+    return new ObservationBatch(
+        keys.rows(), keys.stations(), keys.station(), keys.timeMicros(), scatter.columns());
   }
 
   private static void renumber(ObservationBatch batch, int[] rank, int[] station, int place) {

@@ -143,6 +143,14 @@ class SorterTest {
             .isEqualTo(expected.get(row).cells());
       }
       assertAscending(all, "seed " + seed);
+
+      Sorter.Sorted direct = Sorter.sort(batches, ORIGIN);
+      Sorter.Sorted copied = Sorter.sort(all, ORIGIN);
+      assertThat(Version.list(direct.batch()))
+          .as("seed %d", seed)
+          .isEqualTo(Version.list(copied.batch()));
+      assertThat(direct.inputRow()).as("seed %d", seed).isEqualTo(copied.inputRow());
+      assertAscending(direct.batch().rows(), "seed " + seed);
     }
   }
 

@@ -64,7 +64,7 @@ record Dialect(char separator, int width, boolean joinsClock) {
   static Dialect detect(List<byte[]> allLines, @Nullable Character given) {
     List<byte[]> lines = records(allLines.subList(0, Math.min(LINES_MAX, allLines.size())));
     Character known = given != null || lines.isEmpty() ? given : declared(lines.get(0));
-    Trial best = known == null ? best(lines) : trial(lines, known);
+    Trial best = known == null ? best(lines) : trial(lines, known, /* countsValues= */ false);
     return best.separator == CsvFields.BLANKS && hasJoinedClock(lines, best.width)
         ? new Dialect(best.separator, best.width - 1, true)
         : new Dialect(best.separator, best.width, false);
@@ -107,13 +107,13 @@ record Dialect(char separator, int width, boolean joinsClock) {
   private static Trial best(List<byte[]> lines) {
     Trial best = new Trial(',', 0, 1, 0, false);
     for (char separator : SEPARATORS) {
-      Trial trial = trial(lines, separator);
+      Trial trial = trial(lines, separator, /* countsValues= */ true);
       if (trial.width > 1 && (best.width == 1 || trial.beats(best, 1))) {
         best = trial;
       }
     }
     // Blanks also cut timestamps into two values, and a tab is a blank too.
-    Trial blanks = trial(lines, CsvFields.BLANKS);
+    Trial blanks = trial(lines, CsvFields.BLANKS, /* countsValues= */ true);
     boolean tabsFit = best.separator == '\t' && best.fitsHeading;
     return blanks.width > 1
             && (best.width == 1 || (!tabsFit && blanks.values > 0 && blanks.beats(best, 2)))
@@ -121,7 +121,7 @@ record Dialect(char separator, int width, boolean joinsClock) {
         : best;
   }
 
-  private static Trial trial(List<byte[]> lines, char separator) {
+  private static Trial trial(List<byte[]> lines, char separator, boolean countsValues) {
     var fields = new CsvFields(separator);
     Map<Integer, Integer> widths = new HashMap<>();
     Set<Integer> headingWidths = new HashSet<>();
@@ -137,12 +137,14 @@ record Dialect(char separator, int width, boolean joinsClock) {
         joinBrackets(fields);
       }
       int count = fields.count();
-      int before = values;
-      for (int i = 0; i < Math.min(count, CELLS_MAX); i++) {
-        values += CellKinds.isValue(fields.string(i)) ? 1 : 0;
-      }
-      if (values == before && fields.strings().stream().filter(Dialect::isName).count() > 1) {
-        headingWidths.add(count);
+      if (countsValues) {
+        int before = values;
+        for (int i = 0; i < Math.min(count, CELLS_MAX); i++) {
+          values += CellKinds.isValue(fields.string(i)) ? 1 : 0;
+        }
+        if (values == before && fields.strings().stream().filter(Dialect::isName).count() > 1) {
+          headingWidths.add(count);
+        }
       }
       int frequency = widths.merge(count, 1, Integer::sum);
       if (frequency >= widths.getOrDefault(width, 0)) {

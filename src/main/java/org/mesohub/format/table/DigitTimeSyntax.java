@@ -24,6 +24,11 @@ final class DigitTimeSyntax implements TimeSyntax {
   private final int[] digitsMin;
   private final int[] values = new int[LETTERS.length()];
 
+  /** The last date as yyyyMMdd, and its start; most rows repeat it. */
+  private int dateDigits = -1;
+
+  private long date;
+
   private DigitTimeSyntax(TimeSyntax full, List<Integer> steps, List<Integer> digitsMin) {
     this.full = full;
     this.steps = steps.stream().mapToInt(Integer::intValue).toArray();
@@ -88,7 +93,11 @@ final class DigitTimeSyntax implements TimeSyntax {
   }
 
   private boolean resolve(ClockTime out) {
-    long date = ClockTime.date(values[0], values[1], values[2]);
+    int digits = (values[0] * 100 + values[1]) * 100 + values[2];
+    if (digits != dateDigits) {
+      dateDigits = digits;
+      date = ClockTime.date(values[0], values[1], values[2]);
+    }
     long clock = ClockTime.clock(values[3], values[4], values[5], 0);
     if (date == Timestamps.INVALID || clock < 0) {
       return false;

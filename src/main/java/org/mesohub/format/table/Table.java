@@ -1,7 +1,6 @@
 package org.mesohub.format.table;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -311,8 +310,8 @@ public final class Table {
 
   /** The first cells of a column; long ones are truncated. */
   public List<String> values(int index) {
-    String[] cells = new String[Math.min(rows().size(), VALUES_MAX)];
-    Arrays.setAll(cells, i -> LongValues.truncate(rows().get(i).cell(index), VALUE_CHARS_MAX));
-    return Arrays.asList(cells);
+    return new LazyTexts(
+        rows().subList(0, Math.min(rows().size(), VALUES_MAX)),
+        row -> LongValues.truncate(row.cell(index), VALUE_CHARS_MAX));
   }
 }

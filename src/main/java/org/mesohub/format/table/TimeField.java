@@ -109,7 +109,7 @@ public final class TimeField {
             : given;
     this.lacksYear = TimeFormats.statesYear(format);
     this.joiner = new TimeJoiner(table, indexes, format);
-    List<String> texts = table.rows().stream().map(joiner::text).toList();
+    List<String> texts = new LazyTexts(table.rows(), joiner::text);
     context.sink().applied(ReadOption.TIME_FORMAT);
     if (format.isEmpty()) {
       ZoneId local = context.settings().zone();

@@ -275,7 +275,7 @@ public final class CommitPreparer {
       List<Origin> origins,
       Withdrawals withdrawals,
       boolean small) {
-    Sorter.Sorted sorted = Sorter.sort(Sorter.concat(puts), origins.get(0));
+    Sorter.Sorted sorted = Sorter.sort(puts, origins.get(0));
     int[] putOf = putOf(puts, sorted.inputRow());
     VersionBatch rows = withOrigins(sorted.batch().rows(), row -> origins.get(putOf[row]));
     var preparation = new Preparation(basis, puts.size(), false, withdrawals);

@@ -37,7 +37,7 @@ public final class ColumnScatter {
 
   /**
    * @param parts ranges that together fill all rows
-   * @param target per place the row it goes to; ascending within a part
+   * @param target per place the row it goes to
    * @param rows number of rows of the result
    */
   public ColumnScatter(List<Part> parts, int[] target, int rows) {
@@ -46,10 +46,17 @@ public final class ColumnScatter {
     this.rows = rows;
     this.contiguous = new boolean[parts.size()];
     for (int p = 0; p < contiguous.length; p++) {
-      Part part = parts.get(p);
-      int last = part.rows() - 1;
-      contiguous[p] = last < 0 || target[part.place() + last] - target[part.place()] == last;
+      contiguous[p] = isContiguous(parts.get(p), target);
     }
+  }
+
+  private static boolean isContiguous(Part part, int[] target) {
+    for (int place = part.place() + 1; place < part.place() + part.rows(); place++) {
+      if (target[place] != target[place - 1] + 1) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** The columns of the result, ascending; absent where the batch of a row lacks one. */
