@@ -94,10 +94,7 @@ make_part() { # number
   fi
 }
 
-await_preparation() {
-  sleep 1 # the metrics are cached for that long
-  while curl -fs "http://$MESOHUB_NODE/metrics" | grep '^mesohub_tiles_pending[^ ]* [1-9]' >/dev/null; do sleep 0.5; done
-}
+await_preparation() { measure settle mesohub; }
 
 load_csv() {
   rm -rf "$work/mesohub" && mkdir "$work/mesohub"

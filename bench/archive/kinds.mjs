@@ -258,6 +258,7 @@ const INDICES = {
   ET0: {
     route: "/indices.{format}",
     needs: "positions",
+    ...SUMMARY,
     ...DENSE,
     ask: (s) => ({ parameters: { format: "csv", index: "ET0", every: s.every, ...selection(s) }, comparison: NO_SQL }),
   },
@@ -433,16 +434,16 @@ const edr = (query, place, traits) => ({
 });
 
 const point = (/** @type {Subject} */ s) => `POINT(${s.data.centre?.join(" ")})`;
-const lastDay = (/** @type {Subject} */ s) => ({ from: range(s).to - DAY_MS, to: range(s).to });
+const firstDay = (/** @type {Subject} */ s) => ({ from: range(s).from, to: range(s).from + DAY_MS });
 
 /** @type {Record<string, Kind>} */
 const EDR = {
   "EDR location": edr("locations/{locationId}", (s) => [{ locationId: list(s) }, {}], { most: 1 }),
   "EDR position": edr("position", (s) => [{ coords: point(s) }, { stations: [s.data.lasting[0]] }], { needs: "positions", most: 1 }),
-  "EDR radius": edr("radius", (s) => [{ coords: point(s), within: "100", "within-units": "mi" }, { ...circle(s.data), ...lastDay(s) }], { needs: "positions" }),
+  "EDR radius": edr("radius", (s) => [{ coords: point(s), within: "100", "within-units": "mi" }, { ...circle(s.data), ...firstDay(s) }], { needs: "positions" }),
   "EDR area": edr("area", (s) => {
     const { edges: [west, south, east, north], area } = box(s.data);
-    return [{ coords: `POLYGON((${west} ${south},${east} ${south},${east} ${north},${west} ${north},${west} ${south}))` }, { stations: [], area, ...lastDay(s) }];
+    return [{ coords: `POLYGON((${west} ${south},${east} ${south},${east} ${north},${west} ${north},${west} ${south}))` }, { stations: [], area, ...firstDay(s) }];
   }, { needs: "positions" }),
   "EDR stations": { route: "/edr/collections/{collectionId}/locations", ask: (s) => ({ parameters: edrParameters(s), comparison: NO_SQL }) },
 };

@@ -1,5 +1,5 @@
 // One step of bench/archive.sh for one system. Times and responses go to WORK/results.
-// node bench/archive/measure.mjs facts|load|query|live|indices|record SYSTEM DATA WORK PACKAGES
+// node bench/archive/measure.mjs settle|facts|load|query|live|indices|record SYSTEM DATA WORK PACKAGES
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { loadavg } from "node:os";
@@ -56,7 +56,7 @@ async function repeat(run, count, millis) {
 }
 
 /**
- * Asks every question once; then warms up each, and then times each.
+ * Asks every question once, and waits for the preparation that they start; then warms up each, and then times each.
  * @param {System} system
  * @param {Query[]} list
  */
@@ -77,6 +77,7 @@ async function time(system, list) {
       timings.push({ error: String(error instanceof Error ? error.message : error).split("\n")[0] });
     }
   }
+  await system.settle?.();
   const answered = timings.flatMap((timing, index) => (timing && "first" in timing ? [{ timing, run: () => system.run(list[index]) }] : []));
   for (const { timing, run } of answered) {
     if (timing.first < REPEATED_MS_MAX) await repeat(run, Number(process.env.WARMUP), WARMUP_MS);
@@ -119,6 +120,7 @@ async function warm(system, url) {
 
 /** @type {Record<string, (system: System) => Promise<void>>} */
 const ACTIONS = {
+  settle: async (system) => system.settle?.(),
   async facts() {
     save(join(work, "facts.json"), await facts(node));
     // Fails before anything is timed if an option has no question.

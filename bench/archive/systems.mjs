@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { get } from "node:http";
 import { createRequire } from "node:module";
 import { join } from "node:path";
+import { setTimeout } from "node:timers/promises";
 
 /**
  * @typedef {object} System
@@ -12,6 +13,7 @@ import { join } from "node:path";
  * @property {(files: string, schema: import("./data.mjs").Schema) => Promise<void>} [load] stores the CSV files that match a pattern
  * @property {(query: import("./queries.mjs").Query) => Promise<() => Buffer | string>} run computes all CSV; the result fetches it
  * @property {(file: string) => Promise<void>} [writeParquet] copies the table, with zstd
+ * @property {() => Promise<void>} [settle] waits for the derived data that is built in the background
  * @property {() => void} close
  */
 
@@ -66,6 +68,12 @@ export const SYSTEMS = {
             });
           }).on("error", reject);
         }),
+      async settle() {
+        const metrics = async () => (await fetch(`http://${process.env.MESOHUB_NODE}/metrics`)).text();
+        // The metrics are cached for a second.
+        do await setTimeout(1000);
+        while (/^mesohub_tiles_pending\S* [1-9]/m.test(await metrics()));
+      },
       close() {},
     };
   },
