@@ -18,6 +18,7 @@ import org.mesohub.config.ConfigSource;
 import org.mesohub.config.EffectiveConfig;
 import org.mesohub.config.MemberFolder;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.node.Footprint;
 import org.mesohub.node.IdleMemory;
 import org.mesohub.node.Logging;
 import org.mesohub.node.Node;
@@ -175,6 +176,7 @@ final class ServeCommand implements Callable<Integer> {
     }
     Thread.setDefaultUncaughtExceptionHandler(ServeCommand::threadDied);
     OutOfMemoryExit.install(System.err);
+    Footprint.limitCompiler();
     certificateProblem(supervisor.config()).ifPresent(LOG::error);
     ReloadSignal.install(() -> reload(supervisor, source));
     // From the beginning: a node can lead before it lets clients in.

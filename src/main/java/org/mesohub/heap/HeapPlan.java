@@ -56,6 +56,9 @@ public enum HeapPlan {
   /** The maximum heap of this process. */
   public static final long HEAP_BYTES = Runtime.getRuntime().maxMemory();
 
+  /** Whether the heap is that of a small machine, on which a node trades speed for resources. */
+  public static final boolean IS_SMALL = HEAP_BYTES <= 256 << 20;
+
   final Kind kind;
   final int numerator;
   final int denominator;

@@ -5,10 +5,11 @@ import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Random;
-import java.util.Timer;
-import java.util.TimerTask;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.mesohub.Internal;
+import org.mesohub.concurrent.Threads;
 import org.mesohub.placement.Room;
 import org.mesohub.store.DiskSpace;
 import org.slf4j.Logger;
@@ -34,13 +35,17 @@ public final class BallastFile implements AutoCloseable {
 
   private static final int BLOCK_BYTES = 64 << 10;
 
-  private static final long LOOK_MS = 50;
+  private static final long LOOK_MS_MIN = 50;
+  private static final long LOOK_MS_MAX = 1_000;
+
+  /** The highest rate at which a disk is expected to fill. */
+  private static final long FILL_BYTES_PER_MS = 4 << 20;
 
   private final Path file;
   private final LongSupplier freeBytes;
-  private final Timer timer = new Timer("mesohub-spare-file", true);
+  private final ScheduledExecutorService thread = Threads.scheduler("mesohub-spare-file");
 
-  /** Whether the file is there; used on the timer's thread only. */
+  /** Whether the file is there; used on that thread only. */
   private boolean kept;
 
   /**
@@ -54,16 +59,12 @@ public final class BallastFile implements AutoCloseable {
   /** Keeps one in a data folder for as long as it is not closed. */
   public static BallastFile in(Path data) {
     var spare = new BallastFile(data.resolve(FILE), () -> DiskSpace.of(data).usableBytes());
-    spare.timer.schedule(
-        new TimerTask() {
-          @Override
-          public void run() {
-            spare.look();
-          }
-        },
-        0,
-        LOOK_MS);
+    spare.lookAfter(0);
     return spare;
+  }
+
+  private void lookAfter(long delayMs) {
+    var unused = thread.schedule(() -> lookAfter(look()), delayMs, TimeUnit.MILLISECONDS);
   }
 
   /** Releases an existing ballast file if the disk is full, so that the node can start. */
@@ -76,8 +77,8 @@ public final class BallastFile implements AutoCloseable {
     }
   }
 
-  /** Gives the file up or makes it anew, whichever the disk asks for. */
-  void look() {
+  /** Deletes or creates the file as needed; returns the milliseconds until the next check. */
+  long look() {
     long free = freeBytes.getAsLong();
     try {
       if (free < LOW_BYTES) {
@@ -94,6 +95,7 @@ public final class BallastFile implements AutoCloseable {
     } catch (IOException | RuntimeException e) { // it is tried again
       LOG.debug("{} could not be created or deleted", file, e);
     }
+    return Math.max(LOOK_MS_MIN, Math.min(LOOK_MS_MAX, free / FILL_BYTES_PER_MS));
   }
 
   /** Noise: some file systems store zeros without taking room. */
@@ -110,6 +112,6 @@ public final class BallastFile implements AutoCloseable {
 
   @Override
   public void close() {
-    timer.cancel();
+    thread.shutdownNow();
   }
 }

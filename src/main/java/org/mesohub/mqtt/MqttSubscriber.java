@@ -50,6 +50,8 @@ public final class MqttSubscriber extends VerticleBase {
   /** The latest change of the sessions; each waits for the one before. */
   private Future<?> change = Future.succeededFuture();
 
+  private long timer = -1;
+
   private boolean mayHaveFormerSpans;
 
   public MqttSubscriber(Services services, MqttSettings initial) {
@@ -59,7 +61,6 @@ public final class MqttSubscriber extends VerticleBase {
 
   @Override
   public Future<?> start() {
-    vertx.setPeriodic(TICK_MS, timer -> tick());
     return apply(initial);
   }
 
@@ -94,6 +95,9 @@ public final class MqttSubscriber extends VerticleBase {
   }
 
   private Future<?> apply(MqttSettings settings) {
+    if (timer < 0 && !settings.brokers().isEmpty()) {
+      timer = vertx.setPeriodic(TICK_MS, id -> tick());
+    }
     change = change.transform(previous -> replace(settings.brokers()));
     return change;
   }

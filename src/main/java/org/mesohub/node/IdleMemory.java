@@ -7,9 +7,8 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.time.Duration;
 import java.util.stream.Stream;
-import javax.management.JMException;
-import javax.management.ObjectName;
 import org.mesohub.concurrent.Threads;
+import org.mesohub.heap.HeapPlan;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -29,6 +28,9 @@ public final class IdleMemory {
   /** A process that allocates less in one quiet period only handles heartbeats, and is idle. */
   private static final long IDLE_BYTES_MAX = 32L << 20;
 
+  /** The collections of a small heap in one quiet period that count as a light load. */
+  private static final int LIGHT_COLLECTIONS_MAX = 3;
+
   /** A heap that grew by less is not worth a cycle. */
   private static final long GROWTH_BYTES_MIN = 16L << 20;
 
@@ -47,8 +49,8 @@ public final class IdleMemory {
   private IdleMemory() {}
 
   /**
-   * Starts a daemon thread that watches this process. Does nothing with a collector other than G1,
-   * or if the command line sets {@code G1PeriodicGCInterval} or {@code MaxHeapFreeRatio}.
+   * Starts a daemon thread that watches this process. Leaves the heap alone with a collector other
+   * than G1, or if the command line sets {@code G1PeriodicGCInterval} or {@code MaxHeapFreeRatio}.
    */
   public static void watch() {
     watch(QUIET);
@@ -61,7 +63,9 @@ public final class IdleMemory {
   private static void run(Duration quiet) {
     try {
       var memory = new IdleMemory();
-      if (memory.isUntunedG1()) {
+      if (HeapPlan.IS_SMALL) {
+        memory.releaseUnderLightLoad(quiet);
+      } else if (memory.isUntunedG1()) {
         memory.releaseWhenIdle(quiet);
       }
     } catch (InterruptedException e) {
@@ -87,10 +91,29 @@ public final class IdleMemory {
       boolean idle = collections() == collections && heap.getUsed() - used < IDLE_BYTES_MAX;
       if (idle && heap.getCommitted() - baseline > GROWTH_BYTES_MIN) {
         shrinkHeap();
-        trimNativeHeap();
+        Footprint.trimNativeHeap();
         baseline = heap().getCommitted();
         LOG.debug("idle heap_before={} heap={}", heap.getCommitted(), baseline);
       }
+    }
+  }
+
+  /** A small heap is collected even under a light feed, and one cycle does not free all of it. */
+  private void releaseUnderLightLoad(Duration quiet) throws InterruptedException {
+    boolean shrinks = isUntunedG1();
+    long baseline = 0;
+    while (true) {
+      long collections = collections();
+      Thread.sleep(quiet.toMillis());
+      long committed = heap().getCommitted();
+      if (shrinks
+          && collections() - collections <= LIGHT_COLLECTIONS_MAX
+          && committed - baseline > GROWTH_BYTES_MIN) {
+        shrinkHeap();
+        long left = heap().getCommitted();
+        baseline = committed - left > GROWTH_BYTES_MIN ? 0 : left;
+      }
+      Footprint.trimNativeHeap();
     }
   }
 
@@ -106,20 +129,6 @@ public final class IdleMemory {
     } finally {
       jvm.setVMOption(PERIOD, "0");
       jvm.setVMOption(FREE_PERCENT, previous);
-    }
-  }
-
-  /** The C library retains what the JIT compilers have freed until it is trimmed. */
-  private static void trimNativeHeap() {
-    try {
-      ManagementFactory.getPlatformMBeanServer()
-          .invoke(
-              new ObjectName("com.sun.management:type=DiagnosticCommand"),
-              "systemTrimNativeHeap",
-              null,
-              null);
-    } catch (JMException e) {
-      LOG.debug("this JVM does not trim its native heap", e);
     }
   }
 

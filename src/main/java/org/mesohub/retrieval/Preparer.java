@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.concurrent.Threads;
+import org.mesohub.heap.HeapPlan;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -54,7 +55,7 @@ public final class Preparer implements AutoCloseable {
       BooleanSupplier isCurrent, BooleanSupplier putsRun, BooleanSupplier queriesRun) {}
 
   private static final Logger LOG = LoggerFactory.getLogger(Preparer.class);
-  private static final int TICK_MS = 100;
+  private static final int TICK_MS = HeapPlan.IS_SMALL ? 500 : 100;
   private static final int CLOSE_SECONDS = 10;
 
   /** Under a load that never ends, one piece of work is done after each such wait. */

@@ -6,6 +6,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.store.StoreException;
 
 /**
@@ -24,7 +25,7 @@ public final class StationPreparation implements Preparer.Step {
   private static final Duration SLICE = Duration.ofMillis(250);
 
   /** Under a live feed, updates are this far apart, and take at most a twentieth of the time. */
-  static final Duration PAUSE_MIN = Duration.ofSeconds(1);
+  static final Duration PAUSE_MIN = Duration.ofSeconds(HeapPlan.IS_SMALL ? 60 : 1);
 
   private static final int PAUSE_FACTOR = 20;
 

@@ -10,6 +10,16 @@ import org.junit.jupiter.api.io.TempDir;
 
 class BallastFileTest {
   @Test
+  void a_disk_is_checked_more_often_as_it_fills(@TempDir Path folder) {
+    var free = new AtomicLong(Long.MAX_VALUE);
+    try (var spare = new BallastFile(folder.resolve("spare"), free::get)) {
+      assertThat(spare.look()).isEqualTo(1_000);
+      free.set(100 << 20);
+      assertThat(spare.look()).isEqualTo(50);
+    }
+  }
+
+  @Test
   void it_is_given_up_on_a_full_disk_and_made_anew_when_there_is_room(@TempDir Path folder) {
     Path file = folder.resolve("spare");
     var free = new AtomicLong(1L << 30);

@@ -7,6 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.ChildJvm;
 
 /** A process of its own, whose heap is far greater than what lives in it. */
@@ -14,9 +16,10 @@ import org.mesohub.ChildJvm;
 class IdleMemoryIT {
   private static final int HEAP_MIB = 256;
 
-  @Test
-  void anIdleProcessGivesItsHeapBack() throws Exception {
-    assertThat(heapMibAfter(60, "-XX:+UseG1GC")).isLessThan(HEAP_MIB / 4);
+  @ParameterizedTest
+  @ValueSource(strings = {"-Xmx256m", "-Xmx512m"})
+  void anIdleProcessGivesItsHeapBack(String heapMax) throws Exception {
+    assertThat(heapMibAfter(60, heapMax)).isLessThan(HEAP_MIB / 4);
   }
 
   @Test

@@ -12,6 +12,7 @@ import org.apache.ratis.util.SizeInBytes;
 import org.apache.ratis.util.TimeDuration;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.storage.BatchFrame;
+import org.mesohub.heap.HeapPlan;
 
 /**
  * Builds the configuration of Ratis. The reasons and the figures are in
@@ -24,8 +25,11 @@ public final class RatisSettings {
 
   private static final String SEGMENT_SIZE = "4MB";
 
-  /** Zeros written ahead of the data in a segment; larger steps multiply what reaches the disk. */
-  private static final String PREALLOCATED_SIZE = "64KB";
+  /**
+   * Zeros written ahead of the data in a segment. Linux may cache a step as one folio, all of which
+   * each commit dirties; but the sync after each step also has to record the new length.
+   */
+  private static final String PREALLOCATED_SIZE = HeapPlan.IS_SMALL ? "4KB" : "64KB";
 
   /** The state machine reads what was just appended: two segments are enough. */
   private static final int CACHED_SEGMENTS = 2;

@@ -72,7 +72,11 @@ public final class DigestPublisher {
   /** Sequence number of the current or last quorum confirmation. */
   private long round;
 
+  private boolean started;
+
+  /** Runs only while there are listeners. */
   private long timer = -1;
+
   private volatile boolean hasListeners;
   private AccessRules appliedPolicy;
   private volatile @Nullable Digest last;
@@ -160,7 +164,17 @@ public final class DigestPublisher {
   }
 
   public void start() {
-    timer = vertx.setPeriodic(POLL_MS, tick -> poll());
+    started = true;
+    updateTimer();
+  }
+
+  private void updateTimer() {
+    if (!started || listeners.isEmpty()) {
+      vertx.cancelTimer(timer);
+      timer = -1;
+    } else if (timer < 0) {
+      timer = vertx.setPeriodic(POLL_MS, tick -> poll());
+    }
   }
 
   /** The local filter, for query planning; null if there is none as recent as {@code version}. */
@@ -170,6 +184,7 @@ public final class DigestPublisher {
   }
 
   Subscription listen(String subscriber, Consumer<Told> onUpdate, Consumer<Throwable> onEnd) {
+    applyName();
     var listener = new Listener(subscriber, applyShares(), onUpdate, onEnd);
     listeners.add(listener);
     poll();
@@ -257,16 +272,21 @@ public final class DigestPublisher {
     return shares;
   }
 
-  private void poll() {
+  private void applyName() {
     if (!cluster.equals(name.get())) {
       cluster = name.get();
       holdings.clear();
       firstGeneration = clockMicros.getAsLong();
       end(ApiException.unavailable("this cluster is now named " + cluster));
     }
+  }
+
+  private void poll() {
+    applyName();
     applyShares();
     listeners.removeIf(listener -> listener.cancelled);
     hasListeners = !listeners.isEmpty();
+    updateTimer();
     if (listeners.isEmpty() || confirming) {
       return;
     }
@@ -397,6 +417,7 @@ public final class DigestPublisher {
   }
 
   public void close() {
-    vertx.cancelTimer(timer);
+    started = false;
+    updateTimer();
   }
 }

@@ -51,6 +51,7 @@ public final class HoldingsRefresh {
   private final Path folder;
   private final Map<PeerTracker, Progress> peers = new HashMap<>();
   private @Nullable ListFanOut lister;
+  private long timer = -1;
 
   private static final class Progress {
     final Backoff retryMs = new Backoff(1_000, 600_000);
@@ -63,13 +64,15 @@ public final class HoldingsRefresh {
   public HoldingsRefresh(Vertx vertx, Path folder) {
     this.vertx = vertx;
     this.folder = folder;
-    vertx.setPeriodic(POLL_MS, timer -> peers.forEach(this::poll));
   }
 
   /** Restores the holdings of new peers, and deletes the files of removed ones. */
   public Future<?> update(ListFanOut current) {
     lister = current;
     List<PeerTracker> trackers = current.trackers();
+    if (timer < 0 && !trackers.isEmpty()) {
+      timer = vertx.setPeriodic(POLL_MS, id -> peers.forEach(this::poll));
+    }
     peers.keySet().retainAll(trackers);
     List<PeerTracker> added = trackers.stream().filter(peer -> !peers.containsKey(peer)).toList();
     return onDisk(
@@ -114,8 +117,9 @@ public final class HoldingsRefresh {
       return;
     }
     HoldingsFile current = HoldingsFile.of(peer);
-    if (!current.equals(progress.stored)) {
-      progress.stored = current;
+    boolean changed = !current.equals(progress.stored);
+    progress.stored = current; // even if equal, so that the next comparison is by identity
+    if (changed) {
       onDisk(
           () -> {
             try {

@@ -1,0 +1,63 @@
+package org.mesohub.node;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Objects;
+import javax.management.JMException;
+import javax.management.ObjectName;
+import org.mesohub.Internal;
+import org.mesohub.heap.HeapPlan;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** HotSpot's diagnostic commands that save CPU and memory. A JVM that lacks one runs without it. */
+@Internal(shared = true)
+public final class Footprint {
+  private static final Logger LOG = LoggerFactory.getLogger(Footprint.class);
+
+  private Footprint() {}
+
+  /**
+   * With a small heap, restricts the optimizing compiler to the loops over rows and bytes. Under a
+   * light load, optimizing the other code takes more CPU than running it.
+   */
+  public static void limitCompiler() {
+    if (!HeapPlan.IS_SMALL) {
+      return;
+    }
+    try (InputStream directives = Footprint.class.getResourceAsStream("small-compiler.json")) {
+      Path file = Files.createTempFile("mesohub-compiler", ".json");
+      try {
+        Files.write(file, Objects.requireNonNull(directives).readAllBytes());
+        run("compilerDirectivesAdd", "\"" + file + "\"");
+      } finally {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      LOG.info(
+          "the JIT compiler is not limited, since java.io.tmpdir is not writable: {}",
+          e.toString());
+    }
+  }
+
+  /** The C library retains what the JIT compilers have freed until it is trimmed. */
+  static void trimNativeHeap() {
+    run("systemTrimNativeHeap");
+  }
+
+  private static void run(String command, String... arguments) {
+    try {
+      ManagementFactory.getPlatformMBeanServer()
+          .invoke(
+              new ObjectName("com.sun.management:type=DiagnosticCommand"),
+              command,
+              new Object[] {arguments},
+              new String[] {String[].class.getName()});
+    } catch (JMException | RuntimeException e) {
+      LOG.debug("this JVM does not support {}", command, e);
+    }
+  }
+}
