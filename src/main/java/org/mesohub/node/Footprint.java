@@ -21,8 +21,8 @@ public final class Footprint {
   private Footprint() {}
 
   /**
-   * With a small heap, restricts the optimizing compiler to the loops over rows and bytes. Under a
-   * light load, optimizing the other code takes more CPU than running it.
+   * With a small heap, restricts the optimizing compiler to the loops of queries and ciphers. Under
+   * a light load, optimizing the other code takes more CPU than running it.
    */
   public static void limitCompiler() {
     if (!HeapPlan.IS_SMALL) {

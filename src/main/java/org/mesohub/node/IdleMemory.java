@@ -117,11 +117,12 @@ public final class IdleMemory {
     }
   }
 
-  /** Shrinks the heap to twice its live data. */
+  /** Shrinks the heap to twice its live data, or a small one as far as G1 allows. */
   private void shrinkHeap() throws InterruptedException {
     String previous = jvm.getVMOption(FREE_PERCENT).getValue();
     try {
-      jvm.setVMOption(FREE_PERCENT, "50");
+      jvm.setVMOption(
+          FREE_PERCENT, HeapPlan.IS_SMALL ? jvm.getVMOption("MinHeapFreeRatio").getValue() : "50");
       jvm.setVMOption(PERIOD, "1000");
       Thread.sleep(BEGIN_MS);
       jvm.setVMOption(PERIOD, "0");

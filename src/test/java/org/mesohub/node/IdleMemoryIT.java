@@ -52,7 +52,7 @@ class IdleMemoryIT {
 
     public static void main(String[] args) throws InterruptedException {
       IdleMemory.watch(Duration.ofMillis(200));
-      for (int left = 10 * Integer.parseInt(args[0]); left > 0 && heapMib() == HEAP_MIB; left--) {
+      for (int left = 10 * Integer.parseInt(args[0]); left > 0 && heapMib() >= HEAP_MIB; left--) {
         Thread.sleep(100);
       }
       System.out.println(heapMib());
