@@ -3,6 +3,7 @@ package org.mesohub.statistics;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
+import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
@@ -338,6 +339,16 @@ class PrecipitationTest {
                 (fallen[to] - fallen[from] - hidden) / 10.0, (fallen[to] - fallen[from]) / 10.0);
       }
       data.rows.clear();
+    }
+  }
+
+  @Test
+  void theZoneOfTheResetDoesNotDependOnTheSeasonInWhichTheRangeEnds() {
+    ZoneId berlin = ZoneId.of("Europe/Berlin");
+    for (String to : List.of("2020-02-01", "2020-08-01")) {
+      Timing timing = Observations.request("var=precipitation&zone=UTC&to=" + to).timing();
+      assertThat(timing.in(ZoneId.of("UTC")).withStationZone(berlin).stationZone())
+          .isEqualTo(berlin);
     }
   }
 

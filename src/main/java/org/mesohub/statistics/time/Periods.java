@@ -99,10 +99,16 @@ public final class Periods {
     if (stationZone == null || !isZoneStated()) {
       return isZoneStated() ? zone : stationZone;
     }
-    int apart =
-        Micros.local(range().toMicros(), stationZone).getOffset().getTotalSeconds()
-            - Micros.local(range().toMicros(), zone).getOffset().getTotalSeconds();
-    return Math.abs(apart) <= 3_600 ? zone : stationZone;
+    // At fixed times in January and July 2024: the choice must not depend on the range.
+    for (long time : new long[] {19_737 * Micros.DAY, 19_919 * Micros.DAY}) {
+      int apart =
+          Micros.local(time, stationZone).getOffset().getTotalSeconds()
+              - Micros.local(time, zone).getOffset().getTotalSeconds();
+      if (Math.abs(apart) > 3_600) {
+        return stationZone;
+      }
+    }
+    return zone;
   }
 
   /** Whether the zone is the station's, and not merely the default. */
