@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.Seeds;
 import org.mesohub.node.Federation;
+import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
@@ -132,10 +133,14 @@ class FederatedStatisticsIT {
    */
   private static boolean isComputedByPeers(String parameters) {
     long before = rowsReceived();
-    String result = csv(here, parameters);
+    String result =
+        new HttpProbe(here.port())
+            .get("/stats.csv?" + parameters.replace(">", "%3E"), "cache-control", "no-cache")
+            .text();
     assertThat(result).as(parameters).startsWith("network,").isEqualTo(csv(all, parameters));
     long sent = result.lines().skip(1).filter(line -> !line.startsWith("b,")).count();
     long listed = rowsReceived() - before - sent;
+    assertThat(csv(here, parameters)).as("through the cache: %s", parameters).isEqualTo(result);
     return listed >= 0 && listed <= LISTED_MAX;
   }
 
