@@ -26,7 +26,7 @@ launcher=(deploy/mesohub)
 [ -z "${PLAIN:-}" ] || launcher=(java "${options[@]}" -jar "$jar")
 "${launcher[@]}" serve --config "$work/node.yaml" >"$out/small.log" 2>&1 &
 node=$!
-trap 'kill "$node"; wait "$node" || true; rm -rf "$work"' EXIT
+trap 'kill "$node" && wait "$node" || true; rm -rf "$work"' EXIT
 
 light -jar "$jar" generate --mesonet -q -o "$work/sample"
 # One station is silent for the last two days of what is generated.
