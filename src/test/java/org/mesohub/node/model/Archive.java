@@ -131,7 +131,7 @@ final class Archive implements AutoCloseable {
 
   private String selection() {
     String keys =
-        List.of("", "&network=n1", "&station=S0,S5", "&station=n0/S3").get(random.nextInt(4));
+        List.of("", "&network=n1", "&station=S0,S5", "&station=n0/S3,n0/S0").get(random.nextInt(4));
     return keys
         + "&from="
         + START.plusDays(random.nextInt(40))
