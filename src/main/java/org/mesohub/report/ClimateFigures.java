@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.NavigableMap;
@@ -42,6 +43,7 @@ final class ClimateFigures {
   final List<Period> years;
 
   private final List<Figure> figures;
+  private final IdentityHashMap<Figure, Integer> positions = new IdentityHashMap<>();
   private final List<Figure> recorded;
   private final IndexRequest daily;
   private final List<IndexColumn> columns;
@@ -64,16 +66,16 @@ final class ClimateFigures {
     }
 
     double value(Figure figure) {
-      return row.values()[figures.indexOf(figure) * (row.values().length / figures.size())];
+      return row.values()[position(figure) * (row.values().length / figures.size())];
     }
 
     /** Only of {@link #whole} and {@link #parts}, as is the departure. */
     double normal(Figure figure) {
-      return row.values()[3 * figures.indexOf(figure) + 1];
+      return row.values()[3 * position(figure) + 1];
     }
 
     double departure(Figure figure) {
-      return row.values()[3 * figures.indexOf(figure) + 2];
+      return row.values()[3 * position(figure) + 2];
     }
 
     /** The published figures; only for {@link #whole} and {@link #parts}. */
@@ -117,7 +119,7 @@ final class ClimateFigures {
     }
 
     int completeDays(Figure figure) {
-      int index = figures.indexOf(figure);
+      int index = position(figure);
       return (int) days(figure).stream().filter(day -> !daily.isIncomplete(day.row, index)).count();
     }
 
@@ -142,7 +144,13 @@ final class ClimateFigures {
     /** The days with a value that fall on its dates in any year. */
     List<Period> daysInAllYears(Figure figure) {
       String date = label.substring(4);
-      return known(record.values().stream().filter(day -> day.label.startsWith(date, 4)), figure);
+      var days = new ArrayList<Period>();
+      for (String next = record.ceilingKey(""); next != null; ) {
+        String year = next.substring(0, 4);
+        days.addAll(record.subMap(year + date, year + date + "~").values());
+        next = record.ceilingKey(year + "~");
+      }
+      return known(days.stream(), figure);
     }
   }
 
@@ -171,8 +179,8 @@ final class ClimateFigures {
         figures.stream()
             .filter(
                 one ->
-                    !known(Stream.concat(Stream.of(whole), record.values().stream()), one)
-                        .isEmpty())
+                    Stream.concat(Stream.of(whole), record.values().stream())
+                        .anyMatch(some -> !Double.isNaN(some.value(one))))
             .toList();
     this.parts = parts(period);
     this.years =
@@ -196,6 +204,10 @@ final class ClimateFigures {
           "%s: station %s has no values in %s; its record is from %s to %s"
               .formatted(request.unitOfTime(), station, period, first, last));
     }
+  }
+
+  private int position(Figure figure) {
+    return positions.computeIfAbsent(figure, figures::indexOf);
   }
 
   private List<Period> compute(IndexRequest indices) {
@@ -274,7 +286,7 @@ final class ClimateFigures {
   }
 
   String unitCode(Figure figure) {
-    return columns.get(figures.indexOf(figure)).unit();
+    return columns.get(position(figure)).unit();
   }
 
   private static @Nullable Double orNull(double number) {

@@ -77,7 +77,9 @@ final class TileSet {
 
   /** The ranges of the days whose current rows the files hold, ascending. */
   List<TimeRange> validRanges(CatalogueState at) {
-    return validRanges(at, at.commit(), any -> true, (day, fromCommit) -> true);
+    return Arrays.equals(manifest.stamps(), stamps(at).stamps)
+        ? List.of(range())
+        : validRanges(at, at.commit(), any -> true, (day, fromCommit) -> true);
   }
 
   /**

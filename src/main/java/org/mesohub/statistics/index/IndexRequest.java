@@ -400,7 +400,8 @@ public final class IndexRequest {
    * Whether incomplete days of the element of an index, given by position, count in a result row.
    */
   public boolean isIncomplete(StatisticsRow row, int index) {
-    return List.of(row.basis().split(" ", -1)).contains(indices.get(index).element().incomplete());
+    return row.basis().contains("incomplete")
+        && List.of(row.basis().split(" ", -1)).contains(indices.get(index).element().incomplete());
   }
 
   /** The columns of the rows of the {@link #stage}. */

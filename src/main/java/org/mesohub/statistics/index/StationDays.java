@@ -200,12 +200,13 @@ final class StationDays {
     for (InputSeries track : used) {
       Units.Conversion conversion =
           Units.conversion(track.unit, unit.isEmpty() ? track.unit : unit);
+      var byBasis = new HashMap<String, Long>();
       String basis = null;
       long marks = 0;
       for (int entry = 0; entry < track.size(); entry++) {
         if (!track.basis(entry).equals(basis)) {
           basis = track.basis(entry);
-          marks = marks(track, basis);
+          marks = byBasis.computeIfAbsent(basis, absent -> marks(track, absent));
         }
         double value = reading.of(track, entry);
         value = conversion.isIdentity() ? value : Digits.round(conversion.apply(value));

@@ -53,6 +53,8 @@ final class SampleRuns implements Series {
   /** Shorter runs, on average, are read as quickly from rows. */
   private static final int LENGTH_MIN = 4;
 
+  private static final int FEW_RUNS = 64;
+
   /** Up to here, digits and their sums are exact as doubles. */
   private static final double DIGITS_MAX = 1e15;
 
@@ -126,7 +128,7 @@ final class SampleRuns implements Series {
   @Nullable DayBlock block() {
     var columns = new long[run.length][];
     Arrays.setAll(columns, column -> runs.stream().mapToLong(one -> one[column]).toArray());
-    return isRefused || count < (long) LENGTH_MIN * runs.size()
+    return isRefused || runs.size() > Math.max(FEW_RUNS, count / LENGTH_MIN)
         ? null
         : DayBlock.of(List.of(unit()), columns);
   }

@@ -294,19 +294,26 @@ final class ValueInput implements StorableInput {
             ? unit.equals(dated.byTime.storedUnit())
             : Units.convertible(unit, cells.column().unit()))
         && IntStream.range(0, runs[0].length)
-            .anyMatch(
-                i -> days.contains(runs[SampleRuns.FIRST][i]) && runs[SampleRuns.COUNT][i] > 1);
+                .filter(i -> days.contains(runs[SampleRuns.FIRST][i]))
+                .mapToLong(i -> runs[SampleRuns.COUNT][i])
+                .max()
+                .orElse(0)
+            != 1;
   }
 
   @Override
-  public Series skip(
+  public @Nullable Series skip(
       @Nullable Series series, DayBlock block, TimeRange days, Periods periods, PeriodStore store) {
+    long[][] runs = block.unpack().integers();
+    if (Arrays.stream(runs[SampleRuns.FIRST]).noneMatch(days::contains)) {
+      return series;
+    }
     Series timed = series instanceof DatedSeries dated ? dated.byTime : series;
     ValueSeries own =
         timed == null
             ? new ValueSeries(this, block.texts().get(0), periods, store.new Log(), false)
             : (ValueSeries) timed;
-    own.addRuns(block.unpack().integers(), days);
+    own.addRuns(runs, days);
     return own;
   }
 }

@@ -159,9 +159,12 @@ final class Archive implements AutoCloseable {
   private void awaitSummaries(String path) throws InterruptedException {
     NodeFixture.eventually(
         path,
-        () ->
-            assertThat(get(stored, path).header("server-timing"))
-                .containsPattern("summaries;desc=\"1\\d\\d days"));
+        200,
+        () -> {
+          assertThat(stored.at(NAME).page("/metrics")).contains("mesohub_tiles_pending 0");
+          return assertThat(get(stored, path).header("server-timing"))
+              .containsPattern("summaries;desc=\"1\\d\\d days");
+        });
   }
 
   /** Parquet includes the sources, the removed values and the notices. */
@@ -169,10 +172,13 @@ final class Archive implements AutoCloseable {
     String parquet = path.replace(".csv", ".parquet");
     String actual = get(stored, parquet).text();
     String expected = get(plain, parquet).text();
-    assertThat(get(stored, path).text().lines().toList())
-        .as(path)
-        .containsExactlyElementsOf(get(plain, path).text().lines().toList());
-    assertThat(expected).containsAnyOf("file-");
+    if (!actual.equals(expected)) {
+      // Shows a difference of rows as text.
+      assertThat(get(stored, path).text().lines().toList())
+          .as(path)
+          .containsExactlyElementsOf(get(plain, path).text().lines().toList());
+    }
+    assertThat(expected).contains("file-");
     assertThat(actual).as(parquet).isEqualTo(expected);
   }
 

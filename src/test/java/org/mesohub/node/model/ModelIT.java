@@ -98,6 +98,7 @@ class ModelIT {
   }
 
   @Tag("long")
+  @Timeout(1_200)
   @Test
   void stored_daily_summaries_give_the_answers_of_rows() throws Exception {
     for (long seed = 0; seed < Seeds.count(1, 10); seed++) {
