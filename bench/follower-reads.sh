@@ -12,6 +12,7 @@ export MESOHUB_JAR=$jar MESOHUB_TEST_RUN=$work MESOHUB_TEST_JVM="-Xmx${HEAP:-1g}
 fail() { echo "follower-reads.sh: $*" >&2; exit 1; }
 mesohub() { java -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -jar "$jar" "$@"; }
 address() { sed -n "$1p" "$work/nodes.tsv" | cut -f3; }
+await_leader() { test-cluster/up.sh 3 --wait 300 | awk '$3 == "LEADER" { sub(/^node/, "", $1); print $1 }'; }
 command -v h2load >/dev/null || fail "h2load is missing: install nghttp2-client"
 
 if [ -f /sys/fs/cgroup/cgroup.controllers ]; then
@@ -35,7 +36,7 @@ clean_up() {
 mkdir "$group"-{1,2,3} || fail "cannot create cgroups in $parent: run as root, or set CGROUP"
 trap clean_up EXIT
 rm -rf "$work"
-leader=$(test-cluster/up.sh 3 --wait 300 | awk '$3 == "LEADER" { sub(/^node/, "", $1); print $1 }')
+leader=$(await_leader)
 mesohub generate --mesonet --stations "${STATIONS:-40}" --to 2025-01-01 -q -o "$work/files" >/dev/null
 mesohub put -q --node "$(address "$leader")" "$work/files" >/dev/null
 mesohub compact --node "$(address "$leader")" >/dev/null
@@ -54,6 +55,7 @@ rate() {
   done | awk -v s="$1" '/^status codes/ { ok += $3; bad += $5 + $7 + $9 } END { print ok / s, bad }'
 }
 rate "${WARM_S:-70}" 1 2 3 >/dev/null
+leader=$(await_leader)
 for number in 1 2 3; do
   limit "$group-$number"
   cut -d' ' -f1 "$work/node$number/pid" >"$group-$number/cgroup.procs"

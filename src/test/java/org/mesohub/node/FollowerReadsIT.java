@@ -157,6 +157,7 @@ class FollowerReadsIT {
         .hasFieldOrPropertyWithValue("status", GrpcStatus.UNAVAILABLE);
     new HttpProbe(follower.port()).get(TABLE).expect(503);
     links.forEach(link -> link.misbehave(0, 0, 0, 1));
+    put();
     findRoles();
   }
 
