@@ -22,7 +22,7 @@ import { join } from "node:path";
  * @property {string} commit the last of the load
  * @property {object} openApi the node's document
  * @property {string[]} all the stations
- * @property {string[]} lasting those that report from the first to the last tenth of the time
+ * @property {string[]} lasting those with all variables and rain that report from the first to the last tenth of the time
  * @property {number} from the first day, in milliseconds since 1970
  * @property {number} to the end of the last day
  */
@@ -108,13 +108,15 @@ export const NEEDS = {
  * @returns {Promise<Facts>}
  */
 export async function facts(node) {
-  /** @type {{STATION: {STID: string, MNET_SHORTNAME: string, LONGITUDE: string, LATITUDE: string, PERIOD_OF_RECORD: {start: string, end: string}}[]}} */
-  const { STATION } = await (await fetch(`${node}/v2/stations/metadata`)).json();
+  /** @type {{STATION: {STID: string, MNET_SHORTNAME: string, LONGITUDE: string, LATITUDE: string, SENSOR_VARIABLES: object, PERIOD_OF_RECORD: {start: string, end: string}}[]}} */
+  const { STATION } = await (await fetch(`${node}/v2/stations/metadata?sensorvars=1`)).json();
   const stations = STATION.map(({ STID, PERIOD_OF_RECORD: { start, end } }) => ({ id: STID, from: Date.parse(start), to: Date.parse(end) }));
   const from = Math.floor(stations.reduce((first, one) => Math.min(first, one.from), Infinity) / DAY_MS) * DAY_MS;
   const to = (Math.floor(stations.reduce((last, one) => Math.max(last, one.to), 0) / DAY_MS) + 1) * DAY_MS;
   const tenth = (to - from) / 10;
-  const lasting = stations.filter((one) => one.from < from + tenth && one.to > to - tenth).map(({ id }) => id).sort();
+  const needed = ["precip", ...INMET.variables.map(({ synoptic }) => synoptic)];
+  const isComplete = (/** @type {number} */ index) => needed.every((name) => Object.keys(STATION[index].SENSOR_VARIABLES).join().includes(name));
+  const lasting = stations.filter((one, index) => isComplete(index) && one.from < from + tenth && one.to > to - tenth).map(({ id }) => id).sort();
   const [first] = STATION.filter(({ STID }) => STID === lasting[0]);
   const status = await fetch(`${node}/mesohub.v1.ObservationService/Status`, { method: "POST", headers: { "content-type": "application/json" }, body: "{}" });
   const { rows, commit } = await status.json();

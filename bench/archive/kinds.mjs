@@ -255,13 +255,6 @@ const INDICES = {
   spells: indices("CDD,Rx5day", () => "max(date_diff('day', wet, date)) AS v0, max(five)", (from) => `FROM (SELECT station, date,
     max(CASE WHEN rr >= 1 THEN date END) OVER (PARTITION BY station ORDER BY date ROWS UNBOUNDED PRECEDING) AS wet,
     sum(rr) OVER (PARTITION BY station ORDER BY date ROWS 4 PRECEDING) AS five ${from})`),
-  ET0: {
-    route: "/indices.{format}",
-    needs: "positions",
-    ...SUMMARY,
-    ...DENSE,
-    ask: (s) => ({ parameters: { format: "csv", index: "ET0", every: s.every, ...selection(s) }, comparison: NO_SQL }),
-  },
 };
 
 /**

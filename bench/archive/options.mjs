@@ -114,6 +114,7 @@ const OPTIONS = {
     derive: timed(derived, ...SAMPLES),
     "min-coverage": timed(unlike("the SQL has no coverage", "0.8"), ...SAMPLES, ...DAILY, "rain"),
     empty: timed((s) => [["true", range(s)]], "/stats means", "extremes"),
+    cadence: minor(["1h"], ...SAMPLES, ...DAILY),
     base: minor([["15C", { base: 15 }]], "degree days"),
     cap: minor([["30C", { cap: 30 }]], "degree days"),
     sectors: minor([8, 36].map((sectors) => [String(sectors), { sectors }]), "wind roses"),
@@ -132,7 +133,7 @@ const OPTIONS = {
     "min-coverage": minor(["0.5"]),
     derive: TRUE,
     qc: minor(["keep"]),
-    "wind-height": { ...minor(["2"], "ET0"), needs: "positions" },
+    "wind-height": { untimed: "ET0 needs positions and radiation, and no data set has both" },
   },
   report: {
     ...byKinds("month year"),
