@@ -59,6 +59,11 @@ public interface TileStore {
   interface Job {
     TimeRange period();
 
+    /** Equal for the jobs that build the same files from different states. */
+    default Object key() {
+      return period();
+    }
+
     /** Whether a query has lacked files of the period. */
     boolean isRequested();
 

@@ -59,13 +59,13 @@ final class TileSchedule implements Preparer.Step {
   private final Supplier<Room> room;
   private final Executor helper;
   private final LongSupplier nanos;
-  private final Map<TimeRange, Failure> failures = new ConcurrentHashMap<>();
+  private final Map<Object, Failure> failures = new ConcurrentHashMap<>();
   private final Deferral deferral = new Deferral(HeapPool.PROCESS);
   private volatile @Nullable Maintainer maintainer;
   private volatile Runnable listFiles = () -> {};
 
-  /** Since when each period has been stale. */
-  private Map<TimeRange, Long> staleNanos = new HashMap<>();
+  /** Since when the files of each {@link Job#key} have been stale. */
+  private Map<Object, Long> staleNanos = new HashMap<>();
 
   /** No patch starts before this time. */
   private long patchNanos;
@@ -98,7 +98,7 @@ final class TileSchedule implements Preparer.Step {
   }
 
   private boolean hasFailed(Job job) {
-    Failure failure = failures.get(job.period());
+    Failure failure = failures.get(job.key());
     return failure != null && nanos.getAsLong() - failure.nanos < failure.delayNanos;
   }
 
@@ -116,13 +116,13 @@ final class TileSchedule implements Preparer.Step {
     listFiles.run();
     source.observe(at);
     long now = nanos.getAsLong();
-    var stale = new HashMap<TimeRange, Long>();
+    var stale = new HashMap<Object, Long>();
     for (Job job : source.jobs(at)) {
-      long since = staleNanos.getOrDefault(job.period(), now);
+      long since = staleNanos.getOrDefault(job.key(), now);
       if (job.isStale() && now - since >= STALE_MAX.toNanos()) {
         job.abandon();
       } else if (job.isStale()) {
-        stale.put(job.period(), since);
+        stale.put(job.key(), since);
       }
     }
     staleNanos = stale;
@@ -161,19 +161,19 @@ final class TileSchedule implements Preparer.Step {
     TimeRange period = job.period();
     try {
       job.run(room.get() == Room.AMPLE, helper, checkpoint);
-      failures.remove(period);
-      staleNanos.remove(period);
+      failures.remove(job.key());
+      staleNanos.remove(job.key());
     } catch (CancellationException e) {
       throw e;
     } catch (IOException | RuntimeException e) {
       checkpoint.run(); // a shutdown or a load may have caused the failure
-      Failure last = failures.get(period);
+      Failure last = failures.get(job.key());
       Backoff backoff =
           last == null
               ? new Backoff(RETRY_DELAY.toNanos(), RETRY_DELAY_MAX.toNanos())
               : last.backoff;
       long delay = backoff.next();
-      failures.put(period, new Failure(nanos.getAsLong(), delay, backoff));
+      failures.put(job.key(), new Failure(nanos.getAsLong(), delay, backoff));
       LOG.warn(
           "cannot build tiles of {} to {} ({}); queries read chunks, and it is retried in {} s",
           period.firstDay(),

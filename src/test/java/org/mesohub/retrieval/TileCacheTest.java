@@ -64,6 +64,7 @@ class TileCacheTest {
     boolean requested;
     boolean stale;
     boolean fails;
+    String recipe = "";
 
     Fake(char period) {
       this.period = period;
@@ -73,6 +74,11 @@ class TileCacheTest {
     @Override
     public TimeRange period() {
       return new Day(period).range();
+    }
+
+    @Override
+    public Object key() {
+      return period + recipe;
     }
 
     @Override
@@ -264,6 +270,21 @@ class TileCacheTest {
     nanos.addAndGet(TileSchedule.STALE_MAX.toNanos());
     turns(1);
     assertThat(log).hasToString("-");
+  }
+
+  @Test
+  void staleFilesAreAbandonedWhileOthersOfTheirPeriodAreRefreshed() throws IOException {
+    open(1_000);
+    new Fake('a').stale = true;
+    var waiting = new Fake('a');
+    waiting.recipe = "other";
+    waiting.stale = true;
+    turns(1);
+
+    nanos.addAndGet(TileSchedule.STALE_MAX.toNanos());
+    cache.preparation().observe(STATE);
+
+    assertThat(log).hasToString("a-");
   }
 
   @Test

@@ -30,6 +30,7 @@ import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.DayBlock;
 import org.mesohub.query.DaySummaries;
 import org.mesohub.query.Query;
+import org.mesohub.query.QueryEdits;
 import org.mesohub.query.Selection;
 import org.mesohub.query.plan.KeyScope;
 import org.mesohub.query.series.SummaryKeeper.Span;
@@ -82,7 +83,8 @@ public final class SummarizedAnswer implements Answer {
     TimeRange range = query.selection().range();
     TimeRange inner = SummarySet.widened(reader.replaceable().intersect(range), 1 - Day.MICROS);
     List<DaySummaries.Recipe> recipes = inner.isEmpty() ? List.of() : reader.recipes(query);
-    if (recipes.isEmpty()) {
+    // A move changes coordinates without changing any stamp.
+    if (recipes.isEmpty() || QueryEdits.heedsMoves(query)) {
       return;
     }
     var days = new TimeRange(inner.firstDay().startMicros(), inner.lastDay().endMicros());

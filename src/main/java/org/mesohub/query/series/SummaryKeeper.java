@@ -232,6 +232,11 @@ public final class SummaryKeeper implements TileStore.Maintainer {
     }
 
     @Override
+    public Object key() {
+      return List.of(recipe, period);
+    }
+
+    @Override
     public boolean isRequested() {
       return requests.getOrDefault(period, Set.of()).contains(recipe);
     }

@@ -13,6 +13,7 @@ import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.mesohub.node.Federation;
 import org.mesohub.node.HttpProbe;
@@ -28,6 +29,7 @@ final class Archive implements AutoCloseable {
   private static final LocalDate START = LocalDate.parse("2018-12-05");
 
   private static final String NAME = "archive";
+  private static final String PARTNER = "partner";
   private static final int DAYS = 120;
   private static final int STATIONS = 14;
   private static final String SAMPLE = "air_temperature[Cel]";
@@ -47,6 +49,10 @@ final class Archive implements AutoCloseable {
           "/stats.csv?var=air_temperature,precipitation&stat=mean,sum,last_time&units=english",
           "/stats.csv?var=air_temperature&stat=max,max_time&zone=America/Denver&day-starts=07:00&qc=keep");
 
+  private static final String ALTITUDE = "/stats.csv?var=surface_altitude&stat=mean&every=month";
+  private static final Map<String, String> SITE =
+      Map.of("latitude", "40", "longitude", "-111", "surface_altitude[m]", "1300");
+
   private final Path folder;
   private final Random random;
   private final Federation stored;
@@ -57,7 +63,8 @@ final class Archive implements AutoCloseable {
   Archive(Path folder, long seed) throws IOException {
     this.folder = folder;
     this.random = new Random(seed);
-    this.stored = new Federation(Files.createDirectory(folder.resolve("stored")), List.of(NAME));
+    this.stored =
+        new Federation(Files.createDirectory(folder.resolve("stored")), List.of(NAME, PARTNER));
     this.plain = new Federation(Files.createDirectory(folder.resolve("plain")), List.of(NAME));
   }
 
@@ -67,10 +74,12 @@ final class Archive implements AutoCloseable {
     for (int station = 0; station < STATIONS; station++) {
       put(station, COLUMNS.get(station % COLUMNS.size()), station, DAYS - station);
     }
+    put(STATIONS, "latitude,longitude,surface_altitude[m]," + SAMPLE, 0, DAYS);
     run("station set n0/S0 --time-zone America/Denver");
     run("station set n1/S0 --lat 27 --lon 85");
     get(stored, QUESTIONS.get(QUESTIONS.size() - 1));
     compareWhenBuilt();
+    compare(ALTITUDE);
 
     var changes =
         new ArrayList<Runnable>(
@@ -92,12 +101,71 @@ final class Archive implements AutoCloseable {
       compare(QUESTIONS.get(0));
       compare(QUESTIONS.get(random.nextInt(QUESTIONS.size())) + selection());
     }
+    put(0, SAMPLE, DAYS / 2, 3);
+    long lastPut = stored.at(NAME).status().getCommit();
     stored.at(NAME).compact();
     stored.start(NAME, "");
     compareWhenBuilt();
 
+    run("revert --yes --commit " + lastPut);
+    compare(QUESTIONS.get(0));
+    run("station move n0/S7 --from 2019-01-10T00:00Z --lat 41 --lon=-111 --elevation 1500");
+    assertThat(get(plain, ALTITUDE).text()).contains("1300", "1500");
+    compare(ALTITUDE);
+
     damageFiles();
     QUESTIONS.forEach(this::compare);
+
+    verifyRestore(QUESTIONS.get(0));
+    verifyShare(QUESTIONS.get(0));
+    verifyLimitedToken(QUESTIONS.get(0));
+  }
+
+  private void verifyRestore(String question) throws Exception {
+    String backup = folder.resolve("backup").toString();
+    RecoveryRig.run(stored.at(NAME), "backup", backup).succeeded();
+    stored.stop(NAME);
+    RecoveryRig.remove(folder.resolve("stored/" + NAME));
+    RecoveryRig.run(stored.start(NAME, ""), "restore", backup).succeeded();
+    awaitSummaries(question);
+    assertThat(get(stored, question).text()).isEqualTo(get(plain, question).text());
+  }
+
+  private void verifyShare(String question) throws Exception {
+    NodeFixture owner = stored.at(NAME);
+    NodeFixture partner = stored.start(PARTNER, "");
+    String invitation =
+        RecoveryRig.run(owner, "peer", "invite", PARTNER, "--share", "n1").succeeded().out();
+    RecoveryRig.run(partner, "peer", "join", invitation.strip(), "--proxy", "none").succeeded();
+    NodeFixture.eventually(
+        "the share",
+        () ->
+            assertThat(stored.peers(PARTNER))
+                .anyMatch(peer -> peer.getCurrent() && peer.getReceivedCount() == 1));
+    String shared = new HttpProbe(partner.port(), http).get(question).expect(200).text();
+    assertThat(shared.replace("n1@" + NAME, "n1"))
+        .isEqualTo(get(plain, question + "&network=n1").text());
+    RecoveryRig.run(owner, "peer", "remove", PARTNER).succeeded();
+    stored.stop(PARTNER);
+  }
+
+  /** Such a caller's Server-Timing omits the summaries, so the metric shows their use. */
+  private void verifyLimitedToken(String question) throws Exception {
+    NodeFixture node =
+        stored.start(
+            NAME,
+            "security: {tokens: [{principal: feed, token: feed-token, rights: [read], networks: [n1]}]}\n");
+    var probe = new HttpProbe(node.port(), http);
+    String[] headers = {"Authorization", "Bearer feed-token", "Cache-Control", "no-cache"};
+    NodeFixture.eventually(
+        "summaries for a limited token",
+        () -> {
+          probe.get(question, headers).expect(200);
+          return assertThat(node.page("/metrics"))
+              .containsPattern("mesohub_query_summary_days_total [1-9]");
+        });
+    assertThat(probe.get(question, headers).expect(200).text())
+        .isEqualTo(get(plain, question + "&network=n1").text());
   }
 
   /** Hourly rows with gaps and impossible values. Two networks share their ids. */
@@ -113,8 +181,8 @@ final class Archive implements AutoCloseable {
         int every = label.endsWith("/86400s") ? 24 : label.endsWith("/21600s") ? 6 : 1;
         int tenths = label.equals(RAIN) && random.nextInt(12) > 0 ? 0 : random.nextInt(300);
         boolean isAbsent = (hour + 18) % every != 0 || random.nextInt(60) == 0;
-        csv.append(',')
-            .append(isAbsent ? "" : random.nextInt(500) == 0 ? "777" : "" + tenths / 10.0);
+        String value = isAbsent ? "" : random.nextInt(500) == 0 ? "777" : "" + tenths / 10.0;
+        csv.append(',').append(SITE.getOrDefault(label, value));
       }
       csv.append('\n');
     }
