@@ -62,7 +62,7 @@ class ArchitectureTest {
       bus: concurrent placement tls;
       store: disk concurrent segment placement;
       replication: proto concurrent segment placement catalog routing tls store;
-      cluster: disk concurrent proto placement catalog;
+      cluster: heap disk concurrent proto placement catalog;
       api: proto observation station format segment placement catalog query statistics overview routing store;
       settings: concurrent hash proto observation station format catalog routing tls cluster api;
       admission: heap api;
@@ -92,7 +92,7 @@ class ArchitectureTest {
           grpc;
       recovery: disk concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
-      host: placement tls store cluster config ingest recovery;
+      host: concurrent placement tls store cluster config ingest recovery;
       service: access placement heap hash recovery settings proto observation station segment catalog query routing tls store replication cluster
           api config retrieval ingest objects upkeep deletion grpc forward host;
       coordination: concurrent tls proto segment placement catalog query store replication cluster api
