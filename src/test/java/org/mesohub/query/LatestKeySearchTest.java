@@ -6,13 +6,16 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -116,6 +119,31 @@ class LatestKeySearchTest {
         }
       }
     }
+  }
+
+  @Test
+  void aVersionReadFindsRowsThatFailItsConditionOnUnfilteredDays() throws IOException {
+    StationKey station = World.STATIONS.get(0);
+    Column celsius = Column.decimal("air_temperature", 0, "Cel");
+    var world = new World(0, 0, 0, World.MINUTE);
+    for (int day = 0; day < 8; day++) {
+      world.put(new RowKey(station, day * Day.MICROS), Map.of(celsius, new Decimal(day, 0)));
+    }
+    world.nowMicros = 30_000 * Day.MICROS;
+    var tiles = new MemoryTiles();
+    QueryEngine engine =
+        new QueryEngine(world).withTiles(tiles, new TileSettings("", 1, 100, 7, 60, 70, 1_000, 0));
+    tiles.build(world.state());
+    var hot = new Condition(celsius.variable(), Condition.Op.GT, List.of("30"), "Cel");
+    Query query =
+        Query.of(
+                new Selection(
+                    TimeRange.ALL, List.of(selector(station)), Set.of(), null, List.of(hot)))
+            .asVersions(new VersionRead(List.of(new VersionRead.Days(5, 5, Set.of()))));
+
+    assertThat(QueryEngineTest.rows(engine.latest(world.state(), query)))
+        .extracting(OracleRow::key)
+        .containsExactly(new RowKey(station, 5 * Day.MICROS));
   }
 
   @Test

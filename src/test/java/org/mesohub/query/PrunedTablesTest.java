@@ -342,6 +342,39 @@ class PrunedTablesTest {
   }
 
   @Test
+  void aCutoffHoldsWithEditsAndOnChangedDays() throws IOException {
+    for (long seed = 0; seed < Seeds.count(4, 40); seed++) {
+      World world = new World(seed, 3, 400, World.MINUTE).curated((int) (seed % 3), 12);
+      world.nowMicros = 20_000 * Day.MICROS;
+      tiles.files.clear();
+      QueryEngine engine =
+          engine(world).withTiles(tiles, new TileSettings("", 1, 100, 1, 60, 5, 1 << 18, 0));
+      tiles.build(world.state());
+      tiles.reads.set(0);
+      for (int i = 0; i < 15; i++) {
+        if (i % 5 == 0) {
+          world.change(2);
+        }
+        String query =
+            "network,station,time,$"
+                + world.pick(List.of("", "&.qc=remove", "&.units=english", "&network=\"1\""))
+                + world.pick(
+                    List.of(
+                        "&orderByMinMax(\"$\")",
+                        "&orderBy(\"$\")&orderByLimit(\"5\")",
+                        "&$!=NaN&orderByDescending(\"$\")&orderByLimit(\"5\")"));
+        TableRequest request = request(query.replace("$", world.pick(VALUES)));
+        Answer all = engine(world).open(world.state(), request.query().hinting(ScanHint.NONE));
+
+        assertThat(read(request, engine.open(world.state(), request.tableQuery())).response())
+            .as("seed %d: %s", seed, query)
+            .isEqualTo(read(request, all).response());
+      }
+      assertThat(tiles.reads).as("seed %d", seed).hasPositiveValue();
+    }
+  }
+
+  @Test
   void theBoundsInFootersSpareMostTiles() throws IOException {
     var versions = new ArrayList<Version>();
     for (int row = 0; row < 1_000; row++) {

@@ -13,12 +13,14 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Query;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StoredStations;
+import org.mesohub.query.VersionRead;
 import org.mesohub.query.engine.ResultShapes.Shape;
 import org.mesohub.query.filter.RowPredicate;
 import org.mesohub.query.latest.LatestKeyScan;
@@ -155,11 +157,21 @@ public final class LatestRead {
     Projection none = Projection.identity(List.of());
     SeriesPlanner tiles = scans.series();
     return part ->
-        tiles != null && !part.equals(keys.scope()) && tiles.suits(at, rows, part)
+        tiles != null
+                && !part.equals(keys.scope())
+                && tiles.suits(at, rows, part)
+                && !hasUnfilteredDays(part.range())
             ? scan.find(
                 part.range(),
                 left -> scans.seriesTasks(tiles, at, rows, left, columns, keys.predicate(), none))
             : scan.find(plans.apply(part));
+  }
+
+  /** Tiles skip by their bounds, also the rows that a version read needs whatever their values. */
+  private boolean hasUnfilteredDays(TimeRange range) {
+    VersionRead versions = query.versions();
+    return versions != null
+        && versions.overlaps(range.firstDay().epochDay(), range.lastDay().epochDay());
   }
 
   /** One time for each station, under all its ids. */

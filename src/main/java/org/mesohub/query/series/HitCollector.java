@@ -94,7 +94,6 @@ final class HitCollector {
 
   /** Adds some rows of a block; null picks all. */
   void add(SeriesBlock block, int @Nullable [] picks) {
-
     if (picks == null) {
       add(block, 0, block.rows());
       return;

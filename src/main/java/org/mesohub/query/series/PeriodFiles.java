@@ -28,14 +28,12 @@ import org.mesohub.segment.Tombstone;
  */
 public final class PeriodFiles {
   private final TileStore store;
-
   private final TileReader reader;
   private final TileKeeper keeper;
   private final Planner planner;
 
   public PeriodFiles(TileStore store, TileSettings settings, ChunkSource chunks, ChunkScans scans) {
     this.store = store;
-
     this.reader = new TileReader(store, settings.cacheBytes());
     this.keeper = new TileKeeper(new TileBuilder.Parts(store, reader, settings, chunks, scans));
     this.planner = new Planner(chunks);

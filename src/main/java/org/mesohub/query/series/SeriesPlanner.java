@@ -178,8 +178,9 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
     var matching = new ArrayList<PeriodRead>();
     var tasks = new ArrayList<ScanTask>();
     for (PeriodRead part : parts) {
-      // A search for the best rows also opens only the tested columns at first.
-      List<Integer> tiles = shared.best() == null ? matchingTiles(part) : part.tiles();
+      // A search for the best rows opens only the tested columns too, except in its first tile.
+      List<Integer> tiles =
+          shared.best() == null || shared.byStation() ? matchingTiles(part) : part.tiles();
       if (!tiles.isEmpty()) {
         matching.add(part);
         tasks.add(
