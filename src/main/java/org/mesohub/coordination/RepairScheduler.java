@@ -88,35 +88,36 @@ public final class RepairScheduler implements AutoCloseable {
   }
 
   private void poll(Runnable look) {
-    List<Member> before = responsive;
-    responsive = stats.taking().stream().filter(stats::answers).toList();
-    if (!before.containsAll(responsive) || System.nanoTime() - lookedNanos >= PAUSE_NANOS) {
-      look.run();
-      lookedNanos = System.nanoTime();
-    }
-  }
-
-  private void look(Supplier<CatalogueState> state, ChunkSource chunks, Leases leases) {
     try {
-      if (log.reign() == 0) {
-        whole = null;
-        return;
+      List<Member> before = responsive;
+      responsive = stats.taking().stream().filter(stats::answers).toList();
+      if (!before.containsAll(responsive) || System.nanoTime() - lookedNanos >= PAUSE_NANOS) {
+        look.run();
+        lookedNanos = System.nanoTime();
       }
-      Basis now = basis();
-      if (now.equals(whole) && System.nanoTime() - restUntilNanos < 0) {
-        return;
-      }
-      long begun = System.nanoTime();
-      Repair.Progress round = repair.run(leases::held, () -> named(state.get(), chunks));
-      long ended = System.nanoTime();
-      restUntilNanos = ended + Math.min(REST_NANOS_MAX, REST * (ended - begun));
-      whole = round.isWhole() ? now : null;
-      last = new Round(now, repair.replicaSets());
     } catch (Throwable e) { // a task that throws is never run again
+      lookedNanos = System.nanoTime();
       if (!Thread.currentThread().isInterrupted()) {
         LOG.warn("repair failed and will be retried: {}", e.toString());
       }
     }
+  }
+
+  private void look(Supplier<CatalogueState> state, ChunkSource chunks, Leases leases) {
+    if (log.reign() == 0) {
+      whole = null;
+      return;
+    }
+    Basis now = basis();
+    if (now.equals(whole) && System.nanoTime() - restUntilNanos < 0) {
+      return;
+    }
+    long begun = System.nanoTime();
+    Repair.Progress round = repair.run(leases::held, () -> named(state.get(), chunks));
+    long ended = System.nanoTime();
+    restUntilNanos = ended + Math.min(REST_NANOS_MAX, REST * (ended - begun));
+    whole = round.isWhole() ? now : null;
+    last = new Round(now, repair.replicaSets());
   }
 
   private static Set<ChunkId> named(CatalogueState state, ChunkSource chunks) {

@@ -19,17 +19,28 @@ public record ReadRouter(Leadership leadership, PortGuard guard) {
           "/mesohub\\.v1\\.(ObservationService/(Query|Latest|Stats|Stations|Days)"
               + "|ReportService/Report|CheckService/Check)");
 
-  /** No binary files: all ranges of one must come from the same member's spool. */
+  /**
+   * No binary files: all ranges of one must come from the same member's spool. Not {@code
+   * /pages/variables}, which omits columns if the barrier of its cache fails.
+   */
   private static final Pattern ROUTES =
       Pattern.compile(
-          "/(stats|indices|pages/(field|series|stations|variables)|(v2|edr)/(?!.*(\\.|%2[eE]){2}).*)"
+          "/(stats|indices|pages/(field|series|stations)|(v2|edr)/.*)"
               + "|/(stats|indices|report|check|erddap/.*)\\.([ct]sv|(nd|geo)?[jJ]son|html)\\w*");
+
+  /** The router normalizes a path with this, possibly to another route. */
+  private static final Pattern PARENT_SEGMENT = Pattern.compile("(\\.|%2[eE]){2}");
 
   /** Whether followers answer reads, and a request needs nothing that only the leader has. */
   public boolean shares(HttpServerRequest request) {
-    Pattern paths = request.method().equals(HttpMethod.GET) ? ROUTES : METHODS;
     return leadership.sharedReads() != null
-        && paths.matcher(String.valueOf(request.path())).matches();
+        && isShared(request.method(), String.valueOf(request.path()));
+  }
+
+  static boolean isShared(HttpMethod method, String path) {
+    return method.equals(HttpMethod.GET)
+        ? ROUTES.matcher(path).matches() && !PARENT_SEGMENT.matcher(path).find()
+        : method.equals(HttpMethod.POST) && METHODS.matcher(path).matches();
   }
 
   /** On the leader, serves a read that it {@link #shares}, or delegates it to a follower. */
