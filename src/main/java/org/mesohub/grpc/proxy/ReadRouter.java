@@ -21,7 +21,7 @@ public record ReadRouter(Leadership leadership, PortGuard guard) {
 
   /**
    * No binary files: all ranges of one must come from the same member's spool. Not {@code
-   * /pages/variables}, which omits columns if the barrier of its cache fails.
+   * /pages/variables}, which also lists text variables if the barrier of its cache fails.
    */
   private static final Pattern ROUTES =
       Pattern.compile(
