@@ -6,6 +6,7 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.regex.Pattern;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.mesohub.Internal;
@@ -18,14 +19,22 @@ import org.slf4j.LoggerFactory;
 public final class Footprint {
   private static final Logger LOG = LoggerFactory.getLogger(Footprint.class);
 
+  /** Options that the directives would override, or that leave excluded code to the interpreter. */
+  private static final Pattern COMPILER_OPTIONS =
+      Pattern.compile(
+          "-TieredCompilation|CompilationMode|CompileCommand|CompileOnly|CompilerDirectivesFile");
+
   private Footprint() {}
 
   /**
    * With a small heap, restricts the optimizing compiler to the loops of queries and ciphers. Under
-   * a light load, optimizing the other code takes more CPU than running it.
+   * a light load, optimizing the other code takes more CPU than running it. Does nothing if the
+   * JVM's options configure the compiler.
    */
   public static void limitCompiler() {
-    if (!HeapPlan.IS_SMALL) {
+    if (!HeapPlan.IS_SMALL
+        || ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+            .anyMatch(COMPILER_OPTIONS.asPredicate())) {
       return;
     }
     try (InputStream directives = Footprint.class.getResourceAsStream("small-compiler.json")) {

@@ -12,7 +12,6 @@ import java.util.Optional;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.cluster.CatalogueImage;
 import org.mesohub.cluster.LogHistory;
-import org.mesohub.concurrent.Batching;
 import org.mesohub.proto.internal.v1.CheckpointHead;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.segment.ChunkId;
@@ -28,13 +27,11 @@ import org.slf4j.LoggerFactory;
  * <p>A checkpoint is an encoded {@link CatalogueImage} in documents {@code <number>-part-<n>}, and
  * a document {@code <number>-head} that is written last: the SHA-256 of a {@link CheckpointHead},
  * then that message. The last two are kept, so that a dump of a running database has a whole one.
- * Most of the journal is in {@link JournalPages}.
  */
 public final class Checkpoints {
   private static final Logger LOG = LoggerFactory.getLogger(Checkpoints.class);
   private static final int FORMAT = 1;
   private static final int PART_BYTES = 512 << 10;
-  private static final int PAGES_IN_FLIGHT = 4;
   private static final int HASH_BYTES = 32;
   private static final String HEAD = "-head";
   private static final int NUMBER_DIGITS = 12;
@@ -130,11 +127,7 @@ public final class Checkpoints {
       all.put(bytes);
     }
     return Arrays.equals(ChunkId.of(all.array()).hash(), head.content.getHash().toByteArray())
-        ? Optional.of(
-            JournalPages.join(
-                CatalogueImage.decode(all.array()),
-                head.content.getJournalPagesList(),
-                this::document))
+        ? Optional.of(CatalogueImage.decode(all.array()))
         : Optional.empty();
   }
 
@@ -161,25 +154,10 @@ public final class Checkpoints {
             .mapToLong(Checkpoints::number)
             .max()
             .orElse(0);
-    // Of the other parity, so that the two checkpoints share no page.
-    long next = last + 1 + (last - kept) % 2;
-    JournalPages journal = JournalPages.split(image, next);
     // First: on a disk that is filling up, attempts must not pile up.
-    await(
-        store.delete(
-            before.stream()
-                .filter(
-                    name ->
-                        JournalPages.isPage(name) ? journal.supersedes(name) : number(name) != kept)
-                .toList()));
-    var added = journal.pages().entrySet().stream().filter(page -> !before.contains(page.getKey()));
-    for (var batch : Batching.of(added.toList(), PAGES_IN_FLIGHT)) {
-      await(
-          Future.join(
-              batch.stream().map(page -> store.put(page.getKey(), page.getValue())).toList()));
-    }
-    String number = String.format(Locale.ROOT, "%0" + NUMBER_DIGITS + "d", next);
-    ByteString bytes = journal.rest().encode();
+    await(store.delete(before.stream().filter(name -> number(name) != kept).toList()));
+    String number = String.format(Locale.ROOT, "%0" + NUMBER_DIGITS + "d", last + 1);
+    ByteString bytes = image.encode();
     for (int from = 0; from < bytes.size(); from += PART_BYTES) {
       ByteString part = bytes.substring(from, Math.min(bytes.size(), from + PART_BYTES));
       await(store.put(partName(number, from / PART_BYTES), part.toByteArray()));
@@ -193,7 +171,6 @@ public final class Checkpoints {
             .setHash(ByteString.copyFrom(ChunkId.of(bytes.asReadOnlyByteBufferList()).hash()))
             .setCondemnEpoch(image.state().condemnEpoch())
             .setChanges(changes(image.state()))
-            .addAllJournalPages(journal.hashes())
             .build();
     ByteString hash = ByteString.copyFrom(ChunkId.of(head.toByteArray()).hash());
     await(store.put(number + HEAD, hash.concat(head.toByteString()).toByteArray()));

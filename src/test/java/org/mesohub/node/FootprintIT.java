@@ -13,10 +13,17 @@ import org.mesohub.ChildJvm;
 @Tag("long")
 class FootprintIT {
   @ParameterizedTest
-  @CsvSource({"-Xmx256m, true", "-Xmx384m, false"})
-  void limitsTheCompilerOnlyWithASmallHeap(String heapMax, boolean isLimited) throws Exception {
+  @CsvSource({
+    "-Xmx256m, -XX:+TieredCompilation, true",
+    "-Xmx256m, -XX:-TieredCompilation, false",
+    "-Xmx384m, -XX:+TieredCompilation, false"
+  })
+  void limitsOnlyTheDefaultCompilerOfASmallHeap(String heapMax, String compiler, boolean isLimited)
+      throws Exception {
     Process child =
-        ChildJvm.withClassPath(heapMax, Child.class.getName()).redirectErrorStream(true).start();
+        ChildJvm.withClassPath(heapMax, compiler, Child.class.getName())
+            .redirectErrorStream(true)
+            .start();
 
     var directives = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
