@@ -88,8 +88,10 @@ class AggregationTest {
     }
   }
 
+  /** On 8 March, Denver skips 02:00, Havana skips midnight, and Casey repeats three hours. */
   @ParameterizedTest
-  @ValueSource(strings = {"UTC", "America/Denver", "America/Havana", "Asia/Kathmandu"})
+  @ValueSource(
+      strings = {"UTC", "America/Denver", "America/Havana", "Antarctica/Casey", "Asia/Kathmandu"})
   void anHourOfTheDayHasTheStatisticsOfItsRowsAlone(String zone) {
     Observations data = observations(new Random(zone.hashCode()));
     data.byStation = true;

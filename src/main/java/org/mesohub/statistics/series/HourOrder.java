@@ -38,6 +38,7 @@ final class HourOrder {
       for (int i = row; i < end; i++) {
         long elapsed = (times[i] - shift - day.fromMicros()) / Micros.HOUR;
         start[i] = day.fromMicros() + elapsed * Micros.HOUR;
+        // A time lies beyond its day if clocks were set back across midnight.
         hour[i] =
             (byte)
                 (changesClock || elapsed >= HOURS
