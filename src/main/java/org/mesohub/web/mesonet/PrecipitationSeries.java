@@ -32,7 +32,7 @@ record PrecipitationSeries(TimeRange range) implements Product {
 
   @Override
   public long marginMicros() {
-    return Reports.MARGIN;
+    return Reports.margin(range);
   }
 
   @Override
