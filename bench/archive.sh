@@ -38,6 +38,7 @@ esac
 
 mesohub() { MESOHUB_JAVA=-Xmx1g deploy/mesohub "$@"; }
 measure() { node bench/archive/measure.mjs "$1" "$2" "$data" "$work" "$packages"; }
+size_of() { find "$1" -ignore_readdir_race -type f -printf '%s\n' | awk '{ sum += $1 } END { printf "%.0f\n", sum }'; }
 
 # Runs a command, and writes its duration in milliseconds to a file.
 timed() { # file, command
@@ -179,6 +180,7 @@ cp -a "$work/mesohub" "$work/scratch" # the feed changes the store
 timed "$work/results/start.ms" start_node "$work/scratch"
 sleep "$IDLE_SECONDS"
 measure query mesohub
+size_of "$work/scratch/data" >"$work/results/mesohub.bytes"
 time_latest
 indices=${INDICES:-$((scale == 1))}
 [ "$indices" = 0 ] || measure indices mesohub

@@ -19,6 +19,7 @@ import { above, box, circle, compact, days, grouped, iso, period, present, range
  * @property {(s: Subject) => Request} ask
  * @property {boolean} [summarizes] whether a row of the result stands for a period
  * @property {boolean} [dense] whether the result or the work per row is large, so that random questions cover few rows
+ * @property {boolean} [wholeDays] whether a dense question covers at least a day
  * @property {number} [most] stations
  * @property {boolean} [checked] whether Mesohub's range checks are on by default
  * @property {keyof typeof import("./data.mjs").NEEDS} [needs]
@@ -79,12 +80,12 @@ const ERDDAP = {
     parameters: erddap(s, `station,time,${s.a.name},${s.b.name}`),
     sql: series(s),
     comparison: { keys: 2, values: [s.a.metric, s.b.metric] },
-  }), DENSE),
+  }), { ...DENSE, wholeDays: true }),
   "all variables": tabledap((s) => ({
     parameters: erddap(s, ""),
     sql: (d) => `SELECT station, time, ${s.a.column}, ${s.data.values.filter((name) => name !== s.a.column)} ${rows(s, d)} ORDER BY station, time`,
     comparison: { keys: 2, values: [s.a.metric], read: columns("station", "time", s.a.name) },
-  }), DENSE),
+  }), { ...DENSE, wholeDays: true }),
   "sorted rows": tabledap((s) => ({
     parameters: erddap(s, `station,time,${s.a.name}`, `orderBy("${s.a.name}")`),
     sql: (d) => `SELECT station, time, ${s.a.column} ${rows(s, d)} ORDER BY ${s.a.column}`,
@@ -307,7 +308,7 @@ const PRODUCTS = {
       parameters: { format: "csv", station: list(s), wait: "0" },
       sql: (d) => `SELECT station, max(time), ${s.data.variables.map(({ column }) => `argMax(${column}, time)`)}
         ${rows({ ...s, from: s.data.to - DAY_MS, to: s.data.to }, d)} GROUP BY station ORDER BY station`,
-      comparison: "the SQL has only the last day's latest values",
+      comparison: "the SQL has only the last day's latest values, and Mesohub does not wait for its checks",
     }),
   },
   checks: { route: "/check.{format}", ...DENSE, most: 20, ask: (s) => ({ parameters: { format: "csv", ...selection({ ...s, ...range(s) }) }, comparison: NO_SQL }) },

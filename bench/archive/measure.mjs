@@ -30,7 +30,7 @@ const REPEATED_MS_MAX = 500;
 const QUIET_SECONDS = 20;
 const LIVE_SECONDS = 60;
 
-const median = (/** @type {number[]} */ values) => values.sort((a, b) => a - b)[(values.length - 1) >> 1];
+const median = (/** @type {number[]} */ values) => values.sort((a, b) => a - b)[values.length >> 1];
 
 /** @param {() => Promise<unknown>} run */
 async function duration(run) {
@@ -77,7 +77,7 @@ async function time(system, list) {
       timings.push({ error: String(error instanceof Error ? error.message : error).split("\n")[0] });
     }
   }
-  await system.settle?.();
+  if (system.settle) save(join(results, "settle.ms"), await duration(system.settle));
   const answered = timings.flatMap((timing, index) => (timing && "first" in timing ? [{ timing, run: () => system.run(list[index]) }] : []));
   for (const { timing, run } of answered) {
     if (timing.first < REPEATED_MS_MAX) await repeat(run, Number(process.env.WARMUP), WARMUP_MS);

@@ -121,17 +121,18 @@ function plan(data, pick) {
 }
 
 /**
- * Shortens the range of a question whose result would be too large, to whole days or hours.
+ * Shortens the range of a question whose result would be too large, to whole days or hours. Daily summaries may always cover a year.
  * @param {import("./kinds.mjs").Kind} kind
  * @param {Subject} subject
  */
-function bounded({ dense, summarizes }, subject) {
+function bounded({ dense, wholeDays, summarizes }, subject) {
   const { data, stations, every } = subject;
   const storedRowMillis = ((data.to - data.from) * data.all.length) / data.rows;
   const rowMillis = dense ? storedRowMillis : summarizes && { hour: HOUR_MS, day: DAY_MS }[every];
   if (!rowMillis) return subject;
-  const millis = (RESULT_ROWS_MAX * rowMillis) / (stations.length || data.all.length);
-  const step = summarizes || millis > DAY_MS ? DAY_MS : HOUR_MS;
+  const millisMin = !dense && every === "day" ? 366 * DAY_MS : 0;
+  const millis = Math.max(millisMin, (RESULT_ROWS_MAX * rowMillis) / (stations.length || data.all.length));
+  const step = wholeDays || summarizes || millis > DAY_MS ? DAY_MS : HOUR_MS;
   const { from, to } = range(subject);
   return to - from <= millis ? subject : { ...subject, from, to: from + Math.ceil(millis / step) * step };
 }

@@ -36,7 +36,7 @@ function agreement(ids, index, { comparison }) {
   const response = (/** @type {string} */ id) => table(id, read("results", `${id}-${index}.csv`), comparison);
   const expected = response(ids[0]);
   for (const id of ids.slice(1)) {
-    const row = difference(expected, response(id), comparison);
+    const row = difference(expected, response(id));
     if (row) {
       process.exitCode = 1;
       return `**${id} differs**: ${row}`;
@@ -77,10 +77,11 @@ const outcomes = list.map((query, index) => {
   const agreed = agreement(answered, index, query);
   const cells = timings.map((timing) => (!timing ? "" : "error" in timing ? timing.error : `${number(timing.first)} / ${number(timing.warm)}`));
   const row = [query.name, ...cells, ratio(first), ratio(warm), agreed];
-  return { query, firstMillis: times[0].first, first, warm, row, wrong: failed || agreed.includes("differs") };
+  return { query, firstMillis: times[0].first, first, warm, row, agreed, wrong: failed || agreed.includes("differs") };
 });
 const listed = outcomes.filter(({ query }) => !query.generated);
 const generated = outcomes.filter(({ query }) => query.generated);
+const compared = outcomes.filter(({ agreed }) => agreed !== "not compared" && agreed !== "0 rows agree");
 
 /**
  * @param {string} title
@@ -119,11 +120,13 @@ const ratios = (some, time) => some.map((outcome) => outcome[time]).filter(Numbe
 printTimes(data, listed);
 const worst = generated.filter(({ query, wrong }) => query.sql || wrong).sort((a, b) => Number(b.wrong) - Number(a.wrong) || b.warm - a.warm);
 printTimes(`the worst of ${generated.length} random questions, seed ${process.env.SEED}`, worst.filter(({ wrong }, rank) => wrong || rank < WORST));
+const slowestFirst = generated.filter(({ first }) => Number.isFinite(first)).sort((a, b) => b.first - a.first);
+printTimes("the worst first runs of those", slowestFirst.slice(0, WORST));
 printTimes("random questions without SQL", generated.filter(({ query }) => !query.sql));
 writeFileSync(join(work, "results", "questions.tsv"), outcomes.map(({ row, query }) => `${[...row, query.url].join("\t")}\n`).join(""));
 
 printHeading("measure", "value", "target", "met");
-for (const [name, some] of Object.entries({ listed, random: generated, all: outcomes })) {
+for (const [name, some] of Object.entries({ listed, random: generated, compared, all: outcomes })) {
   printFigure(`${name} questions: first ÷ DuckDB, geometric mean`, geometricMean(ratios(some, "first")), 1.5);
   printFigure(`${name} questions: warm ÷ the faster peer, geometric mean`, geometricMean(ratios(some, "warm")), 0.7);
 }
@@ -132,7 +135,7 @@ printFigure(`highest warm ratio; ${warmRatios.filter((value) => value > 3).lengt
 const daily = ratios(outcomes.filter(({ query }) => query.dailyOfAll), "warm");
 printFigure(`the ${daily.length} questions by day or longer, of all stations: warm ratio, geometric mean`, geometricMean(daily), 0.3);
 printFigure("the highest of those", Math.max(...daily));
-printFigure("slowest first question of one station, ms", Math.max(...outcomes.filter(({ query }) => query.single && query.sql).map((one) => one.firstMillis)), 300);
+printFigure("slowest first question of one station, ms", Math.max(...outcomes.filter(({ query }) => query.single).map((one) => one.firstMillis)), 300);
 /** @type {number[]} */
 const live = JSON.parse(read("results", "live.json") || "[]");
 printFigure("beside a feed ÷ quiet, geometric mean", geometricMean(live), 1.5);
@@ -142,12 +145,13 @@ const [ofAll, monthlyMeans] = JSON.parse(read("results", "indices.json") || "[]"
 printFigure("the 27 indices of one station over 30 hourly years, warm, ms", figure("results", "record.ms"), 200);
 printFigure("those of all stations, ms; the target is three times their monthly means by `/stats`", ofAll, 3 * monthlyMeans);
 printFigure("`mesohub latest -s X`, whole process, s", figure("results", "latest.ms") / 1000, 0.5);
+printFigure("preparation between the first and the warm runs, s", figure("results", "settle.ms") / 1000);
 printFigure("start-up, s", figure("results", "start.ms") / 1000);
 
 const loadTarget = (2 * figure("duckdb", "load.ms")) / 1000;
 printFigure("load from CSV, s", figure("mesohub", "load.ms") / 1000, loadTarget);
 printFigure("then until tiles and station directory are prepared, s", figure("mesohub", "prepared.ms") / 1000);
-printFigure("load from the files, s", figure("files.ms") / 1000);
+printFigure("load from the files, s", figure("files.ms") / 1000, data === "inmet" ? loadTarget : data === "decade" ? 20 : NaN);
 printFigure("÷ a load from CSV in the same run", figure("files.ms") / figure("csv.ms"), 1.2);
 systems.slice(1).forEach(({ id, title }) => printFigure(`load into ${title}, s`, figure(id, "load.ms") / 1000));
 
@@ -156,14 +160,14 @@ const perRow = (/** @type {number} */ size) => size / Number(status.rows);
 printFigure("rows", Number(status.rows));
 printFigure("chunks, bytes a row; the target is zstd Parquet", perRow(Number(status.chunkBytes)), perRow(figure("parquet.bytes")));
 printFigure("data folder, bytes a row; the target is DuckDB's file", perRow(bytes(join(work, "mesohub", "data"))), perRow(bytes(join(work, "duckdb"))));
-printFigure(`÷ its size after the load, which release ${status.version} made`, bytes(join(work, "mesohub", "data")) / Number(status.diskBytes), 1.1);
 printFigure("of it tiles, bytes a row", perRow(bytes(join(work, "mesohub", "data", "tiles"))));
+const growth = figure("results", "mesohub.bytes") / Number(status.diskBytes);
+printFigure(`data folder after the questions ÷ after the load by release ${status.version}`, growth, 1.1);
 printFigure("ClickHouse's table, bytes a row", perRow(systems[2].bytes ?? NaN));
 
 printReasons("responses that are not compared", list.flatMap(({ name, sql, comparison }) => (sql && typeof comparison === "string" ? [[name, comparison]] : [])));
 printReasons("not timed", untimed(set, list));
-const compared = outcomes.filter(({ row }) => row.at(-1) !== "not compared").length;
-console.log(`\nThe responses to ${compared} of ${list.length} questions were compared. All times and URLs are in results/questions.tsv.`);
+console.log(`\nThe responses to ${compared.length} of ${list.length} questions had rows and were compared. All times and URLs are in results/questions.tsv.`);
 for (const { title, reused } of systems) {
   if (reused) console.log(`The times and responses of ${title} are reused from a run of the same questions at ${reused}.`);
 }

@@ -7,8 +7,10 @@
  * @property {number} keys number of leading columns that identify a row
  * @property {((stored: number) => number)[]} values conversion of each further column of the SQL to Mesohub's unit
  * @property {Reader} [read] of Mesohub's response; by default CSV without a heading
- * @property {number} [decimals] to which Mesohub rounds a converted value; by default four
  */
+
+/** Mesohub rounds a converted value to four decimals. */
+const TOLERANCE = 0.00006;
 
 /** @param {string} text */
 const csv = (text) => text.replaceAll('"', "").split("\n").filter(Boolean).map((line) => line.split(","));
@@ -82,13 +84,11 @@ export function table(system, text, { keys, values: conversions, read = csv }) {
  * The first row in which two tables differ, if any.
  * @param {ReturnType<typeof table>} expected
  * @param {ReturnType<typeof table>} actual
- * @param {Comparison} comparison
  */
-export function difference(expected, actual, { decimals = 4 }) {
-  const tolerance = 0.6 / 10 ** decimals;
+export function difference(expected, actual) {
   for (let row = 0; row < Math.max(expected.length, actual.length); row++) {
     const [a, b] = [expected[row], actual[row]];
-    if (a?.key !== b?.key || !a.values.every((value, i) => Object.is(value, b.values[i]) || Math.abs(value - b.values[i]) <= tolerance)) {
+    if (a?.key !== b?.key || !a.values.every((value, i) => Object.is(value, b.values[i]) || Math.abs(value - b.values[i]) <= TOLERANCE)) {
       return [b, a].map((one) => (one ? `${one.key},${one.values}` : "no row")).join(" instead of ");
     }
   }
