@@ -31,6 +31,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.SumGrid;
 import org.mesohub.routing.DaysPart;
+import org.mesohub.routing.Digest;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Ticket;
@@ -178,6 +179,8 @@ public record ForwardedQueryHandler(
               if (sources.isEmpty()) {
                 return Future.succeededFuture(own);
               }
+              List<String> generations =
+                  sources.stream().map(ForwardedQueryHandler::generations).toList();
               return forwarder
                   .among(sources)
                   .tag(request, filter)
@@ -189,9 +192,14 @@ public record ForwardedQueryHandler(
                                   + settings.cluster()
                                   + " has no tag; query the rows");
                         }
-                        return own + query.selection() + behind;
+                        return own + generations + query.selection() + behind;
                       });
             });
+  }
+
+  /** A hub's plan can recur after a peer reconnects or rebuilds its filter; its tag must not. */
+  private static String generations(PeerTracker peer) {
+    return peer.connects() + " " + peer.view().digests().stream().map(Digest::generation).toList();
   }
 
   /** A rule also counts for the days of the query that the caller reads elsewhere. */

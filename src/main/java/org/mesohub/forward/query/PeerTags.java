@@ -86,16 +86,33 @@ final class PeerTags {
 
     @Override
     public Future<String> tag(boolean confirm) {
-      var tags = new ArrayList<Future<String>>();
-      // The name of a version read covers neither the merge's conditions nor all edits.
-      List<EditBatch> batches = edits.batches();
-      Object lastEdit = batches.isEmpty() ? "" : batches.get(batches.size() - 1).stamp();
-      tags.add(
-          Future.succeededFuture(
-              List.of(local, request.query(), edits.commit(), lastEdit, new TreeSet<>(plan.owned()))
-                  .toString()));
+      // An edit that was committed after planning would be in the tag, but not in the result.
+      if (!edits.isIndexed() || !edits.ledger().equals(plan.edits().local())) {
+        return Future.succeededFuture("");
+      }
+      var tags = new ArrayList<>(List.of(Future.succeededFuture(localTag())));
       plan.shares().forEach(share -> tags.add(tag(share, confirm)));
       return Validator.join(tags).otherwise("");
+    }
+
+    /** The name of a version read covers neither the merge's conditions nor all edits. */
+    private String localTag() {
+      List<EditBatch> batches = edits.batches();
+      Object lastEdit = batches.isEmpty() ? "" : batches.get(batches.size() - 1).stamp();
+      // In the text of a query, the one value "a, b" looks like two.
+      List<Integer> valueLengths =
+          request.query().selection().where().stream()
+              .flatMap(condition -> condition.values().stream())
+              .map(String::length)
+              .toList();
+      return List.of(
+              local,
+              request.query(),
+              valueLengths,
+              edits.commit(),
+              lastEdit,
+              new TreeSet<>(plan.owned()))
+          .toString();
     }
 
     private Future<String> tag(Share share, boolean confirm) {

@@ -149,8 +149,11 @@ record ReadSplitter(
       this.plan = plan;
       this.local = local;
       this.remote = remote;
+      // The plan may be older than the state, and lack a network of it.
       this.validator =
-          tags.new Read(request, plan, local == null ? "" : PROCESS + " " + state.runsEpoch());
+          tags
+          .new Read(
+              request, plan, local == null ? "" : PROCESS + " " + state.runsEpoch() + " " + local);
       remote.forEach(part -> peerNetworks.addAll(part.networks()));
     }
 

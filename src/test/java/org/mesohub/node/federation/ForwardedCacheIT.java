@@ -19,6 +19,7 @@ import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.StatusRequest;
 
 /** Cached and uncached reads of lab's rows, at its partner hub and at the hub's partner farm. */
 @Tag("long")
@@ -27,6 +28,8 @@ class ForwardedCacheIT {
   private static final List<String> READERS = List.of("hub", "farm");
   private static final String STATS =
       "/stats.csv?var=air_temperature&from=2020-01-01&to=2020-01-02";
+  private static final String STATS_COMMAND =
+      "stats -v air_temperature --from 2020-01-01 --to 2020-01-02";
   private static final String TABLE =
       "/erddap/tabledap/observations.csv?station,time,air_temperature";
   private static final List<Question> QUESTIONS = new ArrayList<>();
@@ -58,13 +61,13 @@ class ForwardedCacheIT {
             new Question(
                 at, url, cached -> http.get(url, "cache-control", control(cached)).text()));
       }
-      String stats = "stats -v air_temperature --from 2020-01-01 --to 2020-01-02";
       QUESTIONS.add(
           new Question(
               at,
-              stats,
+              STATS_COMMAND,
               cached ->
-                  all.attempt(at, (cached ? stats : stats + " --no-cache").split(" ")).toString()));
+                  all.attempt(at, (STATS_COMMAND + (cached ? "" : " --no-cache")).split(" "))
+                      .toString()));
     }
   }
 
@@ -148,6 +151,58 @@ class ForwardedCacheIT {
     } finally {
       all.run("lab", "peer share hub soil --allow forward");
     }
+  }
+
+  @Test
+  void a_limited_token_shares_no_result_with_another() throws Exception {
+    NodeFixture desk = all.start("desk");
+    all.partners("desk", "", "lab", "");
+    try {
+      all.run("lab", "peer share desk valley soil");
+      String admin = all.run("desk", "token create ops --rights read,admin").strip();
+      String limited =
+          all.run("desk", "token create guest --rights read --network valley@lab --token " + admin)
+              .strip();
+      var http = new HttpProbe(desk.port());
+      List<Function<String, String>> reads =
+          List.of(
+              token -> all.run("desk", "get --token " + token),
+              token -> all.run("desk", STATS_COMMAND + " --token " + token),
+              token -> http.get(STATS, "authorization", "Bearer " + token).text(),
+              token -> http.get(TABLE + ",network", "authorization", "Bearer " + token).text());
+      for (Function<String, String> read : reads) {
+        eventually("shared", () -> assertThat(read.apply(admin)).contains("SOIL", "valley"));
+        var limitedResults = new ArrayList<String>();
+        var fullResults = new ArrayList<String>();
+        eventually(
+            "a hit for each token",
+            () -> {
+              long before = hits(desk, admin);
+              limitedResults.add(read.apply(limited));
+              long between = hits(desk, admin);
+              fullResults.add(read.apply(admin));
+              assertThat(between).isGreaterThan(before);
+              return assertThat(hits(desk, admin)).isGreaterThan(between);
+            });
+        assertThat(limitedResults)
+            .allSatisfy(
+                one -> assertThat(one).contains("valley").doesNotContainIgnoringCase("soil"));
+        assertThat(fullResults).allSatisfy(one -> assertThat(one).contains("SOIL", "valley"));
+      }
+    } finally {
+      all.run("lab", "peer remove desk");
+    }
+  }
+
+  private static long hits(NodeFixture node, String token) {
+    return NodeFixture.await(
+            node.call(
+                ObservationServiceGrpcClient.Status,
+                List.of(StatusRequest.getDefaultInstance()),
+                Map.of("authorization", "Bearer " + token)))
+        .get(0)
+        .getCache()
+        .getHits();
   }
 
   @Test
