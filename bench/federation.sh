@@ -187,7 +187,7 @@ QUERIES
 fan() {
   local i
   {
-    printf 'cluster: {id: fan}\ndata: %s/fan\nlisten: 127.0.0.1:28183\ncompaction: {enabled: false}\npeers:\n' "$out/federation"
+    printf 'cluster: {id: fan}\ndata: %s/fan\nlisten: 127.0.0.1:28183\ncompaction: {enabled: false}\ncache: {enabled: false}\npeers:\n' "$out/federation"
     for i in $(seq 0 49); do printf '  - {cluster: peer%s, endpoints: ["127.0.0.1:%s"]}\n' "$i" $((28200 + i)); done
   } >"$out/federation/fan.yaml"
   start fan 28183
@@ -197,7 +197,7 @@ fan() {
 faults() {
   local i
   {
-    printf 'cluster: {id: faults}\ndata: %s/faults\nlisten: 127.0.0.1:28184\ncompaction: {enabled: false}\npeers:\n' "$out/federation"
+    printf 'cluster: {id: faults}\ndata: %s/faults\nlisten: 127.0.0.1:28184\ncompaction: {enabled: false}\ncache: {enabled: false}\npeers:\n' "$out/federation"
     for i in 0 1 2; do printf '  - {cluster: peer%s, endpoints: ["127.0.0.1:%s"]}\n' "$i" $((28260 + i)); done
   } >"$out/federation/faults.yaml"
   start faults 28184
