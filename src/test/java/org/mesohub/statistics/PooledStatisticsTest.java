@@ -80,6 +80,23 @@ class PooledStatisticsTest {
   }
 
   @Test
+  void valuesKeepTheirLocalHourWhenClocksChangeByHalfAnHour() {
+    var zone = ZoneId.of("Australia/Lord_Howe");
+    for (String day : List.of("2020-04-04", "2020-10-03")) {
+      for (int step = 0; step < 288; step++) {
+        long time = Observations.micros(day) + step * 10 * Micros.MINUTE;
+        data.add(Observations.STATION, time, "TMPF", "" + Micros.local(time, zone).getHour());
+      }
+    }
+
+    List<StatisticsRow> rows = data.run("var=TMPF&stat=p0,p100&every=hour-of-day&zone=" + zone);
+
+    for (int hour = 0; hour < 24; hour++) {
+      assertThat(rows.get(hour).values()).containsExactly(hour, hour);
+    }
+  }
+
+  @Test
   void anAmountCountsForTheHourThatItEndsAndCoverageIsTheShareOfDays() {
     for (int hour = 1; hour <= 48; hour++) {
       if (hour != 26) {

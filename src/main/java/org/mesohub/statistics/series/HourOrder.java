@@ -1,5 +1,6 @@
 package org.mesohub.statistics.series;
 
+import java.time.LocalTime;
 import java.util.Arrays;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.aggregate.RunBounds;
@@ -37,13 +38,15 @@ final class HourOrder {
       boolean changesClock = Micros.length(day) != Micros.DAY;
       for (int i = row; i < end; i++) {
         long elapsed = (times[i] - shift - day.fromMicros()) / Micros.HOUR;
-        start[i] = day.fromMicros() + elapsed * Micros.HOUR;
         // A time lies beyond its day if clocks were set back across midnight.
-        hour[i] =
-            (byte)
-                (changesClock || elapsed >= HOURS
-                    ? Micros.local(start[i], hours.zone()).getHour()
-                    : elapsed);
+        if (changesClock || elapsed >= HOURS) {
+          LocalTime clock = Micros.local(times[i] - shift, hours.zone()).toLocalTime();
+          hour[i] = (byte) clock.getHour();
+          start[i] = times[i] - shift - clock.toNanoOfDay() / 1_000 % Micros.HOUR;
+        } else {
+          hour[i] = (byte) elapsed;
+          start[i] = day.fromMicros() + elapsed * Micros.HOUR;
+        }
         ends[hour[i]]++;
       }
     }
