@@ -84,6 +84,7 @@ public final class PeerTracker {
   private volatile List<AnnouncedNetwork> announced = List.of();
   private volatile @Nullable Digest transitDigest;
   private final AtomicLong retries = new AtomicLong();
+  private final AtomicLong outagesBypassed = new AtomicLong();
   private final AtomicLong hedged = new AtomicLong();
   private final AtomicLong connects = new AtomicLong();
   private final Hedging hedging = new Hedging();
@@ -484,6 +485,15 @@ public final class PeerTracker {
   public void alive(String address, long nowNanos) {
     connected(address);
     markHealthy(nowNanos);
+  }
+
+  /** Records that a read which could use this peer skipped a cluster by its last known holdings. */
+  public void onOutageBypassed() {
+    outagesBypassed.incrementAndGet();
+  }
+
+  public long outagesBypassed() {
+    return outagesBypassed.get();
   }
 
   /** How often the digest stream has begun, as it does whenever the peer's policies change. */

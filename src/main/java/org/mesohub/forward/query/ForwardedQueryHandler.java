@@ -197,9 +197,15 @@ public record ForwardedQueryHandler(
             });
   }
 
-  /** A hub's plan can recur after a peer reconnects or rebuilds its filter; its tag must not. */
+  /**
+   * A hub's plan can recur after a peer hangs, reconnects or rebuilds its filter; its tag must not.
+   */
   private static String generations(PeerTracker peer) {
-    return peer.connects() + " " + peer.view().digests().stream().map(Digest::generation).toList();
+    return List.of(
+            peer.connects(),
+            peer.outagesBypassed(),
+            peer.view().digests().stream().map(Digest::generation).toList())
+        .toString();
   }
 
   /** A rule also counts for the days of the query that the caller reads elsewhere. */

@@ -97,7 +97,14 @@ public record RoutePlanner(
         .compose(
             own ->
                 workers.executeBlocking(
-                    () -> impact(selection, wanted, peers, own, assumeDown).unaffected(), false));
+                    () -> impact(selection, wanted, peers, own, assumeDown).unaffected(), false))
+        .map(
+            skipped -> {
+              if (!skipped.isEmpty()) {
+                peers.forEach(PeerTracker::onOutageBypassed);
+              }
+              return skipped;
+            });
   }
 
   private OutageImpact impact(
