@@ -23,6 +23,7 @@ import { join } from "node:path";
  * @property {object} openApi the node's document
  * @property {string[]} all the stations
  * @property {string[]} lasting those with all variables and rain that report from the first to the last tenth of the time
+ * @property {Record<string, number>} lastTimes of each station's rows
  * @property {number} from the first day, in milliseconds since 1970
  * @property {number} to the end of the last day
  */
@@ -131,6 +132,7 @@ export async function facts(node) {
     openApi: await (await fetch(`${node}/openapi.json`)).json(),
     all: stations.map(({ id }) => id).sort(),
     lasting,
+    lastTimes: Object.fromEntries(stations.map((one) => [one.id, one.to])),
     from,
     to,
   };
