@@ -22,11 +22,11 @@ import org.mesohub.statistics.index.IndexRequest;
 /**
  * The daily summaries of a node.
  *
- * @param revision the release, since any may change a check or a rule of the summary
+ * @param release of this node, since any may change a check or a rule of the summary
  */
 @Internal(shared = true)
 public record StoredSummaries(
-    StationDirectory directory, StationPreparation listing, String revision)
+    StationDirectory directory, StationPreparation listing, String release)
     implements DaySummaries {
   /** What indices and reports read, then what statistics read in their own default zone. */
   private static final List<Recipe> DEFAULTS =
@@ -46,6 +46,12 @@ public record StoredSummaries(
               DayRecipes.of("", List.of("mean"), "air_temperature"))
           .flatMap(List::stream)
           .toList();
+
+  /** Builds with the same version number may have different rules. */
+  @Override
+  public String revision() {
+    return release + " " + StatisticsRequest.REVISION;
+  }
 
   @Override
   public List<Recipe> defaults() {

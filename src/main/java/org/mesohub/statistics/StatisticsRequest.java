@@ -41,7 +41,8 @@ public final class StatisticsRequest {
   public static final long DAY_MARGIN = 50 * Micros.HOUR;
 
   /** Increase it whenever a release computes other statistics from the same rows. */
-  private static final int REVISION = 6;
+  @Internal(shared = true)
+  public static final int REVISION = 6;
 
   private static final int SECTORS = 16;
   private static final long PERIODS_MAX = 200_000_000;
