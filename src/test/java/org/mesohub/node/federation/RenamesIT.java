@@ -354,6 +354,7 @@ class RenamesIT {
 
   private NodeFixture startWith(String yaml) throws Exception {
     return new NodeFixture(
-        ConfigFile.parse("node", "data: data\nlisten: 127.0.0.1:0\n" + yaml, folder));
+        ConfigFile.parse(
+            "node", "data: " + folder.resolve("data") + "\nlisten: 127.0.0.1:0\n" + yaml, folder));
   }
 }

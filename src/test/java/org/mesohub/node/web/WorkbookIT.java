@@ -38,7 +38,6 @@ import org.mesohub.statistics.index.IndexRequest;
 class WorkbookIT {
   private static final String CONFIG =
       """
-      data: data
       listen: 127.0.0.1:0
       networks:
         descriptions:
@@ -66,7 +65,9 @@ class WorkbookIT {
 
   @BeforeAll
   static void start() throws Exception {
-    node = new NodeFixture(ConfigFile.parse("test", CONFIG, folder));
+    node =
+        new NodeFixture(
+            ConfigFile.parse("test", CONFIG + "data: " + folder.resolve("data"), folder));
     http = new HttpProbe(node.port());
     cli = new Client(node.port(), "ops-token", List.of());
     cli.ok("put - --source days.csv", GAUGE);
