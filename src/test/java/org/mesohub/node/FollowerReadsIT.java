@@ -12,6 +12,8 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -133,9 +135,14 @@ class FollowerReadsIT {
         .contains("2018-03-16");
 
     // The leader learns only with its next poll that they decline.
-    List.of(follower, other).forEach(node -> node.node().cluster().reads.start(() -> false));
+    var declines = new AtomicBoolean(true);
+    for (NodeFixture node : List.of(follower, other)) {
+      var reads = node.node().cluster().reads;
+      var allowed = (BooleanSupplier) part(reads, "allowed");
+      reads.start(() -> !declines.get() && allowed.getAsBoolean());
+    }
     assertCurrent(leader);
-    List.of(follower, other).forEach(node -> node.node().cluster().reads.start(() -> true));
+    declines.set(false);
     assigned.forEach(Runnable::run);
   }
 
@@ -214,7 +221,7 @@ class FollowerReadsIT {
 
   private static long reads(NodeFixture... servers) {
     return Stream.of(servers)
-        .map(node -> ((Retrieval) part(node, "retrieval")).totals())
+        .map(node -> ((Retrieval) part(node.node(), "retrieval")).totals())
         .mapToLong(all -> all.get(ReadProfile.Count.PREPARED) + all.get(ReadProfile.Count.READS))
         .sum();
   }
@@ -224,14 +231,14 @@ class FollowerReadsIT {
   }
 
   private static BusFaults faults(NodeFixture node) {
-    return new BusFaults(((ClusterBus) part(node, "bus")).vertx(), 1);
+    return new BusFaults(((ClusterBus) part(node.node(), "bus")).vertx(), 1);
   }
 
-  private static Object part(NodeFixture node, String name) {
+  private static Object part(Object owner, String name) {
     try {
-      var field = Node.class.getDeclaredField(name);
+      var field = owner.getClass().getDeclaredField(name);
       field.setAccessible(true);
-      return field.get(node.node());
+      return field.get(owner);
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(e);
     }
