@@ -61,6 +61,12 @@ final class Checker implements AutoCloseable {
   private final ScheduledExecutorService thread = Threads.lowPriorityScheduler("mesohub-checks");
   private final Map<StationKey, Checked> results = new ConcurrentHashMap<>();
   private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
+
+  /**
+   * The clusters that a check's survey lacked. Their heartbeats may resume before their responses.
+   */
+  private final Set<String> unlisted = ConcurrentHashMap.newKeySet();
+
   private final AtomicBoolean woken = new AtomicBoolean();
   private volatile Board board = Board.EMPTY;
   private volatile Survey routes = Survey.NONE;
@@ -95,7 +101,8 @@ final class Checker implements AutoCloseable {
   /** Other networks at the peers outdate all checks, and the end of an outage the partial ones. */
   private void outdateSince(Survey before) {
     boolean all = !before.networks(any -> true).equals(routes.networks(any -> true));
-    if (all || !routes.down().containsAll(before.down())) {
+    boolean listedAgain = unlisted.retainAll(peers.unlisted());
+    if (all || listedAgain || !routes.down().containsAll(before.down())) {
       results.replaceAll((key, last) -> all || last.partial() ? last.outdated() : last);
     }
   }
@@ -240,7 +247,8 @@ final class Checker implements AutoCloseable {
       PinnedReads snapshot,
       Map<StationKey, String> unreadable) {
     long now = current.timeMicros();
-    Survey survey = survey(snapshot, now);
+    var lacking = new HashSet<String>();
+    Survey survey = survey(snapshot, now, lacking);
     while (true) {
       List<Status> part =
           current.stations().stream()
@@ -257,6 +265,7 @@ final class Checker implements AutoCloseable {
               one.key(),
               (key, last) -> near.lacks(one) ? next.lacking(near.missing.keySet(), last) : next);
         }
+        unlisted.addAll(lacking);
         return;
       } catch (FailedRead e) {
         if (e.failure() instanceof PeerReads.Incomplete incomplete) {
@@ -268,9 +277,14 @@ final class Checker implements AutoCloseable {
     }
   }
 
-  private Survey survey(PinnedReads snapshot, long nowMicros) {
+  /**
+   * @param lacking receives the clusters that a completed survey lacks
+   */
+  private Survey survey(PinnedReads snapshot, long nowMicros, Set<String> lacking) {
     try {
-      return peers.recentSurvey(snapshot, nowMicros);
+      Survey survey = peers.recentSurvey(snapshot, nowMicros);
+      lacking.addAll(survey.down());
+      return survey;
     } catch (RuntimeException e) {
       LOG.debug("the checks go on without the stations of peers", e);
       return peers.offline();

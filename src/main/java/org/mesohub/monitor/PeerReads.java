@@ -116,6 +116,11 @@ final class PeerReads {
     return new Survey(routes, Map.of(), List.of(), Set.of());
   }
 
+  /** The clusters that the last survey lacked. */
+  Set<String> unlisted() {
+    return last.down();
+  }
+
   /** The peers of the 2018 contract, which cannot list stations. */
   List<String> legacyPeers() {
     return store.federation().peers().stream()

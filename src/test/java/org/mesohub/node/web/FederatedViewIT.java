@@ -226,9 +226,14 @@ class FederatedViewIT {
     assertThat(message()).isEqualTo("unreachable resolved: cluster lab");
     eventually(
         "the neighbours",
-        () ->
-            assertThat(stations("hub", "wait=60").get("FUEN").getString("state"))
-                .isEqualTo("suspect"));
+        () -> {
+          clock.addAndGet(
+              500_000); // a read that fails while the peer starts is retried by the clock
+          var overview = new JsonObject(get("hub", "/overview.json?wait=60"));
+          return assertThat(overview.getJsonArray("stations").getJsonObject(0).getString("state"))
+              .as("%s", overview)
+              .isEqualTo("suspect");
+        });
 
     run("farm", "peer unshare hub agro");
     eventually("no share", () -> assertThat(stations("hub", ALL)).hasSize(13));
