@@ -6,7 +6,7 @@
 
   <groupId>org.mesohub</groupId>
   <artifactId>mesohub</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>jar</packaging>
   <name>Mesohub</name>
   <description>A distributed store for weather observations</description>

@@ -1,4 +1,4 @@
-# A node in a container. From the root of a clone:  docker build -f deploy/docker/Dockerfile -t mesohub -t mesohub:0.3.0 .
+# A node in a container. From the root of a clone:  docker build -f deploy/docker/Dockerfile -t mesohub -t mesohub:0.4.0 .
 # This file has not been built or checked with hadolint.
 FROM maven:3.9-eclipse-temurin-17 AS build
 WORKDIR /src
