@@ -268,7 +268,9 @@ const report = (type, span) => ({
   route: `/report.${type}`,
   most: 1,
   ask(s) {
-    const name = iso(Math.min(range(s).to - 1, s.data.lastTimes[s.stations[0]])).slice(0, span === "year" ? 4 : 7);
+    // A failing station's last rows may have none of the variables of a report.
+    const working = s.data.lastTimes[s.stations[0]] - (s.data.to - s.data.from) / 20;
+    const name = iso(Math.min(range(s).to - 1, working)).slice(0, span === "year" ? 4 : 7);
     const from = Date.parse(name);
     const to = new Date(from).setUTCMonth(new Date(from).getUTCMonth() + (span === "year" ? 12 : 1));
     // Normals need the whole record.
