@@ -160,9 +160,10 @@ public final class ReadWarmup implements AutoCloseable {
     return failed;
   }
 
-  /** The Mesonet API lists all stations. */
+  /** These routes list all stations. */
   private boolean isAffordable(String template) {
-    return !template.startsWith("/v2/") || host.mayListStations.getAsBoolean();
+    return !template.matches("/(v2|edr|report|indices)\\b.*")
+        || host.mayListStations.getAsBoolean();
   }
 
   private void awaitIdle(BooleanSupplier ready) throws InterruptedException {

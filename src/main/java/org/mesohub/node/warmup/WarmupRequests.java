@@ -128,6 +128,7 @@ final class WarmupRequests {
     values.put("station", station);
     values.put("other", station(round + 1));
     values.put("prefix", station.substring(0, station.length() - 1));
+    values.put("month", time(last.startMicros()).substring(0, "yyyy-mm".length()));
     values.put("a", variable(round));
     values.put("b", variables.get((variables.indexOf(first(round)) + 1) % variables.size()).name);
     values.put("value", BigDecimal.valueOf(first(round).highest).toPlainString());
