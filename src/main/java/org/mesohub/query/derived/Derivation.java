@@ -274,16 +274,17 @@ public final class Derivation {
   /** The columns that were read, then the derived ones, then {@link #MARKS}. */
   private ObservationBatch fill(ObservationBatch batch) {
     int rows = batch.rows();
-    double[][] given =
-        values(converts ? inputCells.applyPrecisely(batch) : inputCells.apply(batch));
+
     List<ColumnVector> observed = observedCells.apply(batch).columns();
     var outputs = new DerivedCells[derived.size()];
     Arrays.setAll(outputs, i -> new DerivedCells(derived.get(i), observed.get(i), rows));
     var filled = new int[rows];
     var adjustedCells = new ColumnBuilder(Quality.ADJUSTED, adjusted == null ? 1 : rows);
-    var air = new Air(given);
+    // The marks of adjusted values need the inputs of every row.
+    int[] open = adjusted == null ? unobserved(observed, rows) : IntStream.range(0, rows).toArray();
+    var air = new Air(values(batch, open));
     for (int i = 0; i < outputs.length; i++) {
-      outputs[i].fill(air, filled, 1 << i);
+      outputs[i].fill(air, open, filled, 1 << i);
     }
     for (int row = 0; adjusted != null && row < rows; row++) {
       adjusted.write(batch, row, air.at(row), filled[row], adjustedCells);
@@ -297,20 +298,41 @@ public final class Derivation {
     return batch.withColumns(available);
   }
 
-  /** By input and row; NaN for no value, and for all inputs that are not needed. */
-  private double[][] values(ObservationBatch given) {
-    int rows = given.rows();
-    var none = new double[rows];
+  /** The rows in which some column has no value. */
+  private static int[] unobserved(List<ColumnVector> observed, int rows) {
+    var lacks = new boolean[rows];
+    for (ColumnVector cells : observed) {
+      byte[] states = cells.states();
+      for (int row = 0; row < rows; row++) {
+        lacks[row] |= states[row] < 0;
+      }
+    }
+    int[] picks = SelectionVector.of(lacks, rows);
+    return picks == null ? IntStream.range(0, rows).toArray() : picks;
+  }
+
+  /** By input and picked row; NaN for no value, and for all inputs that are not needed. */
+  private double[][] values(ObservationBatch batch, int[] picks) {
+    var none = new double[picks.length];
     Arrays.fill(none, Double.NaN);
     var all = new double[Input.values().length][];
     Arrays.fill(all, none);
+    if (picks.length == 0) {
+      return all;
+    }
+    ObservationBatch given = converts ? inputCells.applyPrecisely(batch) : inputCells.apply(batch);
     for (int i = 0; i < inputs.size(); i++) {
       ColumnVector stored = given.columns().get(i);
-      var cells = (ColumnVector.Decimals) (checked ? stored : ValueChecks.inRange(stored, rows));
-      double[] values = inputs.get(i) == Input.ELEVATION ? elevations.metres(given) : none.clone();
-      for (int row = 0; row < rows; row++) {
+      var cells =
+          (ColumnVector.Decimals) (checked ? stored : ValueChecks.inRange(stored, given.rows()));
+      double[] recorded = inputs.get(i) == Input.ELEVATION ? elevations.metres(given) : null;
+      var values = new double[picks.length];
+      for (int at = 0; at < picks.length; at++) {
+        int row = picks[at];
         if (cells.states()[row] >= 0) {
-          values[row] = Decimal.toDouble(cells.unscaled()[row], cells.states()[row]);
+          values[at] = Decimal.toDouble(cells.unscaled()[row], cells.states()[row]);
+        } else {
+          values[at] = recorded == null ? Double.NaN : recorded[row];
         }
       }
       all[inputs.get(i).ordinal()] = values;

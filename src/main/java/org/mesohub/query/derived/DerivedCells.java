@@ -36,23 +36,34 @@ final class DerivedCells {
         };
   }
 
-  /** Sets all cells, and a bit of {@code filled} in the rows in which they were derived. */
-  void fill(Air air, int[] filled, int bit) {
-    for (int row = 0; row < filled.length; row++) {
-      filled[row] |= fill(row, air.at(row)) ? bit : 0;
+  /**
+   * Sets all cells, and a bit of {@code filled} in the rows in which they were derived.
+   *
+   * @param open the rows that {@code air} has, ascending; they include those without a value
+   */
+  void fill(Air air, int[] open, int[] filled, int bit) {
+    for (int row = 0, at = 0; row < filled.length; row++) {
+      if (observedStates[row] >= 0) {
+        copy(row);
+        continue;
+      }
+      while (open[at] < row) {
+        at++;
+      }
+      filled[row] |= derive(row, air.at(at)) ? bit : 0;
     }
   }
 
-  /** Sets a cell, and returns whether it was derived. */
-  private boolean fill(int row, Air air) {
-    if (observedStates[row] >= 0) {
-      if (observed instanceof ColumnVector.Texts texts) {
-        cells.text(row, texts.dictionary()[texts.codes()[row]]);
-      } else {
-        cells.decimal(row, ((ColumnVector.Decimals) observed).unscaled()[row], observedStates[row]);
-      }
-      return false;
+  private void copy(int row) {
+    if (observed instanceof ColumnVector.Texts texts) {
+      cells.text(row, texts.dictionary()[texts.codes()[row]]);
+    } else {
+      cells.decimal(row, ((ColumnVector.Decimals) observed).unscaled()[row], observedStates[row]);
     }
+  }
+
+  /** Returns whether the cell has got a value. */
+  private boolean derive(int row, Air air) {
     double value = air.derive(variable);
     if (!Double.isFinite(value) || (possible != null && !possible.contains(value))) {
       if (observedStates[row] == CellState.MISSING) {
