@@ -1,14 +1,16 @@
 package org.mesohub.report;
 
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -18,13 +20,13 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.UnitSymbols;
 import org.mesohub.report.ReportRequest.NoDataException;
-import org.mesohub.statistics.Stage;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.index.IndexColumn;
 import org.mesohub.statistics.index.IndexRequest;
+import org.mesohub.statistics.index.StationIndices;
 
 /**
- * The figures of one report. The stages of {@code mesohub indices} compute all of them; this class
+ * The figures of one report. The code of {@code mesohub indices} computes all of them; this class
  * only selects and compares their results.
  */
 final class ClimateFigures {
@@ -47,8 +49,9 @@ final class ClimateFigures {
   private final List<Figure> recorded;
   private final IndexRequest daily;
   private final List<IndexColumn> columns;
-  private final List<StatisticsRow> statistics;
+  private final StationIndices indices;
   private final List<StatisticsRow> traces;
+  private final Map<String, BitSet> incompleteByBasis = new HashMap<>();
 
   /** The days of the record that have a value, by date. */
   private final NavigableMap<String, Period> record = new TreeMap<>();
@@ -60,9 +63,21 @@ final class ClimateFigures {
 
     private final StatisticsRow row;
 
+    /** By figure; counted on demand. */
+    private int @Nullable [] completeDays;
+
     private Period(String label, StatisticsRow row) {
       this.label = label;
       this.row = row;
+    }
+
+    private boolean hasValue() {
+      for (double value : row.values()) {
+        if (!Double.isNaN(value)) {
+          return true;
+        }
+      }
+      return false;
     }
 
     double value(Figure figure) {
@@ -119,8 +134,21 @@ final class ClimateFigures {
     }
 
     int completeDays(Figure figure) {
-      int index = position(figure);
-      return (int) days(figure).stream().filter(day -> !daily.isIncomplete(day.row, index)).count();
+      if (completeDays == null) {
+        completeDays = countCompleteDays();
+      }
+      return completeDays[position(figure)];
+    }
+
+    private int[] countCompleteDays() {
+      var counts = new int[figures.size()];
+      for (Period day : record.subMap(label, label + "~").values()) {
+        BitSet incomplete = incompleteByBasis.computeIfAbsent(day.row.basis(), daily::incomplete);
+        for (int i = 0; i < counts.length; i++) {
+          counts[i] += Double.isNaN(day.row.values()[i]) || incomplete.get(i) ? 0 : 1;
+        }
+      }
+      return counts;
     }
 
     boolean isIncomplete(Figure figure) {
@@ -161,19 +189,22 @@ final class ClimateFigures {
    */
   ClimateFigures(ReportRequest request, StationKey station, List<StatisticsRow> statistics) {
     this.request = request;
-    this.statistics = statistics;
+    if (statistics.isEmpty()) {
+      throw new NoDataException(
+          "station: %s has no temperature, precipitation or wind; use 'mesohub stats' for other variables"
+              .formatted(station));
+    }
     this.figures = request.figures();
-    this.zone = statistics.isEmpty() ? ZoneOffset.UTC : ZoneId.of(statistics.get(0).zone());
+    this.zone = ZoneId.of(statistics.get(0).zone());
     int trace = request.tracePosition();
     this.traces = statistics.stream().filter(row -> row.values()[trace] == 1).toList();
     this.daily = request.ofRecord("day");
     this.columns = daily.columns();
-    compute(daily).stream()
-        .filter(day -> figures.stream().anyMatch(one -> !Double.isNaN(day.value(one))))
-        .forEach(day -> record.put(day.label, day));
-
     String period = request.period(zone);
-    requireOverlap(station, period);
+    requireOverlap(station, period, statistics);
+
+    this.indices = new StationIndices(daily, statistics);
+    compute(daily).stream().filter(Period::hasValue).forEach(day -> record.put(day.label, day));
     this.whole = toDate(period, request.basePeriod());
     this.recorded =
         figures.stream()
@@ -190,15 +221,10 @@ final class ClimateFigures {
   }
 
   /** A gap within the record has a report; a period outside it is more likely a mistake. */
-  private void requireOverlap(StationKey station, String period) {
-    List<String> dates = statistics.stream().map(StatisticsRow::period).toList();
-    if (dates.isEmpty()) {
-      throw new NoDataException(
-          "station: %s has no temperature, precipitation or wind; use 'mesohub stats' for other variables"
-              .formatted(station));
-    }
-    String first = Collections.min(dates);
-    String last = Collections.max(dates);
+  private void requireOverlap(StationKey station, String period, List<StatisticsRow> statistics) {
+    Comparator<StatisticsRow> byTime = Comparator.comparingLong(row -> row.range().fromMicros());
+    String first = Collections.min(statistics, byTime).period();
+    String last = Collections.max(statistics, byTime).period();
     if (last.compareTo(period) < 0 || first.compareTo(period + "~") > 0) {
       throw new NoDataException(
           "%s: station %s has no values in %s; its record is from %s to %s"
@@ -210,14 +236,8 @@ final class ClimateFigures {
     return positions.computeIfAbsent(figure, figures::indexOf);
   }
 
-  private List<Period> compute(IndexRequest indices) {
-    Stage stage = indices.stage(List.of());
-    var periods = new ArrayList<Period>();
-    // An empty list ends the input.
-    for (List<StatisticsRow> input : List.of(statistics, List.<StatisticsRow>of())) {
-      stage.add(input).forEachRemaining(row -> periods.add(new Period(row.period(), row)));
-    }
-    return periods;
+  private List<Period> compute(IndexRequest periods) {
+    return indices.rows(periods).stream().map(row -> new Period(row.period(), row)).toList();
   }
 
   /** A month or year up to its last finished day. Throws {@link NoDataException} without one. */

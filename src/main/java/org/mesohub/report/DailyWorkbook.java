@@ -142,7 +142,7 @@ public final class DailyWorkbook {
       format = "\\T";
       marks.add("trace");
     }
-    if (request.isIncomplete(day, figure)) {
+    if (request.incomplete(day.basis()).get(figure)) {
       format += "\\*";
       marks.add("incomplete");
     }

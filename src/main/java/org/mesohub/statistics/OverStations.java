@@ -123,18 +123,42 @@ public final class OverStations implements Stage {
 
   @Override
   public Iterator<StatisticsRow> add(List<StatisticsRow> rows) {
-    for (StatisticsRow row : rows) {
-      if (hasValue(row)) {
-        var key = new Series(byNetwork ? row.station().network() : "", row.variable(), row.unit());
-        Map<Object, Group> own = series.computeIfAbsent(key, absent -> new HashMap<>());
-        groups -= own.size();
-        // Stations in different zones share their hours, but have days of their own.
-        own.computeIfAbsent(byInstant ? row.range() : row.period(), absent -> new Group(row))
-            .add(row);
-        groups += own.size();
+    for (int from = 0, to; from < rows.size(); from = to) {
+      to = from + 1;
+      while (to < rows.size() && isOneSeries(rows.get(from), rows.get(to))) {
+        to++;
       }
+      addSeries(rows.subList(from, to));
     }
     return rows.isEmpty() ? result() : Collections.emptyIterator();
+  }
+
+  private static boolean isOneSeries(StatisticsRow a, StatisticsRow b) {
+    return a.station().network().equals(b.station().network())
+        && a.variable().equals(b.variable())
+        && a.unit().equals(b.unit());
+  }
+
+  private void addSeries(List<StatisticsRow> rows) {
+    Map<Object, Group> own = null;
+    for (StatisticsRow row : rows) {
+      if (!hasValue(row)) {
+        continue;
+      }
+      if (own == null) {
+        var key = new Series(byNetwork ? row.station().network() : "", row.variable(), row.unit());
+        own = series.computeIfAbsent(key, absent -> new HashMap<>());
+      }
+      // Stations in different zones share their hours, but have days of their own.
+      Object period = byInstant ? row.range() : row.period();
+      Group group = own.get(period);
+      if (group == null) {
+        group = new Group(row);
+        own.put(period, group);
+        groups++;
+      }
+      group.add(row);
+    }
   }
 
   private boolean hasValue(StatisticsRow row) {

@@ -4,6 +4,7 @@ import static org.mesohub.statistics.StatisticsRequest.refuse;
 
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +31,6 @@ import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsOption;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
-import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Subject;
 import org.mesohub.statistics.Timing;
 import org.mesohub.statistics.Workers;
@@ -396,12 +396,16 @@ public final class IndexRequest {
         roundBytes);
   }
 
-  /**
-   * Whether incomplete days of the element of an index, given by position, count in a result row.
-   */
-  public boolean isIncomplete(StatisticsRow row, int index) {
-    return row.basis().contains("incomplete")
-        && List.of(row.basis().split(" ", -1)).contains(indices.get(index).element().incomplete());
+  /** The positions of the indices in which incomplete days count, by the basis of a result row. */
+  public BitSet incomplete(String basis) {
+    var positions = new BitSet();
+    if (basis.contains("incomplete")) {
+      List<String> words = List.of(basis.split(" ", -1));
+      for (int i = 0; i < indices.size(); i++) {
+        positions.set(i, words.contains(indices.get(i).element().incomplete()));
+      }
+    }
+    return positions;
   }
 
   /** The columns of the rows of the {@link #stage}. */

@@ -19,6 +19,8 @@ final class IndexSeries {
   private final Index index;
   private final IndexRequest request;
   private final Operation operation;
+  private final boolean converts;
+  private final boolean mayHaveNormals;
 
   /** The complete days, of which normals are made. */
   private final Operation.Input input;
@@ -39,10 +41,17 @@ final class IndexSeries {
     this.request = days.request;
     this.operation = index.operation();
     Element element = index.element();
+    DisplayUnits units = request.unitSystem;
+    this.converts =
+        operation.result == Operation.Result.VALUE
+            && (units.isEnglish() || !element.unitIn(units).equals(element.unit()));
     Criterion criterion = index.criterion();
     Daily complete = element.of(days);
     Daily hits = Criterion.hits(criterion, element, days, operation == Operation.PERCENT, false);
     this.station = days;
+    // Up to two years' periods may reach into the record from outside.
+    this.mayHaveNormals =
+        BasePeriod.suffices(complete.span.length() / 365 + 3, request.base.years());
     this.input = new Operation.Input(index, complete, hits, request.isYearly, isSouthern);
     if (!takesBounds(complete)) {
       this.counted = input;
@@ -86,10 +95,10 @@ final class IndexSeries {
   /** The basis of the incomplete days that its value of a period is made of. */
   long incompleteMarks(Span period) {
     Span days = operation.reach(counted, period);
-    long marks =
-        counted.longAmounts(days).stream()
-            .mapToLong(Daily.LongAmount::marks)
-            .reduce(0, (a, b) -> a | b);
+    long marks = 0;
+    for (Daily.LongAmount one : counted.longAmounts(days)) {
+      marks |= one.marks();
+    }
     for (int day = days.from(); day < days.to(); day++) {
       marks |= present.has(day) && !element().has(day) ? counted.values().marks(day) : 0;
     }
@@ -149,11 +158,8 @@ final class IndexSeries {
   }
 
   private double shown(double value) {
-    Element element = index.element();
-    DisplayUnits units = request.unitSystem;
-    boolean converts = units.isEnglish() || !element.unitIn(units).equals(element.unit());
-    return converts && operation.result == Operation.Result.VALUE
-        ? Element.converted(element.convert(value, units))
+    return converts
+        ? Element.converted(index.element().convert(value, request.unitSystem))
         : Digits.round(value);
   }
 
@@ -162,6 +168,9 @@ final class IndexSeries {
    * index is averaged over the years, and so has no normal for more than one.
    */
   double normal(Span period) {
+    if (!mayHaveNormals) {
+      return Double.NaN;
+    }
     boolean isMean = operation == Operation.MEAN && index.criterion() == null;
     if (!isMean && operation != Operation.SUM && operation != Operation.COUNT) {
       return period.length() > 366 ? Double.NaN : shown(ofYears(period));

@@ -57,6 +57,24 @@ final class StationDays {
     this.periods = periods;
   }
 
+  /** These days for another range and other periods, with the elements that remain valid. */
+  StationDays under(IndexRequest other) {
+    if (other.equals(request)) {
+      return this;
+    }
+    var days = new StationDays(key, other, timeline, other.timing.in(periods.zone()));
+    days.tracks.addAll(tracks);
+    days.first = first;
+    days.last = last;
+    // The range decides which sensor counts, and the base period decides the percentiles.
+    if (tracks.stream().allMatch(one -> isInRange(one) == days.isInRange(one))
+        && other.indices.stream().noneMatch(Index::needsBase)) {
+      days.computed.putAll(computed);
+      days.words.addAll(words);
+    }
+    return days;
+  }
+
   /** Rows come series by series. That of a day in progress is left out. */
   void add(StatisticsRow row) {
     if (row.range().toMicros() > request.nowMicros) {

@@ -206,6 +206,18 @@ final class DailySummary {
       this.range = range;
     }
 
+    /**
+     * The tally that is all that {@link DailySummary#add} changes for further values strictly
+     * within this day, unless their table time is 00 UTC; null if it does more.
+     */
+    @Nullable DayTally plainTally(int position) {
+      Source source = sources.get(position);
+      DayTally tally = timed[position];
+      boolean isPlain =
+          source.interval <= Micros.HOUR && (!source.lacksPeriod() || subject.isGust());
+      return isPlain && tally != null && tally.hasClockTimes ? tally : null;
+    }
+
     private DayTally tally(@Nullable DayTally[] all, int source, boolean byHour) {
       DayTally tally = all[source];
       if (tally == null) {
@@ -386,14 +398,14 @@ final class DailySummary {
             ? new Value(last.value(sign), range.toMicros() - Micros.MINUTE, 0, 1L << source)
             : Value.NONE;
       }
-      Gaps gaps = DayTally.gaps(List.of(tally));
+      Gaps gaps = tally.gaps();
       long cadence =
           requestedCadence > 0
               ? requestedCadence
               : ReportTimes.cadence(
                   sources.get(source).interval,
                   periods.recordedInterval(tally.last),
-                  gaps.cadence(DayTally.gaps(around(source)).cadence()));
+                  gaps.cadence(() -> DayTally.gaps(around(source)).cadence()));
       double coverage =
           ValueSeries.coverage(periods, range, tally.first, tally.last, gaps, cadence);
       if (sign != 0
@@ -409,6 +421,9 @@ final class DailySummary {
     }
 
     private Value ofReports(int source, int sign) {
+      if (!sources.get(source).isLongExtreme()) {
+        return Value.NONE;
+      }
       Value best = Value.NONE;
       long covered = 0;
       long end = Long.MIN_VALUE;

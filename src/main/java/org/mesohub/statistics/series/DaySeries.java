@@ -84,21 +84,31 @@ final class DaySeries implements Series {
     boolean isDaily = input.sources.get(source).isDaily();
     DaySet days = input.isRecording ? recorded.get(source) : null;
     hasMixedUnits |= days != null && input.cells.get(source).hasOtherUnit(unit, from, to);
+    long[] tableTimes = input.dates.times();
+    DailySummary.LocalDay day = null;
+    DayTally open = null;
     for (int row = from; row < to; row++) {
       if (cells.isPresent(row)) {
         if (days != null) {
           days.add(times[row]);
         }
-        double value = QuantityCells.value(cells, row);
+        double stored = QuantityCells.value(cells, row);
+        double value = conversion.apply(trace != null && trace.matches(stored) ? 0 : stored);
         long time = isDaily ? input.dates.summaryTime(row, times[row], periods) : times[row];
-        DailySummary.LocalDay day =
-            summary.add(
-                source,
-                time,
-                input.dates.times()[row],
-                input.dates.isStated(row) || (isDaily && endsOwnDay(time, row)),
-                conversion.apply(trace != null && trace.matches(value) ? 0 : value));
-        day.isDerived |= ValueInput.hasDerived(input.marks, input.daily.variable(), row, row + 1);
+        if (day != null
+            && open != null
+            && time > day.range.fromMicros()
+            && time < day.range.toMicros()
+            && tableTimes[row] % Micros.DAY != 0) {
+          open.add(time, value);
+        } else {
+          boolean isSummary = input.dates.isStated(row) || (isDaily && endsOwnDay(time, row));
+          day = summary.add(source, time, tableTimes[row], isSummary, value);
+          open = day.plainTally(source);
+        }
+        if (input.marks != null) {
+          day.isDerived |= ValueInput.hasDerived(input.marks, input.daily.variable(), row, row + 1);
+        }
       }
     }
   }

@@ -22,6 +22,11 @@ final class DayTally {
   private final Gaps gaps = new Gaps();
   private long @Nullable [] drained;
 
+  /** The last gaps, which are equal and not yet in {@link #gaps}. */
+  private long step;
+
+  private int steps;
+
   /** The negated low and the high of the day, and then of each hour if they are needed. */
   private final double[] peaks;
 
@@ -37,20 +42,47 @@ final class DayTally {
     if (count++ == 0) {
       first = time;
     } else {
-      gaps.add(time - last, 1);
+      if (time - last != step) {
+        endSteps();
+        step = time - last;
+      }
+      steps++;
     }
     last = time;
     sum += value;
-    for (int side = 0; side < 2; side++) {
-      double signed = side == 0 ? -value : value;
-      if (signed > peaks[side]) {
-        peaks[side] = signed;
-        peakTimes[side] = time;
-      }
-      if (peaks.length > 2) {
-        peaks[hour(time) + side] = Math.max(peaks[hour(time) + side], signed);
-      }
+    addPeak(0, time, -value);
+    addPeak(1, time, value);
+  }
+
+  private void addPeak(int side, long time, double signed) {
+    if (signed > peaks[side]) {
+      peaks[side] = signed;
+      peakTimes[side] = time;
     }
+    if (peaks.length > 2) {
+      int at = hour(time) + side;
+      peaks[at] = Math.max(peaks[at], signed);
+    }
+  }
+
+  private void endSteps() {
+    if (steps > 0) {
+      gaps.add(step, steps);
+      steps = 0;
+    }
+  }
+
+  private long[] pairs() {
+    if (drained == null) {
+      endSteps();
+      drained = gaps.drain();
+    }
+    return drained;
+  }
+
+  /** The gaps between its values, once it has all of them. Not to be changed. */
+  Gaps gaps() {
+    return new Gaps(pairs());
   }
 
   private int hour(long time) {
@@ -80,8 +112,7 @@ final class DayTally {
     var all = new Gaps();
     DayTally before = null;
     for (DayTally day : days) {
-      long[] pairs = day.drained == null ? day.gaps.drain() : day.drained;
-      day.drained = pairs;
+      long[] pairs = day.pairs();
       for (int at = 0; at < pairs.length; at += 2) {
         all.add(pairs[at], pairs[at + 1]);
       }

@@ -1,6 +1,7 @@
 package org.mesohub.statistics.time;
 
 import java.util.Arrays;
+import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 import org.mesohub.Internal;
 
@@ -15,6 +16,9 @@ public final class Gaps {
 
   /** Gaps of any length from which a period has a reporting interval of its own. */
   private static final int MANY = 20;
+
+  /** The longest interval that a period has whatever its series does, and the longest burst. */
+  private static final long OWN_MAX = 3 * Micros.HOUR;
 
   /** Pairs of a gap and its count. */
   private long[] pairs;
@@ -79,13 +83,23 @@ public final class Gaps {
     return estimate(2, Micros.DAY, daily ? Micros.DAY : Micros.HOUR);
   }
 
+  /**
+   * As {@link #cadence(long)}, where that of the series is costly: a steady period does not need
+   * it.
+   */
+  public long cadence(LongSupplier ofSeries) {
+    boolean isSteady =
+        size == 2 && pairs[1] >= REGULAR && pairs[0] <= OWN_MAX && pairs[0] * pairs[1] >= OWN_MAX;
+    return isSteady ? pairs[0] : cadence(ofSeries.getAsLong());
+  }
+
   /** That of one period, because stations change theirs over the years. */
   public long cadence(long ofSeries) {
-    long own = estimate(1, Math.max(ofSeries, 3 * Micros.HOUR), ofSeries);
+    long own = estimate(1, Math.max(ofSeries, OWN_MAX), ofSeries);
     if (own == ofSeries) {
       return own;
     }
-    boolean isBurst = own < ofSeries && sum(gap -> gap) < Math.min(ofSeries, 3 * Micros.HOUR);
+    boolean isBurst = own < ofSeries && sum(gap -> gap) < Math.min(ofSeries, OWN_MAX);
     return !isBurst && (near(own) >= REGULAR || sum(gap -> 1) >= MANY) ? own : ofSeries;
   }
 

@@ -1,0 +1,40 @@
+package org.mesohub.statistics.index;
+
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import org.mesohub.Internal;
+import org.mesohub.query.StationTimeline;
+import org.mesohub.statistics.StatisticsRow;
+
+/**
+ * Computes the same indices of one station for several ranges and periods. The days are collected
+ * once, and so are their elements. Not thread-safe.
+ */
+@Internal(shared = true)
+public final class StationIndices {
+  private final StationDays days;
+
+  /**
+   * @param statistics the result of {@link IndexRequest#statistics}; not empty
+   */
+  public StationIndices(IndexRequest request, List<StatisticsRow> statistics) {
+    StatisticsRow first = statistics.get(0);
+    days =
+        new StationDays(
+            first.station(),
+            request,
+            StationTimeline.NONE,
+            request.timing.in(ZoneId.of(first.zone())));
+    statistics.forEach(days::add);
+  }
+
+  /**
+   * @param request differs from the first only in its range, periods and normals
+   */
+  public List<StatisticsRow> rows(IndexRequest request) {
+    var rows = new ArrayList<StatisticsRow>();
+    new IndexRows(days.under(request)).forEachRemaining(rows::add);
+    return rows;
+  }
+}
