@@ -6,6 +6,7 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.observation.Column;
 import org.mesohub.statistics.time.Micros;
 
 class DailySummaryTest {
@@ -84,6 +86,41 @@ class DailySummaryTest {
     assertThat(heating.basis()).isEqualTo("incomplete");
     assertThat(row("var=air_temperature&stat=hdd&base=10&min-coverage=0" + MARCH).values())
         .containsExactly(164);
+  }
+
+  @Test
+  void runsOfRowsGiveTheDaysOfSingleRows() {
+    var random = new Random(1);
+    var data = new Observations();
+    var columns =
+        List.of(
+            Column.decimal("air_temperature", 0, "Cel"),
+            Column.decimal("air_temperature_maximum", 3_600, "Cel"),
+            Column.decimal("air_temperature_minimum", 0, "Cel"),
+            Column.decimal("wind_speed", 600, "m/s"),
+            Column.decimal("wind_speed_of_gust", 0, "m/s"));
+    long time = Observations.micros("2020-02-20T00:00:00Z");
+    for (int row = 0, minutes = 60; row < 2_000; row++) {
+      minutes = random.nextInt(50) == 0 ? List.of(10, 30, 60, 180).get(random.nextInt(4)) : minutes;
+      long step = minutes * 60_000_000L;
+      time += step - time % step;
+      for (Column column : columns) {
+        if (random.nextInt(30) > 0) {
+          data.rows.add(
+              new Observations.Row(
+                  Observations.STATION, time, Map.of(column, "" + random.nextInt(400) / 10.0)));
+        }
+      }
+    }
+    for (String zone : List.of("UTC", "America/Denver", "Asia/Kolkata")) {
+      String query =
+          "var=daily_temperature,wind_speed.mean,wind_speed_of_gust.max&stat=min,max,mean,max_time&min-coverage=0&zone="
+              + zone;
+      data.batchRows = 1;
+      List<String> single = data.lines(query);
+      data.batchRows = 500;
+      assertThat(data.lines(query)).hasSizeGreaterThan(100).isEqualTo(single);
+    }
   }
 
   @ParameterizedTest

@@ -1,0 +1,37 @@
+package org.mesohub.node.warmup;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.mesohub.observation.Column;
+import org.mesohub.statistics.Aggregation;
+import org.mesohub.statistics.HeapWorkspace;
+import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.web.statistics.StatisticsParams;
+
+class WarmupRequestsTest {
+  @Test
+  void noRequestOfAllStationsAsksForTheSummariesOfASampledVariable() {
+    assertThat(readsSummaries("/stats.csv?var={a}&stat=mean&every=month")).isTrue();
+    assertThat(WarmupRequests.TEMPLATES)
+        .filteredOn(
+            line -> line.matches("/stats.*var=\\{a}.*") && !line.matches(".*(station|where)=.*"))
+        .isNotEmpty()
+        .noneMatch(WarmupRequestsTest::readsSummaries);
+  }
+
+  private static boolean readsSummaries(String template) {
+    String query =
+        template
+            .substring(template.indexOf('?') + 1)
+            .replace("{a}", "relative_humidity")
+            .replaceAll("&(from|to)=[^&]*", "");
+    var request = new StatisticsRequest(StatisticsParams.options(StatisticsParams.parse(query)), 0);
+    var columns = List.of(Column.decimal("relative_humidity", 0, "%"));
+    return !new Aggregation(request, columns, List.of(), new HeapWorkspace())
+        .summaries()
+        .recipes(request.query())
+        .isEmpty();
+  }
+}
