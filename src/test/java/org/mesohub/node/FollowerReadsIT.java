@@ -12,14 +12,17 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.api.Right;
 import org.mesohub.bus.BusFaults;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.node.access.Client;
@@ -66,6 +69,8 @@ class FollowerReadsIT {
     aPartitionedClusterRefuses();
     aClusterWithPeersReadsAtTheLeader();
     aLaggingFollowerRefusesARevokedToken();
+    aBusyLeaderAppliesItsOwnTokens();
+    aBusyLeaderAppliesItsOwnRateLimit();
   }
 
   private void start() throws Exception {
@@ -121,11 +126,15 @@ class FollowerReadsIT {
     assertThat(get(follower, "/overview.csv")).contains(",A,");
   }
 
-  private void aBusyLeaderDelegates() throws Exception {
+  private void occupyLeader() throws Exception {
     eventually(
         "a follower that takes reads",
         () -> assertThat(leader.node().cluster().reads.assign(assigned::add)).isNotNull());
     assigned.remove(assigned.size() - 1).run();
+  }
+
+  private void aBusyLeaderDelegates() throws Exception {
+    occupyLeader();
     put();
     assertThat(servedBy(() -> leader.rows(ALL), follower, other)).hasSize(rows);
     assertThat(servedBy(() -> get(leader, TABLE), follower, other)).hasLineCount(rows);
@@ -189,6 +198,50 @@ class FollowerReadsIT {
     admin.ok("token revoke guest");
     read.get().expect(401);
     fromLeader.heal();
+  }
+
+  private void aBusyLeaderAppliesItsOwnTokens() throws Exception {
+    var lenient = new NodeConfig.Access(true, 600, 100, List.of());
+    for (NodeFixture node : List.of(follower, other)) {
+      reload(node, lenient, token("same"), token("narrowed"), token("removed"));
+    }
+    reload(leader, NodeConfig.Access.DEFAULT, token("same"), token("narrowed", "2"));
+    occupyLeader();
+    var http = new HttpProbe(leader.port());
+    String latest = "/v2/stations/latest?stid=A";
+    for (String path : List.of(TABLE, latest)) {
+      Function<String, HttpProbe.Reply> read =
+          name ->
+              http.get(path, "authorization", "Bearer secret-" + name, "cache-control", "no-cache");
+      assertThat(servedBy(() -> read.apply("same"), follower, other).text()).contains("2018-03-16");
+      assertThat(read.apply("narrowed").text()).doesNotContain("2018-03-16", "leader");
+      read.apply("removed").expect(401);
+      http.get(path).expect(401);
+    }
+    servedBy(() -> get(leader, latest + "&token=secret-same"), follower, other);
+    assertThat(get(leader, latest + "&apikey=secret-same")).contains("2018-03-16");
+    assertThat(http.get(latest + "&token=secret-narrowed").text()).doesNotContain("2018-03-16");
+    http.get(latest + "&token=secret-removed").expect(401);
+    // The route ignores the first of these.
+    http.get(TABLE + "&TOKEN=secret-same&token=secret-removed").expect(401);
+  }
+
+  private void aBusyLeaderAppliesItsOwnRateLimit() {
+    reload(leader, new NodeConfig.Access(true, 1, 1, List.of()));
+    assertThat(get(leader, TABLE)).hasLineCount(rows);
+    new HttpProbe(leader.port()).get(TABLE).expect(429);
+    assertThatThrownBy(() -> leader.rows(ALL))
+        .hasFieldOrPropertyWithValue("status", GrpcStatus.RESOURCE_EXHAUSTED);
+  }
+
+  private static NodeConfig.Token token(String name, String... networks) {
+    return new NodeConfig.Token(name, "secret-" + name, Set.of(Right.READ), Set.of(networks));
+  }
+
+  private static void reload(
+      NodeFixture member, NodeConfig.Access access, NodeConfig.Token... tokens) {
+    Node node = member.node();
+    node.reload(node.config().toBuilder().access(access).tokens(List.of(tokens)).build());
   }
 
   private void put() throws Exception {

@@ -46,6 +46,9 @@ public final class ProxyHeaders {
   /** From a proxy or a follower that must not publish a node without tokens. */
   @Internal public static final String REQUIRE_TOKENS = "mesohub-require-tokens";
 
+  /** The {@link Principal#credential} with which the leader admitted a delegated HTTP read. */
+  public static final String CREDENTIAL = "mesohub-credential";
+
   /** Trailer with the leader's public address. */
   public static final String LEADER = "mesohub-leader";
 

@@ -13,7 +13,9 @@ import java.time.Duration;
 import java.util.Set;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Refusal;
+import org.mesohub.grpc.HttpAccess;
 import org.mesohub.grpc.PortGuard;
+import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.RelayOptions;
 import org.mesohub.grpc.call.PauseSafeRequest;
@@ -55,19 +57,22 @@ public record HttpLeaderProxy(
     }
   }
 
-  /** Serves the read here if the follower fails, or denies it: it may lack a configured token. */
+  /** Serves the read here if the follower fails, or its settings grant other access. */
   private void delegate(HttpServerRequest request, Member follower, Runnable serve) {
+    Principal reader;
     LeaderProxyClient.Window window;
     try {
+      reader = new HttpAccess(principals).presumedReader(request);
+      ReadRouter.requireDelegable(reader);
       window = client.reserve(request, ProxyHeaders.host(request));
-    } catch (ApiException e) {
-      serve.run();
+    } catch (ApiException | IllegalArgumentException e) {
+      serve.run(); // which reports and audits a refusal
       return;
     }
     request.pause();
     client
         .open(follower, window, request.method(), request.uri())
-        .compose(out -> send(request, out))
+        .compose(out -> send(request, out.putHeader(ProxyHeaders.CREDENTIAL, reader.credential())))
         .onComplete(
             reply -> {
               int status = reply.succeeded() ? reply.result().statusCode() : 503;

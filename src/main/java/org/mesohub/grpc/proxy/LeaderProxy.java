@@ -123,6 +123,7 @@ public final class LeaderProxy {
   private void delegate(PeekedRequest read, LeaderMethod call, Member follower) {
     try {
       Principal principal = authenticator.admitCall(read.path(), read.headers(), call.right());
+      ReadRouter.requireDelegable(principal);
       var window = client.reserve(read, ProxyHeaders.caller(read, principal));
       new ProxiedCall(this, read, call, principal, window, null).startAt(follower);
     } catch (ApiException e) {

@@ -5,8 +5,10 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import org.mesohub.api.ApiException;
 import org.mesohub.grpc.Leadership;
 import org.mesohub.grpc.PortGuard;
+import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.SharedReads;
 import org.mesohub.grpc.call.BarrierMark;
 import org.mesohub.grpc.call.ProxyHeaders;
@@ -50,6 +52,13 @@ public record ReadRouter(Leadership leadership, PortGuard guard) {
       serve.run();
     } else {
       delegate.accept(follower);
+    }
+  }
+
+  /** Fails for an anonymous reader, to whom this node's own rate limit and policies apply. */
+  static void requireDelegable(Principal reader) {
+    if (reader.scope().publicOnly()) {
+      throw ApiException.unavailable("an anonymous read is not delegated");
     }
   }
 
