@@ -15,8 +15,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.cache.Memcached;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.RecoveryRig;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StatusRequest;
@@ -34,6 +36,7 @@ class ForwardedCacheIT {
       "/erddap/tabledap/observations.csv?station,time,air_temperature";
   private static final List<Question> QUESTIONS = new ArrayList<>();
   private static Organisations all;
+  @TempDir static Path data;
 
   /**
    * @param ask takes whether the cache may be used
@@ -41,8 +44,8 @@ class ForwardedCacheIT {
   private record Question(String at, String name, Function<Boolean, String> ask) {}
 
   @BeforeAll
-  static void start(@TempDir Path folder) throws Exception {
-    all = new Organisations(folder);
+  static void start() throws Exception {
+    all = new Organisations(data);
     for (String name : List.of("lab", "hub", "farm")) {
       all.start(name);
     }
@@ -53,22 +56,25 @@ class ForwardedCacheIT {
     all.partners("hub", "", "farm", "");
     all.run("lab", "peer share hub valley soil --allow forward");
     eventually("granted", () -> all.run("hub", "peer share farm valley soil"));
-    for (String at : READERS) {
-      var http = new HttpProbe(all.node(at).port());
-      QUESTIONS.add(new Question(at, "rows", cached -> rows(at, cached)));
-      for (String url : List.of(STATS, TABLE)) {
-        QUESTIONS.add(
-            new Question(
-                at, url, cached -> http.get(url, "cache-control", control(cached)).text()));
-      }
-      QUESTIONS.add(
-          new Question(
-              at,
-              STATS_COMMAND,
-              cached ->
-                  all.attempt(at, (STATS_COMMAND + (cached ? "" : " --no-cache")).split(" "))
-                      .toString()));
+    READERS.forEach(at -> QUESTIONS.addAll(questions(at)));
+  }
+
+  private static List<Question> questions(String at) {
+    var questions = new ArrayList<Question>();
+    var http = new HttpProbe(all.node(at).port());
+    questions.add(new Question(at, "rows", cached -> rows(at, cached)));
+    for (String url : List.of(STATS, TABLE)) {
+      questions.add(
+          new Question(at, url, cached -> http.get(url, "cache-control", control(cached)).text()));
     }
+    questions.add(
+        new Question(
+            at,
+            STATS_COMMAND,
+            cached ->
+                all.attempt(at, (STATS_COMMAND + (cached ? "" : " --no-cache")).split(" "))
+                    .toString()));
+    return questions;
   }
 
   @AfterAll
@@ -95,9 +101,13 @@ class ForwardedCacheIT {
         .toString();
   }
 
-  /** Repeats each question until it is a cache hit that has all networks. */
   private static void awaitHits() throws InterruptedException {
-    for (Question question : QUESTIONS) {
+    awaitHits(QUESTIONS);
+  }
+
+  /** Repeats each question until it is a cache hit that has all networks. */
+  private static void awaitHits(List<Question> questions) throws InterruptedException {
+    for (Question question : questions) {
       NodeFixture node = all.node(question.at);
       eventually(
           question.toString(),
@@ -154,12 +164,17 @@ class ForwardedCacheIT {
   }
 
   @Test
-  void a_limited_token_shares_no_result_with_another() throws Exception {
-    NodeFixture desk = all.start("desk");
-    all.partners("desk", "", "lab", "");
+  void a_restricted_reader_shares_no_result_with_a_full_one() throws Exception {
+    String admin = "secret-of-ops";
+    NodeFixture desk =
+        all.start(
+            "desk",
+            "security: {anonymous: [read], rateLimit: {burst: 10000}, tokens: [",
+            "{principal: ops, token: " + admin + ", rights: [read, admin]}]}");
+    String invitation = all.run("lab", "peer invite desk --share soil").strip();
+    all.run("desk", "peer join " + invitation + " --proxy none --token " + admin);
     try {
-      all.run("lab", "peer share desk valley soil");
-      String admin = all.run("desk", "token create ops --rights read,admin").strip();
+      all.run("lab", "peer share desk valley --allow anonymous");
       String limited =
           all.run("desk", "token create guest --rights read --network valley@lab --token " + admin)
               .strip();
@@ -171,27 +186,107 @@ class ForwardedCacheIT {
               token -> http.get(STATS, "authorization", "Bearer " + token).text(),
               token -> http.get(TABLE + ",network", "authorization", "Bearer " + token).text());
       for (Function<String, String> read : reads) {
-        eventually("shared", () -> assertThat(read.apply(admin)).contains("SOIL", "valley"));
-        var limitedResults = new ArrayList<String>();
-        var fullResults = new ArrayList<String>();
         eventually(
-            "a hit for each token",
+            "a hit of the full reader",
             () -> {
               long before = hits(desk, admin);
-              limitedResults.add(read.apply(limited));
-              long between = hits(desk, admin);
-              fullResults.add(read.apply(admin));
-              assertThat(between).isGreaterThan(before);
-              return assertThat(hits(desk, admin)).isGreaterThan(between);
+              assertThat(read.apply(admin)).contains("SOIL", "valley");
+              return assertThat(hits(desk, admin)).isGreaterThan(before);
             });
-        assertThat(limitedResults)
-            .allSatisfy(
-                one -> assertThat(one).contains("valley").doesNotContainIgnoringCase("soil"));
-        assertThat(fullResults).allSatisfy(one -> assertThat(one).contains("SOIL", "valley"));
+        for (String restricted : List.of(limited, "anonymous")) {
+          var limitedResults = new ArrayList<String>();
+          var fullResults = new ArrayList<String>();
+          eventually(
+              "a hit for each token",
+              () -> {
+                long before = hits(desk, admin);
+                limitedResults.add(read.apply(restricted));
+                long between = hits(desk, admin);
+                fullResults.add(read.apply(admin));
+                assertThat(between).isGreaterThan(before);
+                return assertThat(hits(desk, admin)).isGreaterThan(between);
+              });
+          assertThat(limitedResults)
+              .allSatisfy(
+                  one -> assertThat(one).contains("valley").doesNotContainIgnoringCase("soil"));
+          assertThat(fullResults).allSatisfy(one -> assertThat(one).contains("SOIL", "valley"));
+        }
       }
     } finally {
       all.run("lab", "peer remove desk");
     }
+  }
+
+  @Tag("slow")
+  @Test
+  void a_result_in_memcached_outlives_its_reader_but_not_a_change() throws Exception {
+    try (Memcached memcached = Memcached.start(16)) {
+      NodeFixture kiosk =
+          all.start("kiosk", "cache: {memcached: ['127.0.0.1:" + memcached.port() + "']}");
+      startOwner("field", "kiosk");
+      for (Question question : questions("kiosk")) {
+        awaitHits(List.of(question));
+        String expected = question.ask.apply(false);
+        // Values reach memcached in the background, and a slow get is a miss.
+        eventually(
+            "a hit with an empty heap: " + question,
+            () -> {
+              kiosk.restart();
+              assertThat(question.ask.apply(true)).isEqualTo(expected);
+              return assertThat(kiosk.status().getCache().getHits()).isPositive();
+            });
+      }
+      List<String> before = answers("kiosk", true);
+      kiosk.stop();
+      putSoil("field", 50);
+      kiosk.start();
+      all.awaitCurrent("kiosk", "field");
+      assertThat(answers("kiosk", true))
+          .isEqualTo(answers("kiosk", false))
+          .doesNotContainAnyElementsOf(before);
+      kiosk.stop();
+    }
+  }
+
+  @Tag("slow")
+  @Test
+  void a_restored_owner_confirms_no_result_of_its_lost_commits(@TempDir Path backup)
+      throws Exception {
+    all.start("office");
+    NodeFixture owner = startOwner("vault", "office");
+    all.run("vault", "backup " + backup);
+    putSoil("vault", 50);
+    awaitHits(questions("office"));
+    List<String> lost = answers("office", true);
+
+    owner.stop();
+    RecoveryRig.remove(data.resolve("vault"));
+    owner.start();
+    all.run("vault", "restore " + backup);
+    // The owner has now made as many puts as before.
+    putSoil("vault", 68);
+    all.add("vault", "office");
+
+    assertThat(answers("office", true)).doesNotContainAnyElementsOf(lost);
+    awaitHits(questions("office"));
+    assertThat(answers("office", true)).doesNotContainAnyElementsOf(lost);
+  }
+
+  private static NodeFixture startOwner(String name, String reader) throws Exception {
+    NodeFixture owner = all.start(name);
+    putSoil(name, 32);
+    all.add(name, reader);
+    all.add(reader, name);
+    all.awaitCurrent(reader, name);
+    return owner;
+  }
+
+  private static void putSoil(String at, int value) {
+    all.put(at, "network,station,time,TMPF", "soil,SOIL,2020-01-01T06:00Z," + value);
+  }
+
+  private static List<String> answers(String at, boolean cached) {
+    return questions(at).stream().map(question -> question.ask.apply(cached)).toList();
   }
 
   private static long hits(NodeFixture node, String token) {
