@@ -172,7 +172,8 @@ compaction:
 tuning:
   # Whether the node exercises its code before clients do: an idle leader with many rows queries itself for about 15 s, and a member
   # of a cluster runs a temporary node at start-up. Without it, first requests take seconds.
-  warmUp: true
+  # Unset: true, except for reads with a heap of at most 256 MiB.
+  warmUp:
   # Whether commits of concurrent writers are delayed, by at most 750 ms, while queries lack CPU.
   commitPacing: true
 

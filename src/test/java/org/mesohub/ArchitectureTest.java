@@ -69,7 +69,7 @@ class ArchitectureTest {
       access: hash observation station segment catalog query overview routing store api;
       analysis: heap concurrent admission overview hash observation station quality format query statistics api report access;
       monitor: heap segment routing concurrent observation station quality catalog query statistics overview api analysis;
-      config: proto hash disk catalog cluster observation station format query statistics placement tls api;
+      config: heap proto hash disk catalog cluster observation station format query statistics placement tls api;
       retrieval: concurrent heap observation station quality segment catalog query statistics store cluster api admission;
       cache: heap concurrent hash observation query routing api;
       ingest: heap settings proto hash concurrent observation station quality format segment catalog query store cluster api

@@ -177,8 +177,10 @@ record ConfigReader(Path folder) {
 
   private static NodeConfig.Tuning tuning(Section section) {
     var usual = NodeConfig.Tuning.DEFAULT;
+    Boolean warmUp = section.optional("warmUp", ValueSyntax.BOOL);
     return new NodeConfig.Tuning(
-        section.value("warmUp", usual.warmUp(), ValueSyntax.BOOL),
+        warmUp == null ? usual.warmUp() : warmUp,
+        warmUp == null ? usual.warmUpReads() : warmUp,
         section.value("commitPacing", usual.commitPacing(), ValueSyntax.BOOL));
   }
 

@@ -11,6 +11,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.Right;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.placement.Members;
 import org.mesohub.station.NetworkDescription;
 import org.mesohub.tls.ClusterTrust;
@@ -80,11 +81,12 @@ public record NodeConfig(
    * Optimizations that can be turned off.
    *
    * @param warmUp whether the node exercises its code with requests of its own
+   * @param warmUpReads whether that includes reads; with a small heap, only on request
    * @param commitPacing whether commits are delayed while queries lack CPU
    */
   @Internal(shared = true)
-  public record Tuning(boolean warmUp, boolean commitPacing) {
-    public static final Tuning DEFAULT = new Tuning(true, true);
+  public record Tuning(boolean warmUp, boolean warmUpReads, boolean commitPacing) {
+    public static final Tuning DEFAULT = new Tuning(true, !HeapPlan.IS_SMALL, true);
   }
 
   /**

@@ -21,7 +21,6 @@ import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigSource;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.config.Reconfiguration;
-import org.mesohub.heap.HeapPlan;
 import org.mesohub.host.BallastFile;
 import org.mesohub.host.SystemClock;
 import org.mesohub.node.warmup.JvmWarmup;
@@ -308,7 +307,7 @@ public final class Supervisor {
     }
     if (ballast == null) {
       ballast = BallastFile.in(config.data());
-      if (config.tuning().warmUp() && !HeapPlan.IS_SMALL) {
+      if (config.tuning().warmUpReads()) {
         var unused = started.warmUpReads(ReadWarmup.Settings.DEFAULT);
       }
     }

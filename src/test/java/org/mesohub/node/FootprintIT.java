@@ -4,11 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.ChildJvm;
+import org.mesohub.config.ConfigFile;
+import org.mesohub.config.NodeConfig;
 
 @Tag("long")
 class FootprintIT {
@@ -29,6 +34,35 @@ class FootprintIT {
 
     assertThat(child.waitFor()).as(directives).isZero();
     assertThat(directives.contains("Exclude:true")).as(directives).isEqualTo(isLimited);
+  }
+
+  @Test
+  void aSmallHeapWarmsUpReadsOnlyOnRequest() throws Exception {
+    Process child =
+        ChildJvm.withClassPath("-Xmx256m", WarmUps.class.getName())
+            .redirectErrorStream(true)
+            .start();
+
+    var output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+    assertThat(child.waitFor()).as(output).isZero();
+    assertThat(output.lines())
+        .contains(
+            "{} writes=true reads=false",
+            "{warmUp: true} writes=true reads=true",
+            "{warmUp: false} writes=false reads=false");
+  }
+
+  static final class WarmUps {
+    private WarmUps() {}
+
+    public static void main(String[] args) throws Exception {
+      for (String keys : List.of("{}", "{warmUp: true}", "{warmUp: false}")) {
+        NodeConfig.Tuning tuning =
+            ConfigFile.parse("test", "tuning: " + keys, Path.of("")).tuning();
+        System.out.println(keys + " writes=" + tuning.warmUp() + " reads=" + tuning.warmUpReads());
+      }
+    }
   }
 
   static final class Child {
