@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The slow suite: real kills, huge inputs, the unit tests with all their seeds, five minutes of faults in a test cluster, members that
-# come and go, five clusters that ask each other in every topology, and every fuzz target for 15 s. Two hours on two cores;
-# CI does not run it.
+# come and go, five clusters that ask each other in every topology, an hour's soak of the demo, and every fuzz target for 15 s.
+# Three hours on two cores; CI does not run it.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -29,4 +29,5 @@ if [ "$(id -u)" -eq 0 ]; then
 fi
 test-cluster/rotate.sh
 test-cluster/addresses.sh
+MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/soak.sh
 exec mvn -B -ntp test -Pfuzz

@@ -7,6 +7,7 @@ import { Workload } from "./workload.mjs";
 
 const ROUND_MS = 20_000;
 const ROUNDS_PER_SAMPLE = 3;
+const ROUNDS_MIN = 4 * ROUNDS_PER_SAMPLE;
 const RETRY_SHARE_MAX = 0.01;
 
 /** How far the lowest sample of the last quarter may exceed that of the third. @type {Record<string, number>} */
@@ -55,8 +56,11 @@ async function sample(minute) {
   }
 }
 
-/** Prints the lowest sample of each quarter, which work in progress does not raise, and returns whether all have levelled off. */
-function judge() {
+/**
+ * Prints the lowest sample of each quarter, which work in progress does not raise, and returns whether all have levelled off.
+ * @param {number} pace the share of the planned rounds that were done: a slow machine gets smaller allowances
+ */
+function judge(pace) {
   let passed = true;
   console.log("| resource | of | lowest in each quarter | highest | levels off |\n|---|---|---|---|---|");
   for (const [resource, growthMax] of Object.entries(GROWTH_MAX)) {
@@ -64,7 +68,7 @@ function judge() {
     for (const owner of new Set(all.map((each) => each.owner))) {
       const values = all.filter((each) => each.owner === owner).map((each) => each.value);
       const lowest = [0, 1, 2, 3].map((quarter) => Math.min(...values.filter((_, i) => Math.floor((4 * i) / values.length) === quarter)));
-      const isLevel = lowest[3] - lowest[2] <= growthMax;
+      const isLevel = lowest[3] - lowest[2] <= growthMax * pace;
       console.log(`| ${resource} | ${owner} | ${lowest.join(", ")} | ${Math.max(...values)} | ${isLevel ? "yes" : "NO"} |`);
       passed &&= isLevel;
     }
@@ -75,16 +79,21 @@ function judge() {
 const workload = new Workload(clusters, out);
 await workload.start();
 const start = Date.now();
-for (let round = 1; round <= Number(minutes) * ROUNDS_PER_SAMPLE; round++) {
+const planned = Number(minutes) * ROUNDS_PER_SAMPLE;
+let round = 0;
+while (round < ROUNDS_MIN || (round < planned && Date.now() < start + planned * ROUND_MS)) {
+  round++;
   await workload.frequent();
   if (round % ROUNDS_PER_SAMPLE === 1) await workload.occasional();
   if (round % ROUNDS_PER_SAMPLE === 0) {
-    await sample(round / ROUNDS_PER_SAMPLE);
-    console.error(`minute ${round / ROUNDS_PER_SAMPLE} of ${minutes}: ${counts.requests} requests, ${counts.retries} retries`);
+    const minute = Math.ceil((Date.now() - start) / 60_000);
+    await sample(minute);
+    console.error(`minute ${minute} of ${minutes}: ${counts.requests} requests, ${counts.retries} retries`);
   }
   await sleep(Math.max(1_000, start + round * ROUND_MS - Date.now()));
 }
-const isLevel = judge();
+console.log(`${round} of ${planned} rounds, ${counts.requests} requests, ${counts.retries} retries`);
+const isLevel = judge(round / planned);
 await workload.finish();
 for (const node of nodes) {
   await until(`${node.name} to release its snapshots`, async () => (await pinnedSnapshots(node)) === 0);

@@ -177,7 +177,7 @@ export class Workload {
       const { SUMMARY } = JSON.parse(await this.hub.text(`/v2/stations/${service}stid=${station}`));
       assert.equal(SUMMARY.RESPONSE_CODE, 1, `${service} of ${station}: ${SUMMARY.RESPONSE_MESSAGE}`);
     }
-    assert.match(await this.partners[this.#round % 2].text("/stats.csv?network=uni&var=temp&from=now-7d"), /uni,/);
+    assert.match(await this.partners[this.#round % 2].text("/stats.csv?network=uni&var=temp&from=now-7d"), /uni@hub,/);
   }
 
   /** Disconnects in the middle of a download, of computations and of an upload. */
