@@ -29,7 +29,12 @@ public final class IdleMemory {
   private static final long IDLE_BYTES_MAX = 32L << 20;
 
   /** The collections of a small heap in one quiet period that count as a light load. */
-  private static final int LIGHT_COLLECTIONS_MAX = 3;
+  private static final int LIGHT_COLLECTIONS_MAX = 6;
+
+  /**
+   * A periodic collection may only continue a cycle, and what one frees is returned by the next.
+   */
+  private static final int SHRINK_ATTEMPTS = 4;
 
   /** A heap that grew by less is not worth a cycle. */
   private static final long GROWTH_BYTES_MIN = 16L << 20;
@@ -101,17 +106,21 @@ public final class IdleMemory {
   /** A small heap is collected even under a light feed, and one cycle does not free all of it. */
   private void releaseUnderLightLoad(Duration quiet) throws InterruptedException {
     boolean shrinks = isUntunedG1();
+    String loose = jvm.getVMOption(FREE_PERCENT).getValue();
     long baseline = 0;
+    int attempts = 0;
     while (true) {
       long collections = collections();
       Thread.sleep(quiet.toMillis());
       long committed = heap().getCommitted();
-      if (shrinks
-          && collections() - collections <= LIGHT_COLLECTIONS_MAX
-          && committed - baseline > GROWTH_BYTES_MIN) {
+      boolean isLight = collections() - collections <= LIGHT_COLLECTIONS_MAX;
+      if (shrinks) {
+        // G1's own cycles would otherwise only ever enlarge the heap.
+        jvm.setVMOption(FREE_PERCENT, isLight ? tightPercent() : loose);
+      }
+      if (shrinks && isLight && committed - baseline > GROWTH_BYTES_MIN) {
         shrinkHeap();
-        long left = heap().getCommitted();
-        baseline = committed - left > GROWTH_BYTES_MIN ? 0 : left;
+        baseline = ++attempts % SHRINK_ATTEMPTS == 0 ? heap().getCommitted() : 0;
       }
       Footprint.trimNativeHeap();
     }
@@ -121,8 +130,7 @@ public final class IdleMemory {
   private void shrinkHeap() throws InterruptedException {
     String previous = jvm.getVMOption(FREE_PERCENT).getValue();
     try {
-      jvm.setVMOption(
-          FREE_PERCENT, HeapPlan.IS_SMALL ? jvm.getVMOption("MinHeapFreeRatio").getValue() : "50");
+      jvm.setVMOption(FREE_PERCENT, tightPercent());
       jvm.setVMOption(PERIOD, "1000");
       Thread.sleep(BEGIN_MS);
       jvm.setVMOption(PERIOD, "0");
@@ -131,6 +139,10 @@ public final class IdleMemory {
       jvm.setVMOption(PERIOD, "0");
       jvm.setVMOption(FREE_PERCENT, previous);
     }
+  }
+
+  private String tightPercent() {
+    return HeapPlan.IS_SMALL ? jvm.getVMOption("MinHeapFreeRatio").getValue() : "50";
   }
 
   private static MemoryUsage heap() {
