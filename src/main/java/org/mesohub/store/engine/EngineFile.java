@@ -19,6 +19,9 @@ public final class EngineFile extends SingleFileStore {
   /** What tidying up moves at once, and what the store needs to go on after it. */
   private static final long TIDYING_FREE_SPACE_MIN = (128L << 20) + EngineHandler.FREE_SPACE_MIN;
 
+  /** Less dead space is left for later writes to reuse: closing the holes writes more than this. */
+  static final long SLACK_BYTES = 8 << 20;
+
   private final LongSupplier diskSpace;
   private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
   private volatile boolean movesTail;
@@ -90,7 +93,7 @@ public final class EngineFile extends SingleFileStore {
 
   @Override
   protected void doHousekeeping(MVStore store) throws InterruptedException {
-    if (canTidy()) {
+    if (size() - liveBytes() >= SLACK_BYTES && canTidy()) {
       super.doHousekeeping(store);
     }
   }

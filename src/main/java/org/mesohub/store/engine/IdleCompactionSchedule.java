@@ -14,7 +14,11 @@ final class IdleCompactionSchedule {
   private static final int PAUSE_PERIODS_MIN = 2;
   private static final int PAUSE_PERIODS_MAX = 720;
 
+  /** Longer than the time between the checkpoints of a feed. */
+  private static final int SETTLED_PERIODS = 18;
+
   private long writesSeen = -1;
+  private long quietPeriods;
   private long pausePeriods;
 
   /** Doubles with each pass that gains nothing. */
@@ -24,7 +28,7 @@ final class IdleCompactionSchedule {
    * @param writes a count that every write of a client raises
    */
   boolean isDue(long writes, long fileBytes, long liveBytes) {
-    boolean idle = writes == writesSeen;
+    quietPeriods = writes == writesSeen ? quietPeriods + 1 : 0;
     writesSeen = writes;
     boolean sparse =
         fileBytes - liveBytes >= GAIN_BYTES_MIN && liveBytes * 100 < fileBytes * LIVE_PERCENT_MIN;
@@ -35,7 +39,8 @@ final class IdleCompactionSchedule {
       pausePeriods--;
       return false;
     }
-    return idle && sparse;
+    return sparse
+        && quietPeriods >= (fileBytes - liveBytes < EngineFile.SLACK_BYTES ? SETTLED_PERIODS : 1);
   }
 
   /** Records a pass that took some whole periods. */

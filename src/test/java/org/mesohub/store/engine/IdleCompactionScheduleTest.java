@@ -11,6 +11,15 @@ class IdleCompactionScheduleTest {
   private final IdleCompactionSchedule schedule = new IdleCompactionSchedule();
 
   @Test
+  void leavesAFewMegabytesToAFeedUntilItEnds() {
+    for (int period = 0; period < 78; period++) {
+      int checkpoints = Math.min(period, 60) / 6;
+      assertThat(schedule.isDue(checkpoints, 8 * MIB, 5 * MIB)).isFalse();
+    }
+    assertThat(schedule.isDue(10, 8 * MIB, 5 * MIB)).isTrue();
+  }
+
+  @Test
   void waitsForAPeriodWithoutWrites() {
     for (int writes = 0; writes < 5; writes++) {
       assertThat(schedule.isDue(writes, 100 * MIB, 50 * MIB)).isFalse();
@@ -20,7 +29,9 @@ class IdleCompactionScheduleTest {
 
   @Test
   void leavesDenseAndSmallFilesAlone() {
-    schedule.isDue(0, 0, 0);
+    for (int period = 0; period < 20; period++) {
+      schedule.isDue(0, 0, 0);
+    }
     assertThat(schedule.isDue(0, 100 * MIB, 85 * MIB)).isFalse();
     assertThat(schedule.isDue(0, MIB, 1)).isFalse();
     assertThat(schedule.isDue(0, 100 * MIB, 84 * MIB)).isTrue();
