@@ -1,5 +1,6 @@
 package org.mesohub.catalog;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -287,6 +288,14 @@ public record CatalogueState(
           next.condemned = newCondemned;
           next.condemnEpoch = epoch;
         });
+  }
+
+  /** This state with another journal, given as serialized records. */
+  @Internal(shared = true)
+  public CatalogueState withJournal(List<ByteString> records) {
+    return withRetention(
+        new Retention(
+            retention.floor(), retention.marks(), Journal.of(records), retention.reversals()));
   }
 
   CatalogueState withRetention(Retention newRetention) {

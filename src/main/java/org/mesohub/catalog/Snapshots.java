@@ -35,7 +35,7 @@ public final class Snapshots {
    * are deletions of other clusters, level 11 while there are reverts, level 13 once there are
    * edits of stations, level 14 once stations are joined or ids released.
    */
-  public static final int FEATURE_LEVEL = 15;
+  public static final int FEATURE_LEVEL = 16;
 
   /** Level that every voter must know before the catalogue names the members. */
   public static final int WITH_MEMBERS = 4;
@@ -76,6 +76,10 @@ public final class Snapshots {
   /** Level that every voter must know before a setting is stored. */
   @Internal(shared = true)
   public static final int WITH_SETTINGS = 15;
+
+  /** Level that every voter must know before a checkpoint has format 2. No snapshot uses it. */
+  @Internal(shared = true)
+  public static final int WITH_JOURNAL_PAGES = 16;
 
   private static final int WITH_PARTS = 3;
   private static final int WITHOUT_PARTS = 2;

@@ -758,7 +758,7 @@ public final class Node {
       return started(guard).start(null);
     }
     started(guard).mark().ifPresent(cluster.leadership()::resume);
-    return started(guard).start(cluster.leadership()::freshAsOfMicros);
+    return started(guard).start(cluster.leadership()::freshAsOfMicros, cluster::featureLevel);
   }
 
   /** Completes when the log or the store has stopped; with the store's reason if both have. */

@@ -6,13 +6,17 @@ import io.vertx.core.Future;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.cluster.CatalogueImage;
 import org.mesohub.cluster.LogHistory;
+import org.mesohub.concurrent.Batching;
 import org.mesohub.proto.internal.v1.CheckpointHead;
+import org.mesohub.recovery.JournalPages.Page;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.CheckpointStore;
@@ -27,15 +31,21 @@ import org.slf4j.LoggerFactory;
  * <p>A checkpoint is an encoded {@link CatalogueImage} in documents {@code <number>-part-<n>}, and
  * a document {@code <number>-head} that is written last: the SHA-256 of a {@link CheckpointHead},
  * then that message. The last two are kept, so that a dump of a running database has a whole one.
+ * In format 2, the older part of the journal is in {@link JournalPages}.
  */
 public final class Checkpoints {
   private static final Logger LOG = LoggerFactory.getLogger(Checkpoints.class);
-  private static final int FORMAT = 1;
+  private static final int PLAIN_FORMAT = 1;
+  private static final int PAGED_FORMAT = 2;
+  private static final int PAGES_IN_FLIGHT = 4;
   private static final int PART_BYTES = 512 << 10;
   private static final int HASH_BYTES = 32;
   private static final String HEAD = "-head";
   private static final int NUMBER_DIGITS = 12;
   private static final long TIMEOUT_MS = 60_000;
+
+  /** Of so many checkpoints, the first two read back the pages that they reuse. */
+  private static final int VERIFY_PERIOD = 120;
 
   /**
    * What is known of a checkpoint without reading it.
@@ -59,11 +69,12 @@ public final class Checkpoints {
     LaterFormat() {
       super(
           "the store has a checkpoint of a later format than %d: use the release that wrote it"
-              .formatted(FORMAT));
+              .formatted(PAGED_FORMAT));
     }
   }
 
   private final CheckpointStore store;
+  private long pagedWrites;
 
   public Checkpoints(CheckpointStore store) {
     this.store = store;
@@ -96,7 +107,7 @@ public final class Checkpoints {
   private static CheckpointHead parse(byte[] message) {
     try {
       CheckpointHead head = CheckpointHead.parseFrom(message);
-      if (head.getFormat() == FORMAT) {
+      if (head.getFormat() == PLAIN_FORMAT || head.getFormat() == PAGED_FORMAT) {
         return head;
       }
     } catch (InvalidProtocolBufferException e) {
@@ -105,10 +116,31 @@ public final class Checkpoints {
     throw new LaterFormat();
   }
 
-  /** The catalogue of the newest checkpoint that is intact. */
+  /**
+   * The catalogue of the newest intact checkpoint, or else of one that only lacks journal pages.
+   */
   public Optional<CatalogueImage> readNewest() {
+    return readIntact().or(this::salvage);
+  }
+
+  @Internal
+  public Optional<CatalogueImage> readIntact() {
+    return readFirst(false);
+  }
+
+  private Optional<CatalogueImage> salvage() {
+    Optional<CatalogueImage> image = readFirst(true);
+    if (image.isPresent()) {
+      LOG.warn("the store's checkpoint has lost its older commit records; no rows are affected");
+    }
+    return image;
+  }
+
+  private Optional<CatalogueImage> readFirst(boolean allowsLoss) {
     for (Head head : heads()) {
-      Optional<CatalogueImage> image = read(head);
+      List<ByteString> pages = head.content.getJournalPagesList();
+      Optional<CatalogueImage> image =
+          read(head).flatMap(rest -> JournalPages.join(rest, pages, this::document, allowsLoss));
       if (image.isPresent()) {
         return image;
       }
@@ -144,8 +176,13 @@ public final class Checkpoints {
     }
   }
 
-  /** Writes a checkpoint, and removes all before it but the last complete one. */
+  /** Writes a checkpoint of format 1, and removes all before it but the last complete one. */
   public Head write(CatalogueImage image) {
+    return write(image, false);
+  }
+
+  /** The same, in format 2 if that is allowed and the journal fills a page. */
+  Head write(CatalogueImage image, boolean allowsPages) {
     List<String> before = await(store.names());
     long last = before.stream().mapToLong(Checkpoints::number).max().orElse(0);
     long kept =
@@ -154,17 +191,20 @@ public final class Checkpoints {
             .mapToLong(Checkpoints::number)
             .max()
             .orElse(0);
-    // First: on a disk that is filling up, attempts must not pile up.
-    await(store.delete(before.stream().filter(name -> number(name) != kept).toList()));
-    String number = String.format(Locale.ROOT, "%0" + NUMBER_DIGITS + "d", last + 1);
-    ByteString bytes = image.encode();
+    long next = last + 1 + (last - kept) % 2; // odd if the kept one is even, and vice versa
+    var journal =
+        allowsPages ? JournalPages.split(image, next) : new JournalPages(List.of(), image);
+    replacePages(before, kept, journal.pages());
+    String number = String.format(Locale.ROOT, "%0" + NUMBER_DIGITS + "d", next);
+    ByteString bytes = journal.rest().encode();
     for (int from = 0; from < bytes.size(); from += PART_BYTES) {
       ByteString part = bytes.substring(from, Math.min(bytes.size(), from + PART_BYTES));
       await(store.put(partName(number, from / PART_BYTES), part.toByteArray()));
     }
     CheckpointHead head =
         CheckpointHead.newBuilder()
-            .setFormat(FORMAT)
+            .setFormat(journal.pages().isEmpty() ? PLAIN_FORMAT : PAGED_FORMAT)
+            .addAllJournalPages(journal.pages().stream().map(Page::hash).toList())
             .setHistory(image.history().toProto())
             .setCommit(image.state().commit())
             .setBytes(bytes.size())
@@ -174,7 +214,32 @@ public final class Checkpoints {
             .build();
     ByteString hash = ByteString.copyFrom(ChunkId.of(head.toByteArray()).hash());
     await(store.put(number + HEAD, hash.concat(head.toByteString()).toByteArray()));
+    pagedWrites += allowsPages ? 1 : 0;
     return new Head(number, head);
+  }
+
+  /** Leaves only the kept checkpoint and the given pages in the store. */
+  private void replacePages(List<String> stored, long kept, List<Page> pages) {
+    var obsolete = new LinkedHashSet<>(stored);
+    if (kept > 0) {
+      obsolete.removeIf(name -> number(name) == kept || name.startsWith(JournalPages.prefix(kept)));
+    }
+    boolean verifies = pagedWrites % VERIFY_PERIOD < 2;
+    var missing = new ArrayList<Page>();
+    for (Page page : pages) {
+      if (obsolete.contains(page.name())
+          && (!verifies || JournalPages.hash(document(page.name())).equals(page.hash()))) {
+        obsolete.remove(page.name());
+      } else {
+        missing.add(page);
+      }
+    }
+    // First: on a disk that is filling up, attempts must not pile up.
+    await(store.delete(List.copyOf(obsolete)));
+    for (List<Page> batch : Batching.of(missing, PAGES_IN_FLIGHT)) {
+      var puts = batch.stream().map(page -> store.put(page.name(), page.content().toByteArray()));
+      await(Future.join(puts.toList()));
+    }
   }
 
   /** A number that rises with every change worth a checkpoint, which a readiness probe is not. */
@@ -196,7 +261,7 @@ public final class Checkpoints {
     return String.format(Locale.ROOT, "%s-part-%04d", number, part);
   }
 
-  /** 0 for a name that is damaged. */
+  /** 0 for a page, and for a name that is damaged. */
   private static long number(String name) {
     return name.matches("[0-9]{" + NUMBER_DIGITS + "}-.*")
         ? Long.parseLong(name.substring(0, NUMBER_DIGITS))

@@ -12,6 +12,8 @@ import org.mesohub.cluster.LogSalvage;
  * @param rival what a log of another history than the checkpoint would give
  */
 record CatalogueChoice(CatalogueImage image, String source, Optional<CatalogueImage> rival) {
+  static final String CHECKPOINT = "the store's checkpoint";
+
   /** From a log alone. */
   static CatalogueChoice of(LogSalvage log) throws IOException {
     return new CatalogueChoice(log.furthest(), "the log's snapshots and entries", Optional.empty());
@@ -20,10 +22,9 @@ record CatalogueChoice(CatalogueImage image, String source, Optional<CatalogueIm
   /** Where the two disagree the checkpoint wins: the store has its chunks. */
   static CatalogueChoice of(LogSalvage log, CatalogueImage checkpoint) throws IOException {
     CatalogueChoice ofLog = of(log);
-    String alone = "the store's checkpoint";
     if (ofLog.image.history().conflictsWith(checkpoint.history())
         || log.conflictsWith(checkpoint.history())) {
-      return new CatalogueChoice(checkpoint, alone, Optional.of(ofLog.image));
+      return new CatalogueChoice(checkpoint, CHECKPOINT, Optional.of(ofLog.image));
     }
     CatalogueImage continued = log.replayOnto(checkpoint);
     long index = continued.history().lastIndex();
@@ -33,7 +34,7 @@ record CatalogueChoice(CatalogueImage image, String source, Optional<CatalogueIm
     long entries = index - checkpoint.history().lastIndex();
     return new CatalogueChoice(
         continued,
-        entries == 0 ? alone : alone + " and " + entries + " log entries after it",
+        entries == 0 ? CHECKPOINT : CHECKPOINT + " and " + entries + " log entries after it",
         Optional.empty());
   }
 

@@ -288,6 +288,9 @@ final class Inspection {
           format("%,d intact log entries that follow a lost one and depend on it", stranded));
     }
     pin = losses.size() > before;
+    if (found.isJournalCut() && choice.source().startsWith(CatalogueChoice.CHECKPOINT)) {
+      losses.add("the older records of 'mesohub commits', which are damaged; their rows are kept");
+    }
     if (pin) {
       actions.add("protect the present chunks from garbage collection while the old log is kept");
     }

@@ -11,21 +11,29 @@ import org.mesohub.store.Identity;
  * What a store says about the log.
  *
  * @param heads its checkpoints, newest first
- * @param checkpoint the newest of them that is intact
+ * @param checkpoint the newest of them that is usable
+ * @param isJournalCut whether that one has lost its older commit records
  */
 record StoreFindings(
     Optional<FolderOwner> owner,
     boolean hasChunks,
     List<Checkpoints.Head> heads,
-    Optional<CatalogueImage> checkpoint) {
+    Optional<CatalogueImage> checkpoint,
+    boolean isJournalCut) {
   /** Of a store that is absent or cannot be read. */
   static final StoreFindings NONE =
-      new StoreFindings(Optional.empty(), false, List.of(), Optional.empty());
+      new StoreFindings(Optional.empty(), false, List.of(), Optional.empty(), false);
 
   static StoreFindings of(OfflineStore store) {
     Checkpoints checkpoints = store.checkpoints();
+    Optional<CatalogueImage> intact = checkpoints.readIntact();
+    Optional<CatalogueImage> usable = intact.or(checkpoints::readNewest);
     return new StoreFindings(
-        store.owner(), store.hasChunks(), checkpoints.heads(), checkpoints.readNewest());
+        store.owner(),
+        store.hasChunks(),
+        checkpoints.heads(),
+        usable,
+        intact.isEmpty() && usable.isPresent());
   }
 
   /**
