@@ -3,6 +3,7 @@ package org.mesohub.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,6 +20,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.FreePorts;
 import org.mesohub.config.ConfigSource;
 import org.mesohub.proto.v1.StationPeriod;
+import org.mesohub.recovery.Checkpoints;
+import org.mesohub.store.CheckpointStore;
+import org.mesohub.store.EmbeddedMongo;
+import org.mesohub.store.MongoOptions;
+import org.mesohub.store.MongoVerticle;
 
 /** Data that earlier releases wrote opens whole; {@code deploy/fixture.sh} makes the fixtures. */
 class StoredFormatsIT {
@@ -159,6 +165,45 @@ class StoredFormatsIT {
       assertThat(node.status().getRows()).isLessThan(rows);
       RecoveryRig.run(node, "revert", "--commit", "" + node.status().getCommit(), "-y").succeeded();
       assertReads(node, "get.csv", "get", "-f", "csv");
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void a_paged_checkpoint_recovers_its_journal_or_reports_the_loss(boolean isPageLost)
+      throws IOException {
+    unpack("b487f62a");
+    Path data = folder.resolve("graceful");
+    Path config = RecoveryRig.configure(data, "");
+    if (isPageLost) {
+      deletePagesAndOlderCheckpoint(data);
+    }
+
+    String report = RecoveryRig.recover(config, "--yes").succeeded().out();
+
+    assertThat(report.contains("older records")).as(report).isEqualTo(isPageLost);
+    try (var node = RecoveryRig.start(config)) {
+      assertThat(RecoveryRig.all(node)).hasSize(140);
+      assertThat(RecoveryRig.run(node, "commits", "-f", "csv").succeeded().out().lines())
+          .filteredOn(line -> line.contains("logger-"))
+          .hasSize(isPageLost ? 12 : 140);
+    }
+  }
+
+  private static void deletePagesAndOlderCheckpoint(Path data) {
+    Vertx vertx = Vertx.vertx();
+    try (var mongo = EmbeddedMongo.open(data.resolve("mongo"), 0)) {
+      var database =
+          new MongoVerticle(
+              MongoOptions.of(mongo.connectionString()), mongo, Future::succeededFuture);
+      vertx.deployVerticle(database).await();
+      CheckpointStore store = database.checkpoints();
+      String newest = new Checkpoints(store).heads().get(0).number();
+      store
+          .delete(store.names().await().stream().filter(n -> !n.startsWith(newest)).toList())
+          .await();
+    } finally {
+      vertx.close().await();
     }
   }
 
