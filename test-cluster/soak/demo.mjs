@@ -96,5 +96,5 @@ export async function startDemo(jar, out) {
       nodes.push({ name, address, pid, cluster, log: `${folder()}/${name}.log` });
     }
   }
-  return { clusters, nodes };
+  return { clusters, nodes, pid: demo.pid };
 }

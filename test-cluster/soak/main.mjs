@@ -15,7 +15,7 @@ const GROWTH_MAX = { "live heap, MiB": 8, descriptors: 10, threads: 10, "pinned 
 
 const [jar, out, minutes] = process.argv.slice(2);
 for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, () => process.exit(130));
-const { clusters, nodes } = await startDemo(jar, out);
+const { clusters, nodes, pid } = await startDemo(jar, out);
 
 /** @type {{minute: number, owner: string, resource: string, value: number}[]} */
 const samples = [];
@@ -43,6 +43,7 @@ async function unreferencedChunks(cluster) {
 
 /** @param {number} minute */
 async function sample(minute) {
+  record(minute, "demo", "descriptors", readdirSync(`/proc/${pid}/fd`).length);
   for (const cluster of clusters) {
     record(minute, cluster.name, "unreferenced chunks", await unreferencedChunks(cluster));
   }

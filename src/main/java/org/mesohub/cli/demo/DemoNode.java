@@ -9,9 +9,9 @@ import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.net.HttpURLConnection;
 import java.net.Proxy;
 import java.net.URI;
-import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -93,12 +93,16 @@ final class DemoNode {
   /** The JSON at a path; empty unless the node responds with success. */
   Optional<JsonObject> get(String path) {
     try {
-      URLConnection http =
-          URI.create("http://" + address + path).toURL().openConnection(Proxy.NO_PROXY);
+      var http =
+          (HttpURLConnection)
+              URI.create("http://" + address + path).toURL().openConnection(Proxy.NO_PROXY);
       http.setConnectTimeout(TIMEOUT_MS);
       http.setReadTimeout(TIMEOUT_MS);
       try (InputStream in = http.getInputStream()) {
         return Optional.of(new JsonObject(new String(in.readAllBytes(), UTF_8)));
+      } catch (IOException e) {
+        http.disconnect(); // an unread error response keeps its socket open
+        throw e;
       }
     } catch (IOException | DecodeException e) {
       return Optional.empty();
