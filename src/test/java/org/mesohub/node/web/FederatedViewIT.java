@@ -133,9 +133,15 @@ class FederatedViewIT {
       run(at, "station dismiss CAST");
       run(at, "station maintain PENA --from 2025-06-10 --to 2025-06-12");
     }
+    // After a slow update, the peers' stations may be a minute old.
+    eventually(
+        "the last change",
+        () ->
+            assertThat(stations("hub", ALL).get("PENA").getString("state"))
+                .isEqualTo("maintenance"));
     assertThat(stations("hub", ALL).get("NAVA").getString("state")).isEqualTo("ok");
     assertThat(stations("hub", ALL).get("CAST").getString("state")).isEqualTo("ok");
-    assertThat(stations("hub", ALL).get("PENA").getString("state")).isEqualTo("maintenance");
+
     assertEqualsWhole();
   }
 
