@@ -36,6 +36,7 @@ import org.mesohub.statistics.HeapWorkspace;
 import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.precipitation.Reports;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -185,7 +186,8 @@ public record PinnedReads(
       List<StationFacts> stations,
       Consumer<ObservationBatch> input,
       BiConsumer<StatisticsRow, List<Column>> results) {
-    try (Answer answer = engine.apply(state, request.query())) {
+    boolean counters = stations.stream().anyMatch(one -> Reports.hasCounter(one.variables()));
+    try (Answer answer = engine.apply(state, request.query(counters))) {
       List<Column> columns = answer.header().columns();
       var aggregation = new Aggregation(request, columns, stations, new HeapWorkspace());
       drain(answer, batch -> input.andThen(aggregation::add).accept(batch.rows()));

@@ -17,6 +17,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.mesohub.api.ApiException;
 import org.mesohub.observation.Day;
@@ -71,12 +72,17 @@ record TrackReads(
       for (TrackedStation track : all) {
         if (track.today.isStale(part)) {
           track.reset(part);
-          if (track.recent.lastMicros() >= track.today.neededFromMicros()) {
+          if (track.recent.lastMicros() >= track.today.neededFromMicros(false)) {
             read.add(track);
           }
         }
       }
-      inSlices(read, slice -> isolate(slice, track -> track, some -> readTodayOrReset(some, part)));
+      // Counters are read further back.
+      Predicate<TrackedStation> counts = track -> part == Today.Part.RAIN && track.hasCounter();
+      for (var alike : read.stream().collect(Collectors.partitioningBy(counts)).values()) {
+        inSlices(
+            alike, slice -> isolate(slice, track -> track, some -> readTodayOrReset(some, part)));
+      }
     }
   }
 

@@ -145,15 +145,19 @@ final class TrackedStation {
     }
   }
 
+  boolean hasCounter() {
+    return Reports.hasCounter(listing.variables());
+  }
+
   /** Earlier rows matter only as history for the checks. */
   private long neededFromMicros() {
-    return Math.min(recent.neededFromMicros(), today.neededFromMicros());
+    return Math.min(recent.neededFromMicros(), today.neededFromMicros(hasCounter()));
   }
 
   /** Totals apply a rule to the time that a report covers, and not only to its row. */
   private boolean affectsRain(Edit rule) {
     Target target = Target.parse(((Change.Rule) rule.change()).variable());
-    return RulePeriod.reach(rule).toMicros() > today.neededFromMicros()
+    return RulePeriod.reach(rule).toMicros() > today.neededFromMicros(hasCounter())
         && (target == null
             || Reports.VARIABLES.stream()
                 .anyMatch(id -> target.overlaps(new Target(id, null, Target.ANY, Target.ANY))));

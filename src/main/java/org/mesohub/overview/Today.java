@@ -119,9 +119,9 @@ public final class Today {
     return range;
   }
 
-  /** The time before which no row matters. */
-  public long neededFromMicros() {
-    return range.fromMicros() - Reports.MARGIN;
+  /** The time before which no row matters, at a station with or without counters of rain. */
+  public long neededFromMicros(boolean counters) {
+    return range.fromMicros() - Reports.margin(range, counters);
   }
 
   public Figures figures() {

@@ -42,7 +42,7 @@ public final class StatisticsRequest {
 
   /** Increase it whenever a release computes other statistics from the same rows. */
   @Internal(shared = true)
-  public static final int REVISION = 6;
+  public static final int REVISION = 7;
 
   private static final int SECTORS = 16;
   private static final long PERIODS_MAX = 200_000_000;
@@ -261,12 +261,18 @@ public final class StatisticsRequest {
 
   /** The rows to aggregate, with a margin for values over an interval, counters and cadences. */
   public Query query() {
+    return query(true);
+  }
+
+  /** As {@link #query()}; the margin may be narrower for rows that have no counters of rain. */
+  @Internal(shared = true)
+  public Query query(boolean counters) {
     TimeRange range = timing.widest();
     boolean amounts = has(Subject.Kind.AMOUNT);
     long period = Math.min(Micros.length(range), timing.every().seconds() * Micros.SECOND);
     long margin = period >= 23 * Micros.HOUR ? 25 * Micros.HOUR : 0;
     if (amounts) {
-      margin = Reports.margin(range);
+      margin = Reports.margin(range, counters);
     }
     margin = Math.max(margin, readsDays() ? DAY_MARGIN : 0);
     var read =

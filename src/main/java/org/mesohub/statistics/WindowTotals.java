@@ -78,8 +78,9 @@ public final class WindowTotals {
     this.zones = zones;
   }
 
+  /** Without the margin of counters, which every evaluation of an alert would read again. */
   public Query query() {
-    return request.query();
+    return request.query(false);
   }
 
   /** The unit of the totals. */

@@ -21,6 +21,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.statistics.index.IndexRequest;
+import org.mesohub.statistics.precipitation.Reports;
 import org.mesohub.web.statistics.StatisticsParams;
 
 /** Rows for tests, aggregated in batches of any size and with any buffer. */
@@ -103,7 +104,10 @@ final class Observations {
   }
 
   private List<StatisticsRow> run(StatisticsRequest request) {
-    TimeRange range = request.query().selection().range();
+    List<Column> columns =
+        rows.stream().flatMap(row -> row.cells.keySet().stream()).distinct().toList();
+    TimeRange range =
+        request.query(columns.stream().anyMatch(Reports::isCounter)).selection().range();
     var merged =
         new TreeMap<Row, Map<Column, String>>(
             Comparator.<Row>comparingInt(row -> byStation ? 0 : Day.epochDayOf(row.time))
@@ -116,8 +120,6 @@ final class Observations {
         merged.entrySet().stream()
             .map(e -> new Row(e.getKey().station, e.getKey().time, e.getValue()))
             .toList();
-    List<Column> columns =
-        rows.stream().flatMap(row -> row.cells.keySet().stream()).distinct().toList();
     var workers = new Workers(ForkJoinPool.commonPool(), threads);
     var aggregation = new Aggregation(request, columns, stations, new Heap(), workers);
     for (int from = 0; from < sorted.size(); from += batchRows) {

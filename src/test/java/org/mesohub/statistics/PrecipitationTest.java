@@ -18,6 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.Seeds;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.statistics.time.Micros;
 
 /** Each kind of report is simulated from known rain, which the totals must recover. */
 class PrecipitationTest {
@@ -609,6 +610,32 @@ class PrecipitationTest {
     data.add(AMOUNT + "/3600s", "20T10:20=1 20T10:53=3 20T11:53=2");
 
     assertDayAloneAndInItsMonth(20, 5);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2020-04-04, 10", "2020-10-03, 10", "2020-04-04, 60", "2020-10-03, 60"})
+  void hoursOfTheDayFollowAClockThatChangesByHalfAnHour(String date, int minutes) {
+    ZoneId zone = ZoneId.of("Australia/Lord_Howe");
+    var expected = new double[24];
+    for (int i = 0; i < 2 * DAY / minutes; i++) {
+      long end = Observations.micros(date) + i * minutes * Micros.MINUTE;
+      data.add(Observations.STATION, end, AMOUNT + "/" + 60 * minutes + "s", "" + i % 7);
+      expected[Micros.local(end - 1, zone).getHour()] += i % 7;
+    }
+    List<StatisticsRow> hours =
+        data.run("var=precipitation&stat=sum&every=hour-of-day&zone=" + zone);
+    assertThat(hours.stream().mapToDouble(row -> row.values()[0]).toArray())
+        .containsExactly(expected);
+  }
+
+  @Test
+  void hoursOfTheDayUseTheRecordedZoneOfACounter() {
+    data.stations.add(
+        new StationFacts(Observations.STATION, "America/Phoenix", Double.NaN, 0, 0, List.of()));
+    data.add(LOCAL, "1T05:00=0 1T06:00=2 1T07:00=2 1T08:00=5 1T09:00=5");
+    assertThat(data.run("var=precipitation&stat=sum&every=hour-of-day"))
+        .map(row -> row.values()[0])
+        .containsExactly(2d, 0d, 5d, 0d);
   }
 
   @Test

@@ -15,6 +15,9 @@ abstract class Counter implements ReportDecoder {
   /** A level that lasts longer than this before it is taken back may have been real. */
   static final long GLITCH_MAX = 3 * Micros.HOUR;
 
+  /** How long a reading affects later ones. A read has at least this time before its range. */
+  static final long MEMORY = 6 * Micros.DAY;
+
   final ReportQueue readings = new ReportQueue();
   final Amounts out;
 

@@ -28,6 +28,9 @@ final class DailyCounter extends Counter {
   /** How long after midnight in the zone the counter was last seen to reset. */
   private long lag;
 
+  /** When {@link #lag} was last seen. */
+  private long lagTime;
+
   private long first;
   private long lastFall = Long.MIN_VALUE;
 
@@ -50,6 +53,7 @@ final class DailyCounter extends Counter {
 
   @Override
   boolean accept(long time, double value) {
+    forget(time);
     if (time > nextMidnight) {
       findDay(time);
     }
@@ -86,9 +90,8 @@ final class DailyCounter extends Counter {
       }
       // Away from midnight, a fall that ends above zero may be a correction.
       boolean ambiguous = !expected && value > JITTER && time - last <= Micros.HOUR;
-      if (!expected && !stated && time - last <= Micros.HOUR) {
-        lag = (lag + last - midnight) % Micros.DAY;
-        findDay(time);
+      if (!stated && time - last <= Micros.HOUR) {
+        learnLag(time);
       }
       lastFall = time;
       restart();
@@ -97,6 +100,9 @@ final class DailyCounter extends Counter {
         doubt();
       }
     } else if (newDay && hasHiddenReset(value)) {
+      if (mark > 0 && !zoneKnown && !isResetTimeKnown()) {
+        doubt(); // it may have been at any time of the day
+      }
       restart();
     }
     int end = value > mark + JITTER ? endOfSpike(value) : 0;
@@ -108,6 +114,28 @@ final class DailyCounter extends Counter {
     }
     rise(time, value);
     return true;
+  }
+
+  /** Drops what a shorter read would not have seen. */
+  private void forget(long time) {
+    if (lastFall < time - MEMORY) {
+      lastFall = Long.MIN_VALUE;
+    }
+    if (lag != 0 && lagTime < time - MEMORY) {
+      lag = 0;
+      findDay(time);
+    }
+  }
+
+  /** Takes the time of the reset from the step that ends in a fall, whatever was known before. */
+  private void learnLag(long time) {
+    lag = 0;
+    findDay(time);
+    if (last > midnight && time != nextMidnight) {
+      lag = (last - midnight) % Micros.DAY;
+      findDay(time);
+    }
+    lagTime = time;
   }
 
   /** Whether a fall is taken back in one step, at this position, before the day ends. */

@@ -10,11 +10,15 @@ import org.mesohub.statistics.time.Periods;
 
 /**
  * Amounts without a stated interval, which are taken to have fallen since the previous report. In a
- * daily table, where the time is a bare date, they belong to that date.
+ * daily table, where the time is a bare date, they belong to that date. Only reports within {@link
+ * Reports#MARGIN} of an amount's day decide its interval, because every read has those.
  */
 final class Increments implements ReportDecoder {
   private static final long UNKNOWN = Long.MAX_VALUE / 4;
   private static final long NO_DATE = Long.MIN_VALUE;
+
+  /** A longer gap is {@link #UNKNOWN}. A report may be made half a day after its day. */
+  private static final long GAP_MAX = Reports.MARGIN - Micros.DAY / 2;
 
   private final Periods periods;
   private final Amounts out;
@@ -36,14 +40,20 @@ final class Increments implements ReportDecoder {
 
   @Override
   public void add(long time, double millimetres) {
-    if (held) {
+    if (held && time - heldTime >= GAP_MAX) {
+      emit(UNKNOWN);
+      ofDay.drain();
+      earlierInterval = 0;
+      earlierGap = UNKNOWN;
+      gap = UNKNOWN;
+    } else if (held) {
       ofDay.add(time - heldTime, 1);
       emit(time - heldTime);
       if (Day.epochDayOf(time) != Day.epochDayOf(heldTime)) {
         earlierInterval = ofDay.estimate(2, Micros.DAY / 4, 0);
         ofDay.drain();
       }
-      earlierGap = gap;
+      earlierGap = gap + time - heldTime <= Reports.MARGIN ? gap : UNKNOWN;
       gap = time - heldTime;
     }
     held = true;
@@ -82,26 +92,35 @@ final class Increments implements ReportDecoder {
       out.add(day.fromMicros(), day.toMicros(), heldAmount);
       return;
     }
-    if (span >= 23 * Micros.HOUR
-        && span != UNKNOWN
-        && (span + Micros.HOUR) % Micros.DAY <= 2 * Micros.HOUR) {
+    if (span == UNKNOWN ? endsRequestedDay() : Math.abs(span - Micros.DAY) <= Micros.HOUR) {
       out.add(heldTime - (gap <= 25 * Micros.HOUR ? gap : Micros.DAY), heldTime, heldAmount);
       return;
     }
     // After missing reports, an amount covers only the usual interval. Without one, as in a log of
     // bucket tips, it covers at most the hour before it.
-    boolean regular =
-        span <= 25 * Micros.HOUR
-            && (isNear(gap, nextGap)
-                || isNear(gap, earlierGap)
-                || isNear(earlierGap, nextGap)
-                || gap == UNKNOWN);
+    boolean regular = span <= 25 * Micros.HOUR && isRegular(span, nextGap);
     span = 2 * gap <= 3 * usual ? gap : span;
     if (span < gap && 2 * gap <= 3 * interval()) {
       out.add(heldTime - gap, heldTime, heldAmount); // additional rows beside it are no outage
       return;
     }
     out.add(heldTime - (regular ? span : Math.min(span, Micros.HOUR)), heldTime, heldAmount);
+  }
+
+  /** Days are requested from the hour at which an observer reads the gauge. */
+  private boolean endsRequestedDay() {
+    return periods.usualMicros() >= Micros.DAY && periods.day(heldTime).fromMicros() == heldTime;
+  }
+
+  /** Whether the gaps around the held report, of which the shortest is given, show a schedule. */
+  private boolean isRegular(long shortest, long nextGap) {
+    if (isNear(shortest, Micros.DAY)) {
+      return true;
+    }
+    if (gap == UNKNOWN || Math.min(earlierGap, nextGap) == UNKNOWN) {
+      return (shortest + Micros.MINUTE) % Micros.HOUR <= 2 * Micros.MINUTE; // the only gap
+    }
+    return isNear(gap, nextGap) || isNear(gap, earlierGap) || isNear(earlierGap, nextGap);
   }
 
   private long interval() {

@@ -37,6 +37,9 @@ public final class Reports {
           PlainNames.SINCE_LOCAL_MIDNIGHT,
           GAUGE);
 
+  @Internal(shared = true)
+  public static final List<String> COUNTERS = VARIABLES.subList(1, VARIABLES.size());
+
   /** The variable that shows which hours without a {@link #METAR_HOUR} were dry. */
   public static final String METAR = "raw_report";
 
@@ -56,6 +59,9 @@ public final class Reports {
 
   /** Microseconds before and after a range whose reports the decoders need. */
   public static final long MARGIN = 2 * Micros.DAY;
+
+  /** The same for counters, whose level and time of reset come from earlier days. */
+  private static final long COUNTER_MARGIN = Counter.MEMORY + MARGIN;
 
   /** The better source first: the first gauge, and amounts before counters. */
   static final Comparator<Column> AUTHORITY =
@@ -121,16 +127,26 @@ public final class Reports {
     millimetres = new double[kinds.size()][0];
   }
 
-  /** The margin of totals. It is independent of their periods, so that days add up to the whole. */
+  /**
+   * The margin of totals. It is independent of their periods, so that days add up to the whole.
+   *
+   * @param counters whether the rows may have a counter
+   */
   @Internal(shared = true)
-  public static long margin(TimeRange range) {
-    return Micros.length(range) >= 7 * Micros.DAY ? 8 * Micros.DAY : MARGIN;
+  public static long margin(TimeRange range, boolean counters) {
+    return counters || Micros.length(range) >= 7 * Micros.DAY ? COUNTER_MARGIN : MARGIN;
+  }
+
+  /** Whether one of some variables accumulates. */
+  @Internal(shared = true)
+  public static boolean hasCounter(List<String> variables) {
+    return COUNTERS.stream().anyMatch(variables::contains);
   }
 
   /** Whether a kind of report accumulates. */
   @Internal(shared = true)
   public static boolean isCounter(Column kind) {
-    return VARIABLES.indexOf(kind.variable()) > 0;
+    return COUNTERS.contains(kind.variable());
   }
 
   /** Whether a kind stands for SYNOP reports that state that nothing fell. */

@@ -2,7 +2,10 @@ package org.mesohub.statistics.precipitation;
 
 import org.mesohub.statistics.time.Micros;
 
-/** A total that runs until somebody resets it. Only rises above its high-water mark count. */
+/**
+ * A total that runs until somebody resets it. Only rises above its high-water mark count. The mark
+ * is limited by the {@link RecentHighs}, so that it does not depend on where the read began.
+ */
 final class RunningGauge extends Counter {
   /** Millimetres from which a lasting fall is a reset, however full the gauge is. */
   private static final double RESET = 5;
@@ -13,7 +16,18 @@ final class RunningGauge extends Counter {
   /** The world record of an hour, in millimetres; records grow with the root of the duration. */
   private static final double HOURLY_MAX = 400;
 
-  /** NaN once the gauge has risen from its new level. */
+  /** Millimetres in an hour with which rain seldom begins. */
+  private static final double HOURLY_HEAVY = 25;
+
+  private final RecentHighs highs = new RecentHighs();
+
+  /** The time of the first reading. */
+  private long first;
+
+  /** Whether every reading so far was zero, which may be an outage that began before the read. */
+  private boolean onlyZeros = true;
+
+  /** NaN once the gauge has risen from its new level. It outlasts {@link #MEMORY}. */
   private double markBeforeReset = Double.NaN;
 
   RunningGauge(Amounts out) {
@@ -22,27 +36,72 @@ final class RunningGauge extends Counter {
 
   @Override
   boolean accept(long time, double value) {
+    if (!judge(time, value)) {
+      return false;
+    }
+    highs.add(time, value);
+    mark = Math.min(mark, highs.highest());
+    if (value < mark && value < highs.highest() - JITTER) {
+      evaporate();
+    }
+    onlyZeros &= value <= JITTER;
+    return true;
+  }
+
+  private boolean judge(long time, double value) {
     int end = value > mark + JITTER ? endOfSpike(value) : 0;
     if (Double.isNaN(mark)) {
+      first = time;
       mark = value;
     } else if (value < mark - JITTER) {
       return fall(time, value);
-    } else if (value > mark + RESET && isBack(value, markBeforeReset)) {
+    } else if (isSpike(end)) {
+      return skipTo(end, isSoon(end) || value - mark <= RESET);
+    } else if (value > mark + RESET && endsOutage(value)) {
       mark = markBeforeReset; // the reset was an outage
       markBeforeReset = Double.NaN;
       doubt();
       rise(time, value);
-    } else if (isSpike(end)) {
-      return skipTo(end, isSoon(end) || value - mark <= RESET);
     } else if (value > mark + JUMP && isSoonBack(end)) {
       return skipTo(end, false); // or a shower, after which the gauge was emptied
-    } else if (value - mark > HOURLY_MAX * Math.sqrt((double) (time - last) / Micros.HOUR)) {
-      mark = value; // refilled or replaced
+    } else if (exceeds(HOURLY_MAX, time, value) || mayEndUnseenOutage(time, value)) {
+      mark = value; // refilled, replaced or back at its level
+    } else if (isJitter(value)) {
+      mark = value;
+      rise(time, value);
     } else {
       markBeforeReset = value > mark + JITTER ? Double.NaN : markBeforeReset;
       rise(time, value);
     }
     return true;
+  }
+
+  private boolean endsOutage(double value) {
+    return isBack(value, markBeforeReset)
+        || (mark <= JITTER && value > markBeforeReset && value <= 2 * markBeforeReset);
+  }
+
+  private boolean mayEndUnseenOutage(long time, double value) {
+    return onlyZeros
+        && value > mark + RESET
+        && (time - first > MEMORY || exceeds(HOURLY_HEAVY, time, value));
+  }
+
+  private boolean exceeds(double hourly, long time, double value) {
+    return value - mark > hourly * Math.sqrt((double) (time - last) / Micros.HOUR);
+  }
+
+  /** Whether a small rise after dry days is taken back. The mark has forgotten earlier ones. */
+  private boolean isJitter(double value) {
+    if (value <= mark || value > Math.min(mark, highs.oldest()) + JITTER) {
+      return false;
+    }
+    for (int i = 1; i < readings.size(); i++) {
+      if (readings.value(i) <= mark) {
+        return readings.value(i) >= mark - JITTER;
+      }
+    }
+    return false;
   }
 
   /** A fall to near zero after a rise is a reset, and does not disprove the rise. */
@@ -58,7 +117,6 @@ final class RunningGauge extends Counter {
   private boolean fall(long time, double value) {
     if (value >= mark / 2) {
       if (mark - value <= Math.max(RESET, DRIFT * mark)) {
-        evaporate();
         rise(time, value);
         return true;
       }
@@ -88,12 +146,13 @@ final class RunningGauge extends Counter {
     return true;
   }
 
-  /** Lowers a mark that no reading of the next day comes near. */
+  /** Lowers the mark if no reading of the next day comes near the recent highs. */
   private void evaporate() {
+    double near = Math.min(mark, highs.highest() - JITTER);
     double highest = Double.NEGATIVE_INFINITY;
-    for (int i = 0; i < readings.size() && highest < mark - JITTER; i++) {
+    for (int i = 0; i < readings.size() && highest < near; i++) {
       highest = Math.max(highest, readings.value(i));
     }
-    mark = highest < mark - JITTER ? highest : mark;
+    mark = highest < near ? highest : mark;
   }
 }

@@ -57,7 +57,8 @@ public abstract class DailyCycle implements Series {
 
   /** Counts an hour that has data, and returns its hour of the day. */
   final int cover(TimeRange period, double share) {
-    int hour = Micros.local(period.fromMicros(), whole.zone()).getHour();
+    // Its first half may precede a change of the clocks.
+    int hour = Micros.local(period.fromMicros() + Micros.HOUR / 2, whole.zone()).getHour();
     covered[hour] += share;
     if (share > 0) {
       first = Math.min(first, period.fromMicros());

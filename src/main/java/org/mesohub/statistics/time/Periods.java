@@ -30,6 +30,7 @@ public final class Periods {
   private final boolean fromStart;
   private final LocalDate firstDate;
   private boolean zoneStated;
+  private boolean hasClockHours;
   private long now = Long.MAX_VALUE;
   private @Nullable ZoneId stationZone;
   private NavigableMap<Long, Long> intervals = Collections.emptyNavigableMap();
@@ -154,10 +155,15 @@ public final class Periods {
     return new TimeRange(start(date), start(date.plusDays(1)));
   }
 
-  /** The hours of the same range and zone. */
+  /**
+   * The hours of the clock, for the same range, zone and station. Two of them overlap where the
+   * clocks change by half an hour.
+   */
   public Periods hourly() {
-    return new Periods(new Every(Every.Unit.SECONDS, 3_600), zone, LocalTime.MIDNIGHT, range, false)
-        .asRequested(zoneStated, now);
+    var hours =
+        new Periods(new Every(Every.Unit.SECONDS, 3_600), zone, LocalTime.MIDNIGHT, range, false);
+    hours.hasClockHours = true;
+    return hours.asRequested(zoneStated, now).withStationZone(stationZone).withIntervals(intervals);
   }
 
   /** The {@link #label} of a period that recurs each year: {@code 03-16}, {@code DJF}. */
@@ -203,7 +209,7 @@ public final class Periods {
     long count = every.count();
     return switch (every.unit()) {
       case ALL -> range;
-      case SECONDS -> part(time, count * Micros.SECOND);
+      case SECONDS -> hasClockHours ? clockHour(time) : part(time, count * Micros.SECOND);
       case DAYS -> {
         if (count == 1) {
           yield day(time);
@@ -221,6 +227,15 @@ public final class Periods {
             start(firstDate.plusMonths(months)), start(firstDate.plusMonths(months + count)));
       }
     };
+  }
+
+  private TimeRange clockHour(long time) {
+    if (steady.contains(time) || Micros.length(day(time)) % Micros.HOUR == 0) {
+      return part(time, Micros.HOUR);
+    }
+    long offset = Micros.local(time, zone).getOffset().getTotalSeconds() * Micros.SECOND;
+    long start = time - Math.floorMod(time + offset, Micros.HOUR);
+    return new TimeRange(start, start + Micros.HOUR);
   }
 
   /** The period of a fixed length that contains a time, aligned with the requested periods. */

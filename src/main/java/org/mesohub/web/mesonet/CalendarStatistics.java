@@ -100,7 +100,7 @@ record CalendarStatistics(
 
   /** A value over a day belongs to the period that has its middle. */
   @Override
-  public long marginMicros() {
+  public long marginMicros(boolean counters) {
     return Times.DAY / 2;
   }
 

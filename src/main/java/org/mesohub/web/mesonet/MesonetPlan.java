@@ -20,6 +20,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.query.derived.Derived;
+import org.mesohub.statistics.precipitation.Reports;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.StationFilter.Found;
 
@@ -109,6 +110,11 @@ public final class MesonetPlan {
       var listed = stations.stream().filter(one -> wanted.test(one.site()));
       return Stream.concat(unlisted.stream(), listed.map(MesonetPlan::selector)).toList();
     }
+
+    boolean mayHaveCounter() {
+      return !unlisted.isEmpty()
+          || stations.stream().anyMatch(one -> Reports.hasCounter(one.site().variables()));
+    }
   }
 
   /** Whether rows of a selection of this range come station by station. */
@@ -181,7 +187,7 @@ public final class MesonetPlan {
     if (each.isEmpty()) {
       List<StationSelector> stations = group.selectors(airport.negate());
       if (!stations.isEmpty()) {
-        steps.add(step(request, stations, null));
+        steps.add(step(request, stations, null).within(request.readRange(group.mayHaveCounter())));
       }
     }
     for (Sensor.Wanted one : each) {
@@ -315,7 +321,7 @@ public final class MesonetPlan {
     if (request.isAnyAge() && !(looksBack(request) && HighFrequencyReports.mayOccurAt(site))) {
       return 1;
     }
-    TimeRange range = request.readRange();
+    TimeRange range = request.readRange(Reports.hasCounter(site.variables()));
     long span =
         request.isAnyAge()
             ? HighFrequencyReports.LOOKBACK_MICROS

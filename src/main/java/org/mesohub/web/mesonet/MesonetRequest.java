@@ -303,13 +303,18 @@ public record MesonetRequest(
 
   /** The requested times with the context that the product needs. */
   TimeRange inputRange() {
-    return Times.widen(range, product().marginMicros());
+    return Times.widen(range, product().marginMicros(true));
   }
 
   /** The times to read: five-minute reports are recognised by their neighbours. */
   public TimeRange readRange() {
-    return Times.widen(
-        inputRange(), options.highFrequency() ? 0 : HighFrequencyReports.NEIGHBOUR_MICROS);
+    return readRange(true);
+  }
+
+  /** The same for stations with or without counters of rain. */
+  TimeRange readRange(boolean counters) {
+    long neighbours = options.highFrequency() ? 0 : HighFrequencyReports.NEIGHBOUR_MICROS;
+    return Times.widen(range, product().marginMicros(counters) + neighbours);
   }
 
   /** All times that the response depends on. */

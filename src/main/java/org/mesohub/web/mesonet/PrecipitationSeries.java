@@ -31,8 +31,8 @@ record PrecipitationSeries(TimeRange range) implements Product {
   private static final String ACCUMULATED = "precip_accumulated";
 
   @Override
-  public long marginMicros() {
-    return Reports.margin(range);
+  public long marginMicros(boolean counters) {
+    return Reports.margin(range, counters);
   }
 
   @Override

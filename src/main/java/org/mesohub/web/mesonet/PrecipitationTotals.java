@@ -101,8 +101,8 @@ record PrecipitationTotals(
   }
 
   @Override
-  public long marginMicros() {
-    return Reports.margin(range);
+  public long marginMicros(boolean counters) {
+    return Reports.margin(range, counters);
   }
 
   @Override

@@ -13,8 +13,10 @@ interface Product {
   /** The requested times. */
   TimeRange range();
 
-  /** How far to each side of the range rows are needed as context. */
-  default long marginMicros() {
+  /**
+   * How far to each side of the range rows are needed as context, with or without counters of rain.
+   */
+  default long marginMicros(boolean counters) {
     return 0;
   }
 

@@ -340,6 +340,23 @@ class OverviewIT {
   }
 
   @Test
+  void everyShortReadFindsTheLevelOfAGaugeBeforeItsOutage() {
+    String head = "network,station,time,precipitation_gauge_total[mm]\n";
+    put(head + rows("outage/A", 0, HOUR, 120, i -> i < 3 ? 22 : 0));
+    assertThat(column("network=outage", "today_rain")).containsExactly("22");
+
+    put(head + rows("outage/A", 120 * HOUR, HOUR, 24, i -> 20));
+
+    assertThat(column("network=outage", "today_rain")).containsExactly("2");
+    String stats =
+        "/stats.csv?network=outage&var=precipitation&stat=sum&from=2024-03-10&to=2024-03-11";
+    assertThat(http.get(stats, "authorization", OPS).expect(200).text()).contains(",2,");
+    String totals = "/v2/stations/precip?network=outage&start=202403100000&end=202403101200";
+    assertThat(http.get(totals, "authorization", OPS).expect(200).text())
+        .containsPattern("\"total_precip_value_1\":2[.,]");
+  }
+
+  @Test
   void aTraceShowsUntilRainIsMeasured() {
     String head = "network,station,time,lwe_thickness_of_precipitation_amount[mm]/600s\n";
     put(head + rows("trace/A", 1_800, 600, 90, i -> 0));

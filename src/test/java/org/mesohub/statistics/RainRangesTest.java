@@ -1,0 +1,174 @@
+package org.mesohub.statistics;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
+import static org.mesohub.statistics.time.Micros.DAY;
+import static org.mesohub.statistics.time.Micros.HOUR;
+import static org.mesohub.statistics.time.Micros.MINUTE;
+
+import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.mesohub.Seeds;
+
+/** Compares each day alone with the same day in a long range, and with the rain that fell. */
+class RainRangesTest {
+  private static final String AMOUNT = "lwe_thickness_of_precipitation_amount[mm]";
+  private static final String GAUGE = "precipitation_gauge_total[mm]";
+  private static final String LOCAL = "precipitation_since_local_midnight[mm]";
+  private static final LocalDate FIRST = LocalDate.of(2020, 3, 1);
+  private static final long START = FIRST.toEpochDay() * DAY;
+  private static final int DAYS = 40;
+  private static final int HOURS = 24 * DAYS;
+
+  private final Observations data = new Observations();
+
+  /** Tenths of a millimetre up to each hour. */
+  private final int[] fallen = new int[HOURS + 1];
+
+  static IntStream seeds() {
+    return IntStream.range(0, Seeds.count(6, 100));
+  }
+
+  private Random rain(int seed) {
+    var random = new Random(seed * 7_919L);
+    boolean wet = false;
+    for (int hour = 1; hour <= HOURS; hour++) {
+      wet ^= random.nextInt(wet ? 6 : 90) == 0;
+      fallen[hour] = fallen[hour - 1] + (wet ? random.nextInt(30) : 0);
+    }
+    return random;
+  }
+
+  private void report(String label, long sinceStart, int tenths) {
+    data.add(Observations.STATION, START + sinceStart, label, "" + tenths / 10.0);
+  }
+
+  private static String days(int from, int to) {
+    return "var=precipitation&stat=sum&from=" + FIRST.plusDays(from) + "&to=" + FIRST.plusDays(to);
+  }
+
+  private List<StatisticsRow> sameInEveryRange(String options) {
+    var alone = new ArrayList<String>();
+    for (int day = 0; day < DAYS; day++) {
+      alone.addAll(data.lines(days(day, day + 1) + options));
+    }
+    assertThat(alone).containsExactlyElementsOf(data.lines(days(0, DAYS) + options));
+    return data.run(days(0, DAYS) + options);
+  }
+
+  private double truth(StatisticsRow day) {
+    int hour = (int) ((day.range().fromMicros() - START) / HOUR);
+    return (fallen[hour + 24] - fallen[hour]) / 10.0;
+  }
+
+  private static double sum(List<StatisticsRow> days) {
+    return days.stream().mapToDouble(day -> day.values()[0]).sum();
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aGaugeThatReadsZeroForDays(int seed) {
+    Random random = rain(seed);
+    int from = 100 + random.nextInt(600);
+    int to = from + 72 + random.nextInt(96);
+    for (int hour = 0; hour <= HOURS; hour++) {
+      report(GAUGE, hour * HOUR, hour >= from && hour < to ? 0 : 1_500 + fallen[hour]);
+    }
+    assertThat(sum(sameInEveryRange(""))).isCloseTo(fallen[HOURS] / 10.0, within(1e-6));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aGaugeThatJittersAndEvaporates(int seed) {
+    Random random = rain(seed);
+    for (int hour = 0; hour <= HOURS; hour++) {
+      int evaporated = hour * (seed % 6) / 24;
+      int jitter = random.nextInt(40) == 0 ? random.nextInt(5) - 2 : 0;
+      report(GAUGE, hour * HOUR, 1_500 + fallen[hour] - evaporated + jitter);
+    }
+    assertThat(sameInEveryRange(""))
+        .hasSize(DAYS)
+        .map(day -> day.values()[0] - truth(day))
+        // Rain first replaces what has evaporated.
+        .allSatisfy(error -> assertThat(error).isBetween(-2.0, 0.41));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aGaugeThatIsEmptiedAndHasGapsAndSpikes(int seed) {
+    Random random = rain(seed);
+    for (int hour = 0, level = 500; hour <= HOURS; hour += step(random)) {
+      level = random.nextInt(400) == 0 ? 100 - fallen[hour] : level;
+      report(GAUGE, hour * HOUR, level + fallen[hour]);
+      if (hour % 199 == 98) {
+        report(GAUGE, ++hour * HOUR, level + fallen[hour] + 3_000);
+        report(GAUGE, ++hour * HOUR, level + fallen[hour]);
+      }
+    }
+    assertThat(sum(sameInEveryRange(""))).isLessThan(fallen[HOURS] / 10.0 + 1e-6);
+  }
+
+  private static int step(Random random) {
+    return random.nextInt(150) == 0 ? 1 + random.nextInt(120) : 1;
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aDailyCounterThatResetsAtAnyHour(int seed) {
+    Random random = rain(seed);
+    int reset = seed % 3 == 0 ? 0 : random.nextInt(24);
+    for (int hour = 1; hour <= HOURS; hour += step(random)) {
+      int since = Math.max(0, hour - 1 - Math.floorMod(hour - 1 - reset, 24));
+      report(LOCAL, hour * HOUR, fallen[hour] - fallen[since]);
+    }
+    List<StatisticsRow> days = sameInEveryRange(seed % 2 == 0 ? "&zone=UTC" : "");
+    if (seed % 6 == 0) {
+      assertThat(days)
+          .filteredOn(day -> day.coverage() == 1)
+          .isNotEmpty()
+          .allSatisfy(day -> assertThat(day.values()[0]).isCloseTo(truth(day), within(1e-6)));
+    }
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void amountsWithoutAnIntervalBetweenLongGaps(int seed) {
+    var random = new Random(seed * 7_919L);
+    long step = List.of(DAY, 6 * HOUR, 47 * MINUTE).get(seed % 3);
+    int tenths = 0;
+    for (long time = 2 * DAY + random.nextInt(24) * HOUR; time < (DAYS - 2) * DAY; time += step) {
+      int amount = random.nextInt(50);
+      report(AMOUNT, time, amount);
+      tenths += amount;
+      time += random.nextBoolean() ? 0 : random.nextLong(5 * DAY) / step * step;
+    }
+    for (String zone : List.of("UTC", "-10:00", "Asia/Tokyo")) {
+      assertThat(sum(sameInEveryRange("&zone=" + zone))).isCloseTo(tenths / 10.0, within(1e-6));
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, 0.0, 0.9583", "103, 3.0, 0.9583", "8, 8.0, 1.0"})
+  void aJumpFromAZeroThatPrecedesTheReadIsNotCovered(int level, double rain, double coverage) {
+    for (int hour = 0; hour <= HOURS; hour++) {
+      report(GAUGE, hour * HOUR, hour < 48 ? 1_000 : hour < 30 * 24 + 12 ? 0 : 10 * level);
+    }
+    assertThat(data.lines(days(30, 31))).containsExactly("2020-03-31 [0.0] 0.9583");
+    assertThat(data.lines(days(0, DAYS))).contains("2020-03-31 [" + rain + "] " + coverage);
+  }
+
+  @Test
+  void rareJitterDoesNotAddUp() {
+    for (int hour = 0; hour <= HOURS; hour++) {
+      report(GAUGE, hour * HOUR, hour % 130 == 0 ? 1_002 : 1_000);
+    }
+    assertThat(sum(sameInEveryRange(""))).isZero();
+  }
+}
