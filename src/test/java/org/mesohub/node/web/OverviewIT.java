@@ -350,7 +350,8 @@ class OverviewIT {
     assertThat(column("network=outage", "today_rain")).containsExactly("2");
     String stats =
         "/stats.csv?network=outage&var=precipitation&stat=sum&from=2024-03-10&to=2024-03-11";
-    assertThat(http.get(stats, "authorization", OPS).expect(200).text()).contains(",2,");
+    assertThat(http.get(stats, "authorization", OPS).expect(200).text())
+        .contains(",mm,2.0,0.9167,");
     String totals = "/v2/stations/precip?network=outage&start=202403100000&end=202403101200";
     assertThat(http.get(totals, "authorization", OPS).expect(200).text())
         .containsPattern("\"total_precip_value_1\":2[.,]");
