@@ -155,13 +155,22 @@ class RainRangesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"100, 0.0, 0.9583", "103, 3.0, 0.9583", "8, 8.0, 1.0"})
+  @CsvSource({"100, 0.0, 0.9583", "103, 3.0, 0.9583", "30, 30.0, 1.0"})
   void aJumpFromAZeroThatPrecedesTheReadIsNotCovered(int level, double rain, double coverage) {
     for (int hour = 0; hour <= HOURS; hour++) {
       report(GAUGE, hour * HOUR, hour < 48 ? 1_000 : hour < 30 * 24 + 12 ? 0 : 10 * level);
     }
     assertThat(data.lines(days(30, 31))).containsExactly("2020-03-31 [0.0] 0.9583");
     assertThat(data.lines(days(0, DAYS))).contains("2020-03-31 [" + rain + "] " + coverage);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 8", "24, 20"})
+  void ordinaryRainCountsAfterWeeksAtZero(int step, int millimetres) {
+    for (int hour = 0; hour <= HOURS; hour += step) {
+      report(GAUGE, hour * HOUR, hour < 30 * 24 ? 0 : 10 * millimetres);
+    }
+    assertThat(sum(sameInEveryRange(""))).isEqualTo(millimetres);
   }
 
   @Test

@@ -21,9 +21,6 @@ final class RunningGauge extends Counter {
 
   private final RecentHighs highs = new RecentHighs();
 
-  /** The time of the first reading. */
-  private long first;
-
   /** Whether every reading so far was zero, which may be an outage that began before the read. */
   private boolean onlyZeros = true;
 
@@ -51,7 +48,6 @@ final class RunningGauge extends Counter {
   private boolean judge(long time, double value) {
     int end = value > mark + JITTER ? endOfSpike(value) : 0;
     if (Double.isNaN(mark)) {
-      first = time;
       mark = value;
     } else if (value < mark - JITTER) {
       return fall(time, value);
@@ -82,9 +78,7 @@ final class RunningGauge extends Counter {
   }
 
   private boolean mayEndUnseenOutage(long time, double value) {
-    return onlyZeros
-        && value > mark + RESET
-        && (time - first > MEMORY || exceeds(HOURLY_HEAVY, time, value));
+    return onlyZeros && value > mark + RESET && exceeds(HOURLY_HEAVY, time, value);
   }
 
   private boolean exceeds(double hourly, long time, double value) {
