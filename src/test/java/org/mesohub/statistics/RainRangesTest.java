@@ -143,10 +143,12 @@ class RainRangesTest {
     var random = new Random(seed * 7_919L);
     long step = List.of(DAY, 6 * HOUR, 47 * MINUTE).get(seed % 3);
     int tenths = 0;
-    for (long time = 2 * DAY + random.nextInt(24) * HOUR; time < (DAYS - 2) * DAY; time += step) {
+    for (long time = 2 * DAY + random.nextInt(24) * HOUR; time < (DAYS - 3) * DAY; time += step) {
       int amount = random.nextInt(50);
       report(AMOUNT, time, amount);
-      tenths += amount;
+      time += step; // in pairs, because the day of an isolated amount may depend on the range
+      report(AMOUNT, time, amount);
+      tenths += 2 * amount;
       time += random.nextBoolean() ? 0 : random.nextLong(5 * DAY) / step * step;
     }
     for (String zone : List.of("UTC", "-10:00", "Asia/Tokyo")) {
@@ -171,6 +173,16 @@ class RainRangesTest {
       report(GAUGE, hour * HOUR, hour < 30 * 24 ? 0 : 10 * millimetres);
     }
     assertThat(sum(sameInEveryRange(""))).isEqualTo(millimetres);
+  }
+
+  @Test
+  void anObserverWhoReportsOnlyWetDays() {
+    data.add(AMOUNT, "2T07:00=1 3T07:00=2 12T07:20=5 25T07:00=3");
+    assertThat(data.run(days(0, DAYS)))
+        .map(StatisticsRow::period)
+        .containsExactly("2020-03-01", "2020-03-02", "2020-03-11", "2020-03-24");
+    assertThat(data.lines(days(23, 24) + "&day-starts=07:00"))
+        .containsExactly("2020-03-24 [3.0] 1.0");
   }
 
   @Test

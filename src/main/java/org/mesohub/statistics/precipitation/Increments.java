@@ -10,8 +10,8 @@ import org.mesohub.statistics.time.Periods;
 
 /**
  * Amounts without a stated interval, which are taken to have fallen since the previous report. In a
- * daily table, where the time is a bare date, they belong to that date. Only reports within {@link
- * Reports#MARGIN} of an amount's day decide its interval, because every read has those.
+ * daily table, where the time is a bare date, they belong to that date. Reports beyond {@link
+ * Reports#MARGIN}, which not every read has, decide only whether an isolated amount is a day's.
  */
 final class Increments implements ReportDecoder {
   private static final long UNKNOWN = Long.MAX_VALUE / 4;
@@ -28,6 +28,11 @@ final class Increments implements ReportDecoder {
   private long gap = UNKNOWN;
   private long earlierGap = UNKNOWN;
 
+  /** The same two gaps, however long. */
+  private long fullGap = UNKNOWN;
+
+  private long earlierFullGap = UNKNOWN;
+
   /** The gaps of the current UTC day, and the reporting interval of the day before, or 0. */
   private final Gaps ofDay = new Gaps();
 
@@ -41,7 +46,7 @@ final class Increments implements ReportDecoder {
   @Override
   public void add(long time, double millimetres) {
     if (held && time - heldTime >= GAP_MAX) {
-      emit(UNKNOWN);
+      emit(time - heldTime);
       ofDay.drain();
       earlierInterval = 0;
       earlierGap = UNKNOWN;
@@ -56,6 +61,8 @@ final class Increments implements ReportDecoder {
       earlierGap = gap + time - heldTime <= Reports.MARGIN ? gap : UNKNOWN;
       gap = time - heldTime;
     }
+    earlierFullGap = fullGap;
+    fullGap = held ? time - heldTime : UNKNOWN;
     held = true;
     heldTime = time;
     heldAmount = millimetres;
@@ -83,16 +90,19 @@ final class Increments implements ReportDecoder {
     }
   }
 
-  private void emit(long nextGap) {
+  private void emit(long nextFullGap) {
+    long nextGap = nextFullGap < GAP_MAX ? nextFullGap : UNKNOWN;
     long usual = Math.min(nextGap, earlierGap);
     long span = Math.min(gap, usual);
-    long date = span >= 23 * Micros.HOUR ? date() : NO_DATE;
+    long nearest =
+        span == UNKNOWN ? Math.min(fullGap, Math.min(nextFullGap, earlierFullGap)) : span;
+    long date = nearest >= 23 * Micros.HOUR ? date() : NO_DATE;
     if (date != NO_DATE) {
       TimeRange day = periods.dayOfDate(date);
       out.add(day.fromMicros(), day.toMicros(), heldAmount);
       return;
     }
-    if (span == UNKNOWN ? endsRequestedDay() : Math.abs(span - Micros.DAY) <= Micros.HOUR) {
+    if (nearest == UNKNOWN ? endsRequestedDay() : isWholeDays(nearest)) {
       out.add(heldTime - (gap <= 25 * Micros.HOUR ? gap : Micros.DAY), heldTime, heldAmount);
       return;
     }
@@ -105,6 +115,10 @@ final class Increments implements ReportDecoder {
       return;
     }
     out.add(heldTime - (regular ? span : Math.min(span, Micros.HOUR)), heldTime, heldAmount);
+  }
+
+  private static boolean isWholeDays(long span) {
+    return span >= 23 * Micros.HOUR && (span + Micros.HOUR) % Micros.DAY <= 2 * Micros.HOUR;
   }
 
   /** Days are requested from the hour at which an observer reads the gauge. */
