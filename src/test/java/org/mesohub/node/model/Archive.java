@@ -5,14 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
+import java.io.UncheckedIOException;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
+import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Random;
 import org.mesohub.node.Federation;
@@ -49,6 +52,7 @@ final class Archive implements AutoCloseable {
           "/stats.csv?var=air_temperature,precipitation&stat=mean,sum,last_time&units=english",
           "/stats.csv?var=air_temperature&stat=max,max_time&zone=America/Denver&day-starts=07:00&qc=keep");
 
+  private static final String TOTALS = "/stats.csv?var=precipitation&stat=sum";
   private static final String ALTITUDE = "/stats.csv?var=surface_altitude&stat=mean&every=month";
   private static final Map<String, String> SITE =
       Map.of("latitude", "40", "longitude", "-111", "surface_altitude[m]", "1300");
@@ -68,12 +72,16 @@ final class Archive implements AutoCloseable {
     this.plain = new Federation(Files.createDirectory(folder.resolve("plain")), List.of(NAME));
   }
 
-  void verify() throws Exception {
+  private void start() throws Exception {
     stored.start(NAME, "");
     plain.start(NAME, "cache: {tiles: 0 B}\n");
     for (int station = 0; station < STATIONS; station++) {
       put(station, COLUMNS.get(station % COLUMNS.size()), station, DAYS - station);
     }
+  }
+
+  void verify() throws Exception {
+    start();
     put(STATIONS, "latitude,longitude,surface_altitude[m]," + SAMPLE, 0, DAYS);
     run("station set n0/S0 --time-zone America/Denver");
     run("station set n1/S0 --lat 27 --lon 85");
@@ -119,6 +127,57 @@ final class Archive implements AutoCloseable {
     verifyRestore(QUESTIONS.get(0));
     verifyShare(QUESTIONS.get(0));
     verifyLimitedToken(QUESTIONS.get(0));
+  }
+
+  /** Adds daily tables and METAR, and reverts changes that the summaries already include. */
+  void verifyReportsAndReverts() throws Exception {
+    start();
+    putDailyTable("TABLE", "UTC", 0, DAYS);
+    putDailyTable("LOCAL", "America/Denver", 0, DAYS);
+    putDailyTable("S0", "America/Denver", 20, 60);
+    putMetar("KSLC", 0, DAYS);
+    putMetar("KOGD", 10, DAYS - 20);
+    run("station set n1/KSLC --time-zone America/Denver");
+    run("station set n1/LOCAL --time-zone America/Denver");
+    for (String station : List.of("TABLE", "LOCAL", "KSLC", "KOGD")) {
+      assertThat(get(plain, TOTALS + "&every=month").text()).contains("," + station + ",");
+    }
+    get(stored, QUESTIONS.get(QUESTIONS.size() - 1));
+    compareWhenBuilt();
+    compareDaysWhenBuilt();
+
+    List<Runnable> changes =
+        List.of(
+            () -> putMetar("KSLC", 20 + random.nextInt(60), 3),
+            () -> putDailyTable("LOCAL", "America/Denver", 20 + random.nextInt(60), 5),
+            () -> run("flag -v all --as bad --reason test -s n1/KSLC,n1/TABLE" + period()),
+            () -> run("delete --yes -s n1/KOGD" + period()));
+    String days = QUESTIONS.get(0);
+    String original = get(plain, days).text();
+    for (Runnable change : changes) {
+      change.run();
+      assertThat(get(plain, days).text()).isNotEqualTo(original);
+      compare(days);
+      compareDaysWhenBuilt();
+      run("revert --yes --commit " + stored.at(NAME).status().getCommit());
+      assertThat(get(stored, days).text()).isEqualTo(original);
+      compare(days);
+    }
+    compareDaysWhenBuilt();
+    verifyLimitedToken(TOTALS + "&every=day&zone=station,UTC");
+  }
+
+  private void compareDaysWhenBuilt() throws InterruptedException {
+    for (String question :
+        List.of(
+            QUESTIONS.get(0),
+            TOTALS + "&every=day",
+            TOTALS + "&every=month&zone=station,UTC",
+            TOTALS + "&every=day&zone=America/Denver&day-starts=07:00")) {
+      awaitSummaries(question);
+      compare(question);
+      compare(question + selection());
+    }
   }
 
   private void verifyRestore(String question) throws Exception {
@@ -189,6 +248,54 @@ final class Archive implements AutoCloseable {
     puts++;
     for (Federation node : List.of(plain, stored)) {
       node.at(NAME).putFrom("file-" + puts, csv.toString().getBytes(UTF_8));
+    }
+  }
+
+  private void putDailyTable(String station, String zone, int firstDay, int days) {
+    var csv = new StringBuilder("station,date,tmax_c,tmin_c,precip_mm\n");
+    for (int day = 0; day < days; day += random.nextInt(30) == 0 ? 2 : 1) {
+      csv.append(station + "," + START.plusDays(firstDay + day) + ",");
+      csv.append(10 + random.nextInt(10)).append(',').append(random.nextInt(10)).append(',');
+      csv.append(random.nextInt(3) > 0 ? 0 : random.nextInt(200) / 10.0).append('\n');
+    }
+    putFile(csv, "--zone " + zone);
+  }
+
+  /** Routine and special reports, with dry hours, traces, outages and longer amounts. */
+  private void putMetar(String station, int firstDay, int days) {
+    var text = new StringBuilder();
+    for (int hour = 0; hour < 24 * days; hour += random.nextInt(50) == 0 ? 3 : 1) {
+      ZonedDateTime time = START.plusDays(firstDay).atStartOfDay(ZoneOffset.UTC).plusHours(hour);
+      String remarks = random.nextInt(40) == 0 ? " PNO" : "";
+      if (random.nextInt(8) == 0) {
+        int hundredths = random.nextInt(10);
+        text.append(metar("SPECI " + station, time.plusMinutes(20), " P000" + hundredths / 2));
+        remarks = " P000" + hundredths;
+      }
+      if (hour % 6 == 5 && random.nextInt(3) == 0) {
+        remarks += " 6001" + random.nextInt(10) + (hour % 24 == 11 ? " 70035" : "");
+      }
+      text.append(metar("METAR " + station, time.plusMinutes(53), remarks));
+    }
+    putFile(text, "--format metar");
+  }
+
+  private String metar(String heading, ZonedDateTime time, String remarks) {
+    return String.format(
+        Locale.ROOT,
+        "%1$tY%1$tm%1$td%1$tH%1$tM %2$s %1$td%1$tH%1$tMZ 18004KT 10SM OVC010 %3$02d/M01 A3002 RMK AO2%4$s=\n",
+        time,
+        heading,
+        random.nextInt(15),
+        remarks);
+  }
+
+  private void putFile(CharSequence text, String options) {
+    try {
+      Path file = Files.writeString(folder.resolve("file-" + ++puts), text);
+      run("put --strict --network n1 " + options + " " + file);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

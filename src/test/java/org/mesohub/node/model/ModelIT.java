@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.Seeds;
 
 /**
@@ -105,6 +106,15 @@ class ModelIT {
       try (var archive = new Archive(Files.createDirectory(folder.resolve("seed-" + seed)), seed)) {
         archive.verify();
       }
+    }
+  }
+
+  @Tag("slow")
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void stored_daily_summaries_of_daily_tables_and_metar_follow_reverts(long seed) throws Exception {
+    try (var archive = new Archive(folder, seed)) {
+      archive.verifyReportsAndReverts();
     }
   }
 
