@@ -69,6 +69,7 @@ final class StationTables {
             .addAllKinds(List.of("flag", "adjust"))
             .addAllNetworks(query.getSelection().getNetworksList())
             .addAllStations(query.getSelection().getStationsList())
+            .setScope(query.getScope())
             .setAsOfCommit(query.getAsOfCommit());
     EditCodec.bounds(range, request::setFromUs, request::setToUs);
     this.rules = StationCalls.list(client, request.build()).stream().map(EditCodec::read).toList();

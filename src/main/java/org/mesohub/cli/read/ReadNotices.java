@@ -56,6 +56,7 @@ public record ReadNotices(
             .addKinds("rename")
             // A listing of renames alone also scans the rows for unmarked joins.
             .addKinds("withdraw")
+            .setScope(request.getScope())
             .addAllStations(request.getSelection().getStationsList())
             .addAllNetworks(request.getSelection().getNetworksList());
     try {

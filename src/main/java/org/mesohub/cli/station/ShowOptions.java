@@ -16,6 +16,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.ListEditsRequest;
 import org.mesohub.proto.v1.PeerOutcome;
+import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.station.Change;
@@ -54,6 +55,7 @@ final class ShowOptions {
         Stream.concat(Stream.of(known.key().station()), known.history().formerIds().stream())
             .forEach(id -> request.addStations(known.key().network() + "/" + id));
       }
+      request.setScope(commit == 0 ? Scope.SCOPE_LOCAL : scope.value());
       List<StationEdit> rules = StationCalls.list(client, request.build());
       found.stations().forEach(known -> add(list, known));
       rules.forEach(list::add);

@@ -1,6 +1,7 @@
 package org.mesohub.grpc.service;
 
 import static org.mesohub.api.ApiException.invalid;
+import static org.mesohub.proto.v1.Scope.SCOPE_LOCAL;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
@@ -120,7 +121,7 @@ public record StationApi(NodeApi node) {
     NodeApi view = node.calledBy(principal.caller());
     view.checkAccess(station);
     Set<String> kinds = Set.of("flag", "adjust", "rename");
-    return withAllIds(view, station)
+    return withAllIds(view, station, false)
         .map(all -> new StationEdits.Filter(all, kinds, false, 0, any -> true))
         .compose(view.edits()::list)
         .map(entries -> entries.stream().map(StationEdits.Entry::edit).toList())
@@ -155,7 +156,7 @@ public record StationApi(NodeApi node) {
     view.checkAccess(selection);
     Set<String> kinds = Set.copyOf(request.getKindsList());
     Set<Long> commits = Set.copyOf(request.getCommitsList());
-    withAllIds(view, selection)
+    withAllIds(view, selection, request.getScope() == SCOPE_LOCAL)
         .map(
             all ->
                 new StationEdits.Filter(
@@ -170,8 +171,8 @@ public record StationApi(NodeApi node) {
   }
 
   /** Adds the other ids of the named stations, since only a peer may know of their renames. */
-  private static Future<Selection> withAllIds(NodeApi view, Selection named) {
-    if (named.stations().isEmpty()) {
+  private static Future<Selection> withAllIds(NodeApi view, Selection named, boolean isLocal) {
+    if (isLocal || named.stations().isEmpty()) {
       return Future.succeededFuture(named);
     }
     NodeApi all = view.reaching(new Reach(Scope.AUTO, Reach.NO_DEADLINE));

@@ -47,9 +47,9 @@ export const periodOf = ({ fromUs, toUs }) => ({ from: Math.ceil(Number(fromUs ?
 export async function listEdits(stations, signal) {
   if (!(await signedIn).principal && !may("admin")) return null;
   /** @type {(filter: object) => Promise<Edit[]>} */
-  const listed = async (filter) => (await messages("StationService/ListEdits", { ...filter, withdrawn: true }, signal))
+  const listed = async (filter) => (await messages("StationService/ListEdits", { ...filter, withdrawn: true, scope: "SCOPE_LOCAL" }, signal))
     .flatMap((page) => page.edits ?? []).map((edit) => ({ ...edit, ...periodOf(edit) }));
-  const edits = await listed({ stations: stations.map(({ key }) => key) });
+  const edits = await listed({ stations: stations.flatMap(({ key, network, formerIds = [] }) => [key, ...formerIds.map((id) => `${network}/${id}`)]) });
   // A withdrawal belongs to a network, not to a station.
   const undoing = new Set(edits.flatMap(({ withdrawnBy }) => withdrawnBy ?? []));
   const withdrawals = undoing.size ? await listed({ networks: stations.map(({ network }) => network), kinds: ["withdraw"] }) : [];

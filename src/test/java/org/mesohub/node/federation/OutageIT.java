@@ -208,6 +208,7 @@ class OutageIT {
         "report -s PARK --month 2024-05",
         "stations --network city",
         "station show PARK",
+        "station show EAST --scope local",
         "station set PARK --name Park",
         "flag --list -s PARK",
         "flag -s PARK -v temperature --from 2023 --to 2024 --as bad --reason test",
@@ -228,6 +229,15 @@ class OutageIT {
     assertThat(output.err()).contains("cluster lab did not respond, so its stations were not used");
     assertThat(all.refused("hub", "check --network both")).contains("lab");
     assertThat(all.refused("hub", "flag --list -s EAST")).contains("former ids are unknown");
+  }
+
+  @Test
+  @Order(1)
+  void commands_give_the_local_part_of_a_shared_network() {
+    var shown = all.attempt("hub", "station", "show", "EAST");
+    assertThat(shown.out()).contains("EAST");
+    assertThat(shown.err()).contains("lab");
+    all.run("hub", "export " + folder.resolve("east") + " -s EAST --package");
   }
 
   @Test
