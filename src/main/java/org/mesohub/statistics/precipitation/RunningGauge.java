@@ -116,14 +116,17 @@ final class RunningGauge extends Counter {
       }
       // A dip, or a gauge that was partly drained and then filled up by rain.
       for (int i = 1; i < readings.size(); i++) {
-        if (readings.value(i) >= mark - JITTER) {
+        if (readings.value(i) >= mark - JITTER && !isSpikeInDip(i)) {
           return skipTo(i, i == nextChange(JITTER) && isBack(readings.value(i), mark));
         }
       }
     }
     int change = nextChange(JITTER);
     double next = readings.value(change);
-    if (change > 0 && next >= mark - Math.min(JITTER, mark / 10) && next <= 2 * mark) {
+    if (change > 0
+        && next >= mark - Math.min(JITTER, mark / 10)
+        && next <= 2 * mark
+        && !isSpikeInDip(change)) {
       // An outage, unless the gauge was reset and as much fell again in one step.
       return skipTo(change, next <= mark + JITTER || (isSoon(change) && isBack(next, mark)));
     }
@@ -138,6 +141,12 @@ final class RunningGauge extends Counter {
       skipTo(change, false);
     }
     return true;
+  }
+
+  private boolean isSpikeInDip(int index) {
+    return readings.value(index) > mark + JUMP
+        && index + 1 < readings.size()
+        && readings.value(index + 1) < mark - JITTER;
   }
 
   /** Lowers the mark if no reading of the next day comes near the recent highs. */
