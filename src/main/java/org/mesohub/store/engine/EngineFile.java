@@ -93,7 +93,7 @@ public final class EngineFile extends SingleFileStore {
 
   @Override
   protected void doHousekeeping(MVStore store) throws InterruptedException {
-    if (size() - liveBytes() >= SLACK_BYTES && canTidy()) {
+    if (canTidy() && size() - liveBytes() >= SLACK_BYTES) {
       super.doHousekeeping(store);
     }
   }
