@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.alerts.Readings.Reading;
+import org.mesohub.analysis.CounterMargin;
 import org.mesohub.analysis.DerivedReads;
 import org.mesohub.analysis.StoredNames;
 import org.mesohub.api.AnswerStream;
@@ -295,7 +296,9 @@ final class ValueReader {
             ends,
             TimeUnit.MICROSECONDS.convert(rule.window()),
             key -> stations.containsKey(key) ? stations.get(key).zone() : "");
-    return fold(source.prepare(totals.query(), false), stations, totals::rows)
+    return CounterMargin.ifNeeded(
+            source, totals.query(true), totals.query(false).selection().range())
+        .compose(query -> fold(source.prepare(query, false), stations, totals::rows))
         .compose(
             read ->
                 calls

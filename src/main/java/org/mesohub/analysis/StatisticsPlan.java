@@ -22,7 +22,6 @@ import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
-import org.mesohub.statistics.precipitation.Reports;
 
 /**
  * A request with the stations that it needs. Statistics aggregate the rows of one ordinary read, so
@@ -197,27 +196,8 @@ public record StatisticsPlan(
                                 one.zoneChanged(),
                                 one.intervals(),
                                 one.variables()))));
-    return withNeededMargin(query)
+    return CounterMargin.ifNeeded(node, query, request.query(false).selection().range())
         .compose(needed -> DerivedReads.prepareResolved(node, needed, false, request.derived()))
         .map(rows -> new DependentRead(rows, variant, stations.peers(), null));
-  }
-
-  /** Drops the margin that only counters need, if the header of a result shows none. */
-  private Future<Query> withNeededMargin(Query query) {
-    Query narrow = query.within(request.query(false).selection().range());
-    if (narrow.equals(query) || !Reports.hasCounter(query.variables())) {
-      return Future.succeededFuture(narrow);
-    }
-    Query counters =
-        Query.builder(narrow.selection())
-            .asOfCommit(query.asOfCommit())
-            .variables(Reports.COUNTERS)
-            .limit(1)
-            .build();
-    return node.query(counters)
-        .map(StoredNames::columnsOf)
-        .map(columns -> columns.stream().anyMatch(Reports::isCounter) ? query : narrow)
-        // The read of the rows reports a failure.
-        .otherwise(query);
   }
 }

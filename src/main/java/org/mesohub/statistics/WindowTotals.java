@@ -78,9 +78,9 @@ public final class WindowTotals {
     this.zones = zones;
   }
 
-  /** Without the margin of counters, which every evaluation of an alert would read again. */
-  public Query query() {
-    return request.query(false);
+  /** See {@link StatisticsRequest#query(boolean)}. */
+  public Query query(boolean counters) {
+    return request.query(counters);
   }
 
   /** The unit of the totals. */

@@ -96,6 +96,16 @@ class AlertConditionsIT {
       put(client, "SYNOP", 72, RAIN + "_6h[mm]", age -> "40");
       put(client, "WET", 1, counter + ",BattV[V]", age -> age == 0 ? "1.5,11.2" : "0,12.6");
       put(client, "TIPS", 1, amount + ",vbat[mV]", age -> age < 12 ? "5.3,11000" : "0,12600");
+      // Only the readings of five days ago show that this gauge was emptied, and had no outage.
+      var gauge = new StringBuilder("network,station,time,precipitation_gauge_total[mm]\n");
+      for (int age = 150; age >= 0; age--) {
+        gauge.append(
+            "uni,EMPTIED,%s,%d\n"
+                .formatted(
+                    Timestamps.format(start - 12 * STEP * age),
+                    age > 120 ? 200 : age == 0 ? 35 : 0));
+      }
+      client.ok("put -", gauge.toString());
       put(client, "METAR", 12, "P01I", age -> age == 0 ? "2" : "0");
       put(
           client,
@@ -105,7 +115,7 @@ class AlertConditionsIT {
           age -> age == 4 ? "-2,300" : "6,300");
 
       var seen = new ArrayList<String>();
-      while (seen.size() < 12) {
+      while (seen.size() < 13) {
         JsonObject message = hook.next(() -> now.addAndGet(2_000_000));
         for (Object entry : message.getJsonArray("stations")) {
           var one = (JsonObject) entry;
@@ -121,6 +131,7 @@ class AlertConditionsIT {
       assertThat(seen)
           .containsExactlyInAnyOrder(
               "storm firing GAIN 48.0",
+              "storm firing EMPTIED 35.0",
               "storm firing WET 38.1",
               "storm firing TIPS 63.6",
               "storm firing METAR 50.8",

@@ -235,14 +235,18 @@ class QualifiedNamesIT {
   @Test
   void a_bare_name_resolves_within_a_tokens_networks() throws Exception {
     all.start("desk");
-    all.partners("desk", "", "lab", "--share soil");
-    all.partners("desk", "", "farm", "--share soil");
+    // Its tokens lock out its partners, so these are not the clusters of the other tests.
+    for (String owner : List.of("north", "south")) {
+      all.start(owner);
+      put(owner, "soil,S,1");
+      all.partners("desk", "", owner, "--share soil");
+    }
     String admin = all.run("desk", "token create admin --rights admin,read").strip();
     String create = " --token " + admin + " --rights read --network ";
-    String qualified = all.run("desk", "token create one" + create + "soil@lab").strip();
+    String qualified = all.run("desk", "token create one" + create + "soil@north").strip();
     String other = all.run("desk", "token create two" + create + "own").strip();
     String path = "/stats.csv?network=soil&var=air_temperature&token=";
-    assertThat(http("desk", path + qualified, 200)).contains("soil@lab").doesNotContain("farm");
+    assertThat(http("desk", path + qualified, 200)).contains("soil@north").doesNotContain("south");
     assertThat(http("desk", path + other, 403)).doesNotContain("soil@");
   }
 
