@@ -1,7 +1,10 @@
 package org.mesohub.query;
 
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 
 /** Counts what reads did: those of one request, or all of a node. Thread-safe. */
@@ -27,6 +30,21 @@ public final class ReadProfile {
 
   private final AtomicLongArray counts = new AtomicLongArray(Count.values().length);
 
+  /** Whether the response has not been computed for this request; null if the counts decide. */
+  private volatile @Nullable Boolean isHit;
+
+  /**
+   * Wraps what the result cache runs on a miss. The counts alone would mislead: a hit may follow
+   * reads that resolve names, and a result of peers needs no local read.
+   */
+  public <T> Supplier<T> onMiss(Supplier<T> compute) {
+    isHit = true;
+    return () -> {
+      isHit = false;
+      return compute.get();
+    };
+  }
+
   public void add(Count count, long amount) {
     counts.addAndGet(count.ordinal(), amount);
   }
@@ -42,10 +60,11 @@ public final class ReadProfile {
    */
   public String serverTiming(long totalNanos, boolean detailed) {
     var metrics = new StringJoiner(", ").add(duration("total", totalNanos));
+    if (Objects.requireNonNullElse(isHit, get(Count.READS) == 0 && get(Count.PREPARED) > 0)) {
+      return metrics.add("cache;desc=\"hit\"").toString();
+    }
     if (get(Count.READS) > 0) {
       metrics.add(duration("plan", get(Count.PLAN_NANOS)));
-    } else if (get(Count.PREPARED) > 0) {
-      metrics.add("cache;desc=\"hit\"");
     }
     if (detailed && get(Count.TILE_DAYS) > 0) {
       metrics.add("tiles;desc=\"" + amount(Count.TILE_DAYS, "day") + "\"");

@@ -14,6 +14,14 @@ final class GarbageCollectionSchedule {
   /** Between two looks while commits go on, and while there is no room. */
   private static final long PAUSE_NANOS_MIN = TimeUnit.MINUTES.toNanos(1);
 
+  /**
+   * A store below {@link #SMALL_BYTES} is cheap to list. Deletions and reverts leave garbage that
+   * compaction does not count, and which is soon a large part of it.
+   */
+  private static final long SMALL_PAUSE_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+  private static final long SMALL_BYTES = 256 << 20;
+
   /** While commits go on, garbage may grow to one part in so many of what is kept. */
   private static final int GARBAGE_SHARE = 8;
 
@@ -55,7 +63,7 @@ final class GarbageCollectionSchedule {
       case FULL -> compacted || pause >= PAUSE_NANOS_MIN;
       case IDLE -> compacted || writtenBytes > writtenThen || pause >= PAUSE_NANOS_MAX;
       case BUSY ->
-          pause >= PAUSE_NANOS_MAX
+          pause >= (keptBytes < SMALL_BYTES ? SMALL_PAUSE_NANOS : PAUSE_NANOS_MAX)
               || (isWorthIt(writtenBytes) && (!looked || pause >= PAUSE_NANOS_MIN));
     };
   }

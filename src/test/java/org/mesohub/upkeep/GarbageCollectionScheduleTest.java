@@ -23,12 +23,20 @@ class GarbageCollectionScheduleTest {
 
   @Test
   void while_commits_go_on_looks_are_a_minute_apart_at_least_and_an_hour_at_most() {
-    schedule.looked(0, 0, 0);
+    schedule.looked(0, 0, 800 * MIB);
 
     assertThat(schedule.isDue(BUSY, MINUTE - 1, 1_000 * MIB, true)).isFalse();
     assertThat(schedule.isDue(BUSY, MINUTE, 1_000 * MIB, true)).isTrue();
     assertThat(schedule.isDue(BUSY, 60 * MINUTE - 1, 0, false)).isFalse();
     assertThat(schedule.isDue(BUSY, 60 * MINUTE, 0, false)).isTrue();
+  }
+
+  @Test
+  void a_small_busy_store_is_collected_every_ten_minutes() {
+    schedule.looked(0, 0, 5 * MIB);
+
+    assertThat(schedule.isDue(BUSY, 10 * MINUTE - 1, 0, false)).isFalse();
+    assertThat(schedule.isDue(BUSY, 10 * MINUTE, 0, false)).isTrue();
   }
 
   @Test

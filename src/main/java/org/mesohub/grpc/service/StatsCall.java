@@ -3,6 +3,7 @@ package org.mesohub.grpc.service;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.StatisticsQuery;
@@ -80,11 +81,12 @@ record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
         || (!name.lasting() && name.validator() == null)) {
       return new Resuming(make.get(), read::close);
     }
+    Supplier<Pages> onMiss = Objects.requireNonNull(call.reader().profile()).onMiss(make);
     // Pages can be skipped by their number only if a restart gives the same ones.
     return new Resuming(
         name.lasting()
-            ? results.open(name, form, make, read::close)
-            : results.openUnshared(name, form, make, read::close),
+            ? results.open(name, form, onMiss, read::close)
+            : results.openUnshared(name, form, onMiss, read::close),
         () -> {});
   }
 

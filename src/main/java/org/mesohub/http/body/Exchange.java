@@ -582,7 +582,7 @@ public final class Exchange {
       String form =
           (partial ? "partial http " : "http ") + sharedGzip + " " + requestKey() + " " + key;
       Supplier<Pages> pages = () -> new BodyPages(create.apply(new BodyEncoder(sharedGzip)));
-      var shared = new SharedBody(results.open(name, form, pages, close));
+      var shared = new SharedBody(results.open(name, form, profile.onMiss(pages), close));
       body = gzip && !sharedGzip ? new CompressedBody(vertx(), shared) : shared;
       if (isFile && name.lasting()) {
         contentKey = TextHash.of(Stream.of(name.text(), requestKey(), key));

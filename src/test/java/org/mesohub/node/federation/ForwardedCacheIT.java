@@ -149,6 +149,22 @@ class ForwardedCacheIT {
   }
 
   @Test
+  void the_timing_of_statistics_shows_a_hit() throws Exception {
+    awaitHits();
+    var http = new HttpProbe(all.node("hub").port());
+    eventually(
+        "a hit over HTTP",
+        () -> assertThat(http.get(STATS).header("server-timing")).contains("hit"));
+    eventually(
+        "a hit over gRPC",
+        () ->
+            assertThat(all.attempt("hub", (STATS_COMMAND + " --explain").split(" ")).err())
+                .contains("cache: hit"));
+    assertThat(http.get(STATS + "&stat=p37").expect(200).header("server-timing"))
+        .doesNotContain("hit");
+  }
+
+  @Test
   void a_withdrawn_share_shows_at_once() throws Exception {
     awaitHits();
     try {
