@@ -10,6 +10,7 @@ import { above, box, circle, compact, range, years } from "./subject.mjs";
  * @typedef {object} Option without samples or a reason, one that some kind of question sets by itself
  * @property {(s: Subject) => Sample[]} [samples]
  * @property {boolean} [minor] whether it shares a question with other options
+ * @property {string} [excludes] an option with which the node refuses this minor one
  * @property {string[]} [kinds] that can take it; by default all whose route has it
  * @property {keyof typeof import("./data.mjs").NEEDS} [needs]
  * @property {string} [untimed] the reason
@@ -186,7 +187,7 @@ const OPTIONS = {
     output: timed((s) => [["csv", { stations: [s.data.lasting[0]], uncompared: "another layout" }]]),
     qc_remove_data: minor([["off", { checked: false }]]),
     qc_checks: minor(["sl_range_check"]),
-    qc_flags: minor(["on"]),
+    qc_flags: { ...minor(["on"]), excludes: "output" },
     hfmetars: minor(unlike("the SQL keeps all reports", "0")),
     fields: minor(["stid,name"], "/v2 stations", "/v2 rain totals"),
     sort: minor(["-stid"]),

@@ -113,7 +113,9 @@ function plan(data, pick) {
   const options = catalogue(data.openApi).options.filter((option) => option.samples && suits(data, option));
   for (const option of options.toSorted((a, b) => Number(a.minor ?? false) - Number(b.minor ?? false))) {
     const suitable = drafts.filter(({ kind }) => option.kinds.includes(kind));
-    const free = suitable.filter((draft) => draft.options.length < (option.minor ? OPTIONS_MAX : 1));
+    const free = suitable
+      .filter((draft) => draft.options.length < (option.minor ? OPTIONS_MAX : 1))
+      .filter((draft) => draft.options.every(({ name }) => name !== option.excludes));
     if (free.length > 0) pick(free).options.push(option);
     else if (suitable.length > 0) drafts.push({ kind: pick(suitable).kind, options: [option] });
   }
