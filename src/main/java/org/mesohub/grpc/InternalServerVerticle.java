@@ -45,6 +45,9 @@ public final class InternalServerVerticle extends VerticleBase {
 
   private static final int RESETS_WINDOW_S = 10;
 
+  /** Chunks arrive in messages of megabytes, and each frame has a fixed cost. */
+  private static final int FRAME_BYTES_MAX = 128 << 10;
+
   /** Longest time that a call is held while no leader is known. */
   private static final Duration LEADER_WAIT = Duration.ofSeconds(1);
 
@@ -225,6 +228,7 @@ public final class InternalServerVerticle extends VerticleBase {
             .setInitialSettings(
                 new Http2Settings()
                     .setInitialWindowSize(InternalPortLimits.STREAM_WINDOW_BYTES)
+                    .setMaxFrameSize(FRAME_BYTES_MAX)
                     .setMaxConcurrentStreams(InternalPortLimits.CONCURRENT_STREAMS_MAX)
                     .setMaxHeaderListSize(HEADER_BYTES_MAX))
             .setHttp2ConnectionWindowSize(InternalPortLimits.CONNECTION_WINDOW_BYTES)

@@ -53,6 +53,9 @@ public final class Repair {
   /** Chunks that are read at once. */
   private static final int READ_AHEAD = 8;
 
+  /** Messages in flight to a member, which receives and verifies one while it syncs another. */
+  private static final int IN_FLIGHT_MAX = 2;
+
   private final ReplicatedChunkStore store;
   private final Settings settings;
   private final LongSupplier clockNanos;
@@ -281,7 +284,7 @@ public final class Repair {
     }
     reading.forEach(Runnable::run);
     batches.forEach(this::send);
-    batches.forEach(this::awaitSent);
+    batches.forEach((member, batch) -> awaitSent(member, batch, 0));
 
     long lacking = storedOn.values().stream().filter(ids -> ids.size() < copiesWanted).count();
     progress = progress.plusUnderReplicated(lacking);
@@ -347,25 +350,29 @@ public final class Repair {
 
   /** Sends a batch, which costs the member one sync. The next batch is read meanwhile. */
   private void send(Member member, Batch batch) {
-    awaitSent(member, batch);
+    awaitSent(member, batch, batch.yields ? 0 : IN_FLIGHT_MAX - 1);
     List<Blob> chunks = List.copyOf(batch.chunks);
-    batch.sent = chunks.stream().map(Blob::id).toList();
-    batch.stored = Futures.attempt(() -> store.copy(member, chunks));
+    batch.inFlight.add(
+        new Sent(
+            chunks.stream().map(Blob::id).toList(),
+            Futures.attempt(() -> store.copy(member, chunks))));
     sentBytes += batch.bytes;
     throttle.done(batch.bytes);
     busyThrottle.done(batch.yields ? batch.bytes : 0);
     batch.clear();
   }
 
-  /** Waits for the batch in flight to a member, and records its outcome. */
-  private void awaitSent(Member member, Batch batch) {
-    List<ChunkId> sent = batch.sent;
-    if (sent.isEmpty()) {
-      return;
+  /** Waits until at most {@code remaining} messages to a member are in flight. */
+  private void awaitSent(Member member, Batch batch, int remaining) {
+    while (batch.inFlight.size() > remaining) {
+      recordOutcome(member, batch.inFlight.remove());
     }
-    batch.sent = List.of();
+  }
+
+  private void recordOutcome(Member member, Sent message) {
+    List<ChunkId> sent = message.chunks;
     try {
-      StoreFutures.await(batch.stored, timeoutMs());
+      StoreFutures.await(message.stored, timeoutMs());
       progress = progress.plusCopied(sent.size());
       copies.add(sent.size());
       sent.forEach(chunk -> Objects.requireNonNull(storedOn.get(chunk)).add(member.id()));
@@ -376,13 +383,14 @@ public final class Repair {
     }
   }
 
-  /** The chunks buffered for the next message to one member, and the message in flight. */
+  private record Sent(List<ChunkId> chunks, Future<Void> stored) {}
+
+  /** The chunks buffered for the next message to one member, and the messages in flight. */
   private static final class Batch {
     private final List<Blob> chunks = new ArrayList<>();
     private long bytes;
     private boolean yields;
-    private List<ChunkId> sent = List.of();
-    private Future<Void> stored = Future.succeededFuture();
+    private final Queue<Sent> inFlight = new ArrayDeque<>();
 
     boolean fits(int chunkBytes) {
       return bytes + chunkBytes <= ReplicationLimits.BATCH_BYTES_MAX

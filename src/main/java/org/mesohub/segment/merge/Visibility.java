@@ -2,6 +2,7 @@ package org.mesohub.segment.merge;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ObservationBatch;
@@ -39,6 +40,11 @@ public final class Visibility {
       commitMax = Math.max(commitMax, commit);
     }
     List<Deletion> deletions = deletions(versions.rows(), commitMin);
+    if (!deletions.isEmpty()) {
+      // A revert may cover all times and stations, but hides few origins.
+      List<Origin> used = usedOrigins(versions);
+      deletions.removeIf(one -> used.stream().noneMatch(one.tombstone::hides));
+    }
     if (commitMax <= asOfCommit && deletions.isEmpty()) {
       return null;
     }
@@ -51,6 +57,14 @@ public final class Visibility {
       }
     }
     return count == all ? null : Arrays.copyOf(rows, count);
+  }
+
+  private static List<Origin> usedOrigins(VersionBatch versions) {
+    var used = new BitSet();
+    for (int row = 0; row < versions.rows().rows(); row++) {
+      used.set(versions.origin()[row]);
+    }
+    return used.stream().mapToObj(versions.origins()::get).toList();
   }
 
   private static boolean isDeleted(List<Deletion> deletions, int row, Origin origin) {
