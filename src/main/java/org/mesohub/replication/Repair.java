@@ -350,10 +350,11 @@ public final class Repair {
 
   /** Sends a batch, which costs the member one sync. The next batch is read meanwhile. */
   private void send(Member member, Batch batch) {
-    awaitSent(member, batch, batch.yields ? 0 : IN_FLIGHT_MAX - 1);
+    awaitSent(member, batch, batch.yields || !batch.isLinkFast ? 0 : IN_FLIGHT_MAX - 1);
     List<Blob> chunks = List.copyOf(batch.chunks);
     batch.inFlight.add(
         new Sent(
+            clockNanos.getAsLong(),
             chunks.stream().map(Blob::id).toList(),
             Futures.attempt(() -> store.copy(member, chunks))));
     sentBytes += batch.bytes;
@@ -365,7 +366,11 @@ public final class Repair {
   /** Waits until at most {@code remaining} messages to a member are in flight. */
   private void awaitSent(Member member, Batch batch, int remaining) {
     while (batch.inFlight.size() > remaining) {
-      recordOutcome(member, batch.inFlight.remove());
+      Sent oldest = batch.inFlight.remove();
+      recordOutcome(member, oldest);
+      long millis = (clockNanos.getAsLong() - oldest.nanos) / 1_000_000;
+      batch.isLinkFast =
+          oldest.stored.succeeded() && millis < store.limits().callMs() / (2 * IN_FLIGHT_MAX);
     }
   }
 
@@ -383,13 +388,17 @@ public final class Repair {
     }
   }
 
-  private record Sent(List<ChunkId> chunks, Future<Void> stored) {}
+  private record Sent(long nanos, List<ChunkId> chunks, Future<Void> stored) {}
 
   /** The chunks buffered for the next message to one member, and the messages in flight. */
   private static final class Batch {
     private final List<Blob> chunks = new ArrayList<>();
     private long bytes;
     private boolean yields;
+
+    /** Whether messages can share the link without timing out, judging by the last one. */
+    private boolean isLinkFast;
+
     private final Queue<Sent> inFlight = new ArrayDeque<>();
 
     boolean fits(int chunkBytes) {
