@@ -2,14 +2,12 @@ package org.mesohub.statistics;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
@@ -40,11 +38,6 @@ public final class Aggregation {
   private static final int KEY_BYTES = Long.BYTES + Integer.BYTES;
   private static final int CELL_BYTES = Long.BYTES + 1;
   private static final int TEXT_BYTES = 48;
-  private static final String TOO_COARSE =
-      "totals leave out the amounts of station %s: each covers more than 1.5 periods; choose a longer period with 'every', or the statistic long_sum";
-  private static final String SKIPPED =
-      "totals leave out precipitation of station %s: with a flag of MADIS and no interval, its period is unknown;"
-          + " if the file is not from MADIS, put it again with a --mapping that has the line 'passed : CODE, CODE'";
 
   private final StatisticsRequest request;
   private final List<Column> columns;
@@ -258,26 +251,15 @@ public final class Aggregation {
     removed = partitions().stream().mapToLong(Partition::removedValues).sum();
     var unadjustable = new Unadjustable();
     partitions().forEach(one -> unadjustable.addAll(one.unadjustable));
-    var skipped = partitions().stream().flatMap(one -> one.skipped.stream()).toList();
-    var coarse = partitions().stream().flatMap(one -> one.tooCoarse.stream()).toList();
-    var all = new ArrayList<>(unadjustable.notices());
-    skippedAmounts(skipped).ifPresent(all::add);
-    notice(TOO_COARSE, coarse).ifPresent(all::add);
-    notices = List.copyOf(all);
+    var amounts = new AmountNotices();
+    partitions().forEach(one -> amounts.addAll(one.notices));
+    notices = Stream.concat(unadjustable.notices().stream(), amounts.texts().stream()).toList();
   }
 
-  /** The notice for the stations whose amounts have an unknown period; empty for none. */
-  @Internal(shared = true)
-  public static Optional<String> skippedAmounts(Collection<StationKey> all) {
-    return notice(SKIPPED, all);
-  }
-
-  private static Optional<String> notice(String text, Collection<StationKey> all) {
-    String others = all.size() > 1 ? " and " + (all.size() - 1) + " more" : "";
-    return all.stream().min(Comparator.naturalOrder()).map(first -> text.formatted(first + others));
-  }
-
-  /** Sentences that name the stations whose values were left out; valid after {@link #next}. */
+  /**
+   * Sentences that name the stations whose values were left out or are in doubt; valid after {@link
+   * #next}.
+   */
   @Internal(shared = true)
   public List<String> notices() {
     return notices;

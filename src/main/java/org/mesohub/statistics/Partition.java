@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -45,11 +44,8 @@ final class Partition {
 
   final Unadjustable unadjustable = new Unadjustable();
 
-  /** The stations with amounts that are in no total because their period is unknown. */
-  final Set<StationKey> skipped = new HashSet<>();
-
-  /** The stations whose amounts are too long for the periods; valid after {@link #end}. */
-  final Set<StationKey> tooCoarse = new HashSet<>();
+  /** Complete after {@link #end}. */
+  final AmountNotices notices = new AmountNotices();
 
   final RemovedValues removed;
   final StationBlocks stored;
@@ -167,7 +163,7 @@ final class Partition {
         series.add(from, to);
         stateBytes += series.bytes();
         if (inputs.get(i).skips(from, to, () -> periods(station).range())) {
-          skipped.add(station);
+          notices.add(AmountNotices.Kind.UNKNOWN_PERIOD, station);
         }
       }
     }
@@ -276,9 +272,7 @@ final class Partition {
     for (Series series : all) {
       if (series != null) {
         series.end();
-      }
-      if (series instanceof AmountSeries amounts && amounts.isTooCoarse()) {
-        tooCoarse.add(station);
+        notices.add(series, station);
       }
     }
   }
@@ -361,7 +355,9 @@ final class Partition {
     Supplier<@Nullable PeriodResult> results = series.finish();
     StationFacts known = facts.get(station);
     boolean assumesZone = known != null && known.zoneChanged();
-    if (!assumesZone && !adjusted.isPossible()) {
+    AmountSeries doubtful =
+        series instanceof AmountSeries amounts && amounts.needsEarlierRows() ? amounts : null;
+    if (!assumesZone && doubtful == null && !adjusted.isPossible()) {
       return results;
     }
     return () -> {
@@ -370,6 +366,9 @@ final class Partition {
         return null;
       }
       String basis = assumesZone ? (one.basis() + " " + StationZones.ASSUMED).strip() : one.basis();
+      if (doubtful != null && doubtful.needsEarlierRows(one.period())) {
+        basis = (basis + " " + AmountNotices.POSSIBLE_OUTAGE).strip();
+      }
       return new PeriodResult(
           one.period(),
           one.values(),

@@ -29,7 +29,7 @@ public final class StationStatistics {
   }
 
   /** Takes all rows of a station, at least one, and holds them until the next call. */
-  public List<StatisticsRow> of(ObservationBatch batch) {
+  public List<StatisticsRow> of(ObservationBatch batch, AmountNotices notices) {
     var store = new PeriodStore(new SharedWorkspace(new HeapWorkspace(), 1));
     var rows = new ArrayList<StatisticsRow>();
     for (SeriesInput input : inputs) {
@@ -39,6 +39,7 @@ public final class StationStatistics {
       if (series != null) {
         series.add(0, batch.rows());
         series.end();
+        notices.add(series, batch.stationAt(0));
         if (!series.isEmpty()) {
           new PeriodRows(
                   request,

@@ -16,6 +16,7 @@ import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.StationTimeline;
+import org.mesohub.statistics.AmountNotices;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.StatisticsRow;
@@ -29,7 +30,8 @@ final class StationDays {
   static final int STEPS_MAX = 366_000;
 
   /** Of the statistics' bases, these words are passed on. */
-  private static final List<String> NOTED = List.of(StationZones.ASSUMED, "derived", "adjusted");
+  private static final List<String> NOTED =
+      List.of(StationZones.ASSUMED, AmountNotices.POSSIBLE_OUTAGE, "derived", "adjusted");
 
   /** The value of an entry of a series, in the series' unit; NaN to leave the day to others. */
   interface Reading {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
@@ -39,6 +40,9 @@ public final class Gauge {
   private final Periods periods;
   private final Amounts out;
   private ReportDecoder decoder;
+
+  /** The first decoder, if it is that of a running total. */
+  private final @Nullable RunningGauge running;
 
   /** The cell of the current row. */
   private String cell = "";
@@ -95,6 +99,7 @@ public final class Gauge {
     this.periods = periods;
     this.out = out;
     this.decoder = ReportDecoder.of(kind, periods, new Decoded());
+    this.running = decoder instanceof RunningGauge total ? total : null;
   }
 
   /**
@@ -244,6 +249,11 @@ public final class Gauge {
       followWaiting();
     }
     decoder.finish();
+  }
+
+  /** Whether rows before those of the read may change a range's total; after {@link #finish}. */
+  public boolean needsEarlierRows(TimeRange range) {
+    return running != null && running.needsEarlierRows(range);
   }
 
   /** Heap in use, an estimate. */

@@ -1,5 +1,7 @@
 package org.mesohub.statistics.precipitation;
 
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.statistics.time.Micros;
 
 /**
@@ -24,6 +26,12 @@ final class RunningGauge extends Counter {
   /** Whether every reading so far was zero, which may be an outage that began before the read. */
   private boolean onlyZeros = true;
 
+  /** The time of the first reading. */
+  private long first;
+
+  /** The step that ended {@link #onlyZeros}, if it was a jump. */
+  private @Nullable TimeRange firstJump;
+
   /** NaN once the gauge has risen from its new level. It outlasts {@link #MEMORY}. */
   private double markBeforeReset = Double.NaN;
 
@@ -33,8 +41,12 @@ final class RunningGauge extends Counter {
 
   @Override
   boolean accept(long time, double value) {
+    first = Double.isNaN(mark) ? time : first;
     if (!judge(time, value)) {
       return false;
+    }
+    if (onlyZeros && value > RESET && time > first) {
+      firstJump = new TimeRange(last, time);
     }
     highs.add(time, value);
     mark = Math.min(mark, highs.highest());
@@ -43,6 +55,13 @@ final class RunningGauge extends Counter {
     }
     onlyZeros &= value <= JITTER;
     return true;
+  }
+
+  /** Whether a jump in a range may end an outage that began before the range's margin. */
+  boolean needsEarlierRows(TimeRange range) {
+    return firstJump != null
+        && !firstJump.intersect(range).isEmpty()
+        && first + MEMORY <= range.fromMicros();
   }
 
   private boolean judge(long time, double value) {

@@ -309,6 +309,17 @@ public final class AmountSeries implements Series {
         && !input.request.has(one -> one.is(Measure.Trait.LONG));
   }
 
+  /** See {@link Gauge#needsEarlierRows}; valid after {@link #end}. */
+  public boolean needsEarlierRows() {
+    return needsEarlierRows(periods.range());
+  }
+
+  /** The same for one of its periods, if it holds for the range. */
+  public boolean needsEarlierRows(TimeRange period) {
+    return Arrays.stream(channels)
+        .anyMatch(one -> one != null && one.gauge.needsEarlierRows(period));
+  }
+
   /** The merged amounts in time order, then null. Once, instead of {@link #finish}. */
   public Supplier<@Nullable Amount> amounts() {
     var layers = new ArrayList<Reconciliation.Layer>();

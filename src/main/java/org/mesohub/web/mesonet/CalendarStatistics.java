@@ -11,6 +11,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.statistics.AmountNotices;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 
@@ -110,7 +111,8 @@ record CalendarStatistics(
   }
 
   @Override
-  public StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
+  public StationColumns observations(
+      MesonetRequest request, Site site, StationColumns series, AmountNotices notices) {
     return series.retainTimes(in(Times.zone(site, this::in)));
   }
 

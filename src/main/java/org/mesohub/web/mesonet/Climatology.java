@@ -4,6 +4,7 @@ import java.time.LocalDate;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.aggregate.RunBounds;
+import org.mesohub.statistics.AmountNotices;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 
@@ -77,7 +78,8 @@ record Climatology(int first, int last) implements Product {
   }
 
   @Override
-  public StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
+  public StationColumns observations(
+      MesonetRequest request, Site site, StationColumns series, AmountNotices notices) {
     return series.retainTimes(this::contains);
   }
 }

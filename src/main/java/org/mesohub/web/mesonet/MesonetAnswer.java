@@ -28,7 +28,7 @@ import org.mesohub.query.ScanHint;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.segment.RowKey;
-import org.mesohub.statistics.Aggregation;
+import org.mesohub.statistics.AmountNotices;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.StationFilter.Found;
 
@@ -71,9 +71,6 @@ public final class MesonetAnswer {
   private @Nullable Channels positions;
   private @Nullable FailedValues failed;
   private @Nullable Inputs inputs;
-
-  /** The stations with precipitation of an unknown period. */
-  private final Set<StationKey> skipped = new HashSet<>();
 
   /** Whether the current result is read for {@code minmax}. */
   private boolean readsExtremes;
@@ -213,7 +210,7 @@ public final class MesonetAnswer {
       failures.mark(series, shift, batch, row, end);
       extra.addRules(series, batch, row, end);
       if (extra.skipsAmounts(row, end, product.range())) {
-        skipped.add(batch.stationAt(row));
+        engine.notices.add(AmountNotices.Kind.UNKNOWN_PERIOD, batch.stationAt(row));
       }
       for (int sensor = 0; (readsExtremes || periods > 0) && sensor < requested; sensor++) {
         for (int i = wanted.isMixed(sensor) ? row : end; i < end; i++) {
@@ -407,7 +404,7 @@ public final class MesonetAnswer {
       summarize(summary, found, rows, out);
       return;
     }
-    StationColumns read = request.product().observations(request, site, rows);
+    StationColumns read = request.product().observations(request, site, rows, engine.notices);
     quality.add(read);
     List<Integer> present = StationJson.present(read);
     var reporting = new ArrayList<>(reporting(read));
@@ -461,7 +458,7 @@ public final class MesonetAnswer {
     Site site = found.site();
     String members = summary.members(request, site, rows, engine);
     List<Source> used = rows.sources();
-    StationColumns series = summary.observations(request, site, rows);
+    StationColumns series = summary.observations(request, site, rows, engine.notices);
     quality.add(series);
     Sensor.Wanted wanted = request.wanted();
     boolean unknown = rows.hasUnadjustable();
@@ -547,9 +544,9 @@ public final class MesonetAnswer {
     return objects;
   }
 
-  /** Sentences that name the stations whose values were left out. */
+  /** Sentences that name the stations whose values were left out or are in doubt. */
   @Internal(shared = true)
   public List<String> notices() {
-    return Aggregation.skippedAmounts(skipped).stream().toList();
+    return engine.notices.texts();
   }
 }

@@ -16,6 +16,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.query.aggregate.RunBounds;
+import org.mesohub.statistics.AmountNotices;
 import org.mesohub.statistics.precipitation.Amount;
 import org.mesohub.statistics.precipitation.Amounts;
 import org.mesohub.statistics.precipitation.Gauge;
@@ -52,8 +53,9 @@ record PrecipitationSeries(TimeRange range) implements Product {
   }
 
   @Override
-  public StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
-    double[] amounts = amounts(site, series, series.inputs().vectors(request.checks()));
+  public StationColumns observations(
+      MesonetRequest request, Site site, StationColumns series, AmountNotices notices) {
+    double[] amounts = amounts(site, series, series.inputs().vectors(request.checks()), notices);
     if (Arrays.stream(amounts).allMatch(Double::isNaN)) {
       return series.retainTimes(range);
     }
@@ -82,11 +84,13 @@ record PrecipitationSeries(TimeRange range) implements Product {
   }
 
   /** Millimetres by row; NaN where a row closes no amount of the range. */
-  private double[] amounts(Site site, StationColumns series, List<ColumnVector> kinds) {
+  private double[] amounts(
+      Site site, StationColumns series, List<ColumnVector> kinds, AmountNotices notices) {
     var ownRows = new HashMap<Amount, Integer>();
     var layers = new ArrayList<Reconciliation.Layer>();
     for (int kind = 0; kind < kinds.size(); kind++) {
-      layers.addAll(layers(site, series, (ColumnVector.Decimals) kinds.get(kind), kind, ownRows));
+      layers.addAll(
+          layers(site, series, (ColumnVector.Decimals) kinds.get(kind), kind, ownRows, notices));
     }
     Supplier<@Nullable Amount> merged =
         Reconciliation.asReported(
@@ -116,12 +120,13 @@ record PrecipitationSeries(TimeRange range) implements Product {
    * @param ownRows receives the row of each amount that has no stated interval; in a daily table,
    *     it ends after its row
    */
-  private static List<Reconciliation.Layer> layers(
+  private List<Reconciliation.Layer> layers(
       Site site,
       StationColumns series,
       ColumnVector.Decimals reports,
       int kind,
-      Map<Amount, Integer> ownRows) {
+      Map<Amount, Integer> ownRows,
+      AmountNotices notices) {
     var amounts = new ArrayList<Amount>();
     boolean increments =
         reports.column().intervalSeconds() == 0 && !Reports.isCounter(reports.column());
@@ -151,6 +156,9 @@ record PrecipitationSeries(TimeRange range) implements Product {
       }
     }
     gauge.finish();
+    if (gauge.needsEarlierRows(range)) {
+      notices.add(AmountNotices.Kind.JUMP_FROM_ZERO, site.key());
+    }
     var byClass = new HashMap<Integer, ArrayDeque<Amount>>();
     for (Amount one : amounts) {
       int lengthClass = Reconciliation.lengthClass(one.length());

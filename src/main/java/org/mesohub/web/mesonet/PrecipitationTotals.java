@@ -8,6 +8,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.statistics.AmountNotices;
 import org.mesohub.statistics.precipitation.Reports;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
@@ -126,7 +127,8 @@ record PrecipitationTotals(
   }
 
   @Override
-  public StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
+  public StationColumns observations(
+      MesonetRequest request, Site site, StationColumns series, AmountNotices notices) {
     return series.inputs().retainTimes(range);
   }
 

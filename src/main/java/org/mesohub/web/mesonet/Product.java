@@ -3,6 +3,7 @@ package org.mesohub.web.mesonet;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.statistics.AmountNotices;
 import org.mesohub.web.Site;
 
 /**
@@ -46,7 +47,8 @@ interface Product {
   }
 
   /** The observations of the response. May modify its argument. */
-  default StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
+  default StationColumns observations(
+      MesonetRequest request, Site site, StationColumns series, AmountNotices notices) {
     return series;
   }
 
@@ -73,7 +75,8 @@ interface Product {
     }
 
     @Override
-    default StationColumns observations(MesonetRequest request, Site site, StationColumns series) {
+    default StationColumns observations(
+        MesonetRequest request, Site site, StationColumns series, AmountNotices notices) {
       return series.retainTimes(range());
     }
   }

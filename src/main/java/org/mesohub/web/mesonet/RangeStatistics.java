@@ -26,7 +26,7 @@ record RangeStatistics(Product rows, StatisticFields fields) implements Product.
   @Override
   public @Nullable String members(
       MesonetRequest request, Site site, StationColumns read, SeriesStatistics engine) {
-    StationColumns series = rows.observations(request, site, read);
+    StationColumns series = rows.observations(request, site, read, engine.notices);
     var json = new JsonMembers();
     for (int i = 0; i < series.sensors.size(); i++) {
       JsonMembers statistics = fields.of(request, site, series, i, engine);

@@ -18,6 +18,7 @@ import org.mesohub.observation.Trace;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Selection;
+import org.mesohub.statistics.AmountNotices;
 import org.mesohub.statistics.PeriodAnchor;
 import org.mesohub.statistics.StationStatistics;
 import org.mesohub.statistics.StatisticsOptions;
@@ -51,6 +52,9 @@ final class SeriesStatistics {
   private final Map<List<?>, Engine> engines = new HashMap<>();
 
   private long cells;
+
+  /** Those of the whole response. */
+  final AmountNotices notices = new AmountNotices();
 
   private static final class Engine {
     final StationStatistics statistics;
@@ -208,7 +212,7 @@ final class SeriesStatistics {
       engines.clear();
       cells = 0;
     }
-    return engine.statistics.of(rows).stream()
+    return engine.statistics.of(rows, notices).stream()
         .map(row -> new Period(options.statistics, row))
         .toList();
   }

@@ -11,6 +11,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
@@ -355,6 +356,31 @@ class OverviewIT {
     String totals = "/v2/stations/precip?network=outage&start=202403100000&end=202403101200";
     assertThat(http.get(totals, "authorization", OPS).expect(200).text())
         .containsPattern("\"total_precip_value_1\":2[.,]");
+  }
+
+  @Test
+  void aReadThatBeginsWithinAnOutageSaysWhatItAssumes() {
+    String head = "network,station,time,precipitation_gauge_total[mm]\n";
+    put(head + rows("longoutage/A", 0, HOUR, 640, i -> i < 27 ? 22 : i < 600 ? 0 : 20));
+    String stats = "/stats.csv?network=longoutage&var=precipitation&stat=sum&to=2024-03-11&from=";
+    String indices = "/indices.csv?network=longoutage&index=RR&every=day&to=2024-03-11&from=";
+    String totals = "/v2/stations/precip?network=longoutage&end=202403101200&start=";
+    String notice = "station longoutage/A may be wrong: its running gauge jumps";
+    UnaryOperator<String> get = url -> http.get(url, "authorization", OPS).expect(200).text();
+
+    for (String url : List.of(stats, indices)) {
+      assertThat(get.apply(url + "2024-03-08").lines())
+          .as(url)
+          .filteredOn(line -> line.contains("possible_outage"))
+          .singleElement()
+          .asString()
+          .startsWith("longoutage,A,2024-03-09,");
+      assertThat(get.apply(url + "2024-02-18")).doesNotContain("possible_outage").contains(",2.0,");
+    }
+    for (String url : List.of(totals, totals.replace("precip?", "timeseries?precip=1&"))) {
+      assertThat(get.apply(url + "202403090000")).contains(notice);
+      assertThat(get.apply(url + "202402180000")).doesNotContain(notice);
+    }
   }
 
   @Test
