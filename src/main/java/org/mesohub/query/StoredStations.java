@@ -20,6 +20,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
@@ -36,6 +37,7 @@ import org.mesohub.query.directory.SegmentPlan;
 import org.mesohub.query.directory.SegmentPlan.Unit;
 import org.mesohub.query.directory.StationSegment;
 import org.mesohub.query.plan.KeyScope;
+import org.mesohub.query.plan.StationMatcher;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ChunkLimits;
@@ -51,6 +53,9 @@ import org.mesohub.station.StoredId;
 public final class StoredStations {
   /** Chunks that are requested ahead of the one being read. */
   private static final int PREFETCHED = 4;
+
+  /** The stations that a scan passes in the time of one lookup. */
+  private static final int LOOKUP_COST = 4;
 
   /** Most rows that {@link #ifSummed} decodes, unless an eighth of all is more. */
   private static final int UNSUMMED_ROWS_MAX = 2 * ChunkLimits.ROWS_MAX;
@@ -68,7 +73,24 @@ public final class StoredStations {
       };
 
   /** The stations of a listing of chunks, which is compared by identity. */
-  private record Total(List<Entry> entries, SortedMap<StationKey, StationSummary> stations) {}
+  private record Total(
+      List<Entry> entries, SortedMap<StationKey, StationSummary> stations, List<String> networks) {
+    Total(List<Entry> entries, SortedMap<StationKey, StationSummary> stations) {
+      this(
+          entries,
+          stations,
+          stations.keySet().stream().map(StationKey::network).distinct().toList());
+    }
+
+    /** At least the stations with one of some ids; all for none. */
+    Stream<StationSummary> candidates(Set<String> ids) {
+      return ids.isEmpty() || (long) LOOKUP_COST * ids.size() * networks.size() > stations.size()
+          ? stations.values().stream()
+          : networks.stream()
+              .flatMap(network -> ids.stream().map(id -> new StationKey(network, id)))
+              .flatMap(key -> Stream.ofNullable(stations.get(key)));
+    }
+  }
 
   /** The sum of the first segments. */
   private record Prefix(List<StationSegment> segments, Map<StationKey, StationSummary> stations) {
@@ -267,7 +289,10 @@ public final class StoredStations {
         SegmentPlan.units(asOf(state, listing.of(state, scope, unreadable), commit), segments)) {
       StationSegment segment = unit.segment();
       if (segment != null
-          && addUnlessCut(stored, add -> segment.forEach(stored.id()::equals, add), parts)) {
+          && addUnlessCut(
+              stored,
+              add -> segment.forEach(Set.of(stored.id().station()), stored.id()::equals, add),
+              parts)) {
         continue;
       }
       for (Entry entry : unit.entries()) {
@@ -397,14 +422,16 @@ public final class StoredStations {
             requireListable(stations.size());
           }
         };
-    SortedMap<StationKey, StationSummary> all = totalOf(entries);
-    if (all != null) {
-      all.values().forEach(add);
+    Set<String> ids =
+        scope.stations() instanceof StationMatcher.Selected named ? named.ids() : Set.of();
+    Total all = total;
+    if (all != null && all.entries == entries) {
+      all.candidates(ids).forEach(add);
       return new TreeMap<>(stations);
     }
     for (Unit unit : SegmentPlan.units(entries, segments)) {
       if (unit.segment() != null) {
-        unit.segment().forEach(scope::has, add);
+        unit.segment().forEach(ids, scope::has, add);
         continue;
       }
       Entry entry = unit.entries().get(0);

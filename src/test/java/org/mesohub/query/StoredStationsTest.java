@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,6 +17,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
@@ -207,6 +210,33 @@ class StoredStationsTest {
         assertThat(actual).as("seed %d, step %d", seed, step).isEqualTo(expected(world, selection));
       }
     }
+  }
+
+  @Test
+  void namedStationsAreFoundAmongManyBeforeAndAfterAChange() {
+    var world = new World(0, 0, 0, World.MINUTE);
+    var ids = new ArrayList<>(List.of("Aa", "BB")); // equal hashes
+    IntStream.range(0, 40).forEach(i -> ids.add("S" + i));
+    for (String network : List.of("1", "10", "2")) {
+      ids.forEach(id -> world.put(new RowKey(new StationKey(network, id), 0)));
+    }
+    var stored = new StoredStations(new Watched(world), new ConcurrentHashMap<>());
+    var state = world.state();
+    stored.of(state, Selection.ALL);
+    var named =
+        Selection.ALL.withStations(
+            Stream.of("Aa", "10/Aa", "2/S7", "S99").map(StationSelector::parse).toList());
+
+    assertThat(stored.of(state, named).values())
+        .map(one -> one.key() + " " + one.rows())
+        .containsExactly("1/Aa 1", "10/Aa 1", "2/Aa 1", "2/S7 1");
+
+    world.put(new RowKey(new StationKey("3", "Aa"), Day.MICROS));
+    world.put(new RowKey(new StationKey("2", "S7"), Day.MICROS));
+
+    assertThat(stored.of(world.state(), named).values())
+        .map(one -> one.key() + " " + one.rows())
+        .containsExactly("1/Aa 1", "10/Aa 1", "2/Aa 1", "2/S7 2", "3/Aa 1");
   }
 
   private static World archive() {

@@ -1,5 +1,6 @@
 package org.mesohub.quality.check;
 
+import java.util.Collections;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -36,7 +37,7 @@ public record CheckedSite(
   }
 
   boolean hasGauge() {
-    return Gauges.VARIABLES.stream().anyMatch(variables::contains);
+    return !Collections.disjoint(variables, Gauges.VARIABLES);
   }
 
   @Override

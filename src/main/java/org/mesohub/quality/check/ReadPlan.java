@@ -10,6 +10,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 
@@ -120,13 +121,17 @@ record ReadPlan(
   private static Map<CheckedSite, Set<CheckedSite>> neighbours(
       List<CheckedSite> all, List<CheckedSite> selected, Set<String> variables, TimeRange range) {
     List<CheckedSite> active =
-        all.stream().filter(site -> !site.stored().intersect(range).isEmpty()).toList();
+        all.stream()
+            .filter(site -> !site.stored().intersect(range).isEmpty())
+            .filter(withinTwoRings(selected))
+            .toList();
+    List<CheckedSite> gauges = active.stream().filter(CheckedSite::hasGauge).toList();
     // Variables that the same sites have share one index.
     Set<List<CheckedSite>> holders = new LinkedHashSet<>();
     for (String variable : variables) {
       Limits limits = Limits.BY_VARIABLE.get(variable);
       if (Gauges.VARIABLES.contains(variable)) {
-        holders.add(active.stream().filter(CheckedSite::hasGauge).toList());
+        holders.add(gauges);
       } else if (limits != null && limits.spatial() != null) {
         // Daily tables must not displace the stations that report by the hour.
         List<CheckedSite> own =
@@ -154,6 +159,18 @@ record ReadPlan(
       }
     }
     return neighbours;
+  }
+
+  /** Holds for some sites' neighbours and for theirs, so that no distant site is indexed. */
+  private static Predicate<CheckedSite> withinTwoRings(List<CheckedSite> sites) {
+    List<CheckedSite> located = sites.stream().filter(CheckedSite::hasPosition).toList();
+    if (located.isEmpty()) {
+      return site -> false;
+    }
+    CheckedSite centre = located.get(0);
+    double spread = located.stream().mapToDouble(centre::kilometresTo).max().orElseThrow();
+    // The radius is a chord, which is slightly shorter than its arc.
+    return site -> centre.kilometresTo(site) <= spread + 2.01 * Background.RADIUS_KM;
   }
 
   private static List<TimeRange> earlierYears(TimeRange range, TimeRange context, long daysMax) {

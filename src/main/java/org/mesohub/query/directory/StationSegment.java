@@ -1,16 +1,19 @@
 package org.mesohub.query.directory;
 
 import com.github.benmanes.caffeine.cache.Interner;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.StationPlace;
 import org.mesohub.query.StationSummary;
 import org.mesohub.segment.ChunkId;
 
-/** The summed stations of consecutive {@link ListedChunks}, in 28 bytes each. Immutable. */
+/** The summed stations of consecutive {@link ListedChunks}, in 32 bytes each. Immutable. */
 public final class StationSegment {
   private static final Interner<StationSummary> TEMPLATES = Interner.newWeakInterner();
 
@@ -18,6 +21,9 @@ public final class StationSegment {
 
   /** Summaries without rows and moved to time 0, which segments share unless a station changes. */
   private final StationSummary[] templates;
+
+  /** Of the ids without their networks, so that a search touches few templates. */
+  private final int[] idHashes;
 
   private final long[] firstMicros;
   private final long[] lastMicros;
@@ -29,6 +35,7 @@ public final class StationSegment {
         stations.stream()
             .map(one -> TEMPLATES.intern(moved(one, 0, 0, 0)))
             .toArray(StationSummary[]::new);
+    this.idHashes = stations.stream().mapToInt(one -> one.key().station().hashCode()).toArray();
     this.firstMicros = stations.stream().mapToLong(StationSummary::firstMicros).toArray();
     this.lastMicros = stations.stream().mapToLong(StationSummary::lastMicros).toArray();
     this.rows = stations.stream().mapToLong(StationSummary::rows).toArray();
@@ -40,8 +47,19 @@ public final class StationSegment {
   }
 
   public void forEach(Predicate<StationKey> wanted, Consumer<StationSummary> action) {
+    forEach(Set.of(), wanted, action);
+  }
+
+  /**
+   * @param ids those of all wanted stations; empty if they are unknown
+   */
+  @Internal
+  public void forEach(
+      Set<String> ids, Predicate<StationKey> wanted, Consumer<StationSummary> action) {
+    int[] hashes = ids.stream().mapToInt(String::hashCode).sorted().toArray();
     for (int i = 0; i < templates.length; i++) {
-      if (wanted.test(templates[i].key())) {
+      if ((hashes.length == 0 || Arrays.binarySearch(hashes, idHashes[i]) >= 0)
+          && wanted.test(templates[i].key())) {
         action.accept(moved(templates[i], firstMicros[i], lastMicros[i], rows[i]));
       }
     }

@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.segment.Chunk;
@@ -251,6 +252,12 @@ public sealed interface StationMatcher {
           bits.set(i);
         }
       }
+    }
+
+    /** Without their networks. */
+    @Internal
+    public Set<String> ids() {
+      return Collections.unmodifiableSet(networksByStation.keySet());
     }
 
     private boolean tooMany(List<String> networks) {

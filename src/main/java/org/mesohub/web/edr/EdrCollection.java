@@ -1,5 +1,6 @@
 package org.mesohub.web.edr;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -12,6 +13,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationPlace;
 import org.mesohub.web.Site;
+import org.mesohub.web.SiteIndex;
 import org.mesohub.web.erddap.Dataset;
 
 /**
@@ -55,8 +57,8 @@ public record EdrCollection(
 
   /** The stations that a location id names within a selection; none if the list lacks it. */
   public static Stream<StationKey> named(List<Site> sites, String id, Selection within) {
-    return sites.stream()
-        .filter(site -> within.covers(site.key()) && new Location(site, List.of()).isAlsoNamed(id))
+    return candidates(sites, id)
+        .filter(site -> within.covers(site.key()) && new Location(site, List.of()).isNamed(id))
         .map(Site::key);
   }
 
@@ -65,8 +67,35 @@ public record EdrCollection(
   }
 
   Stream<Location> locations() {
-    return sites.stream()
-        .filter(
+    return locations(sites.stream());
+  }
+
+  /** Those that a location id names. */
+  Stream<Location> locations(String id) {
+    return locations(candidates(sites, id)).filter(one -> one.isNamed(id));
+  }
+
+  private static Stream<Site> candidates(List<Site> sites, String id) {
+    if (id.chars().anyMatch(letter -> letter > 127)) {
+      return sites.stream(); // the index does not equate Unicode forms
+    }
+    var ids = new ArrayList<>(List.of(id));
+    for (int i = Math.max(1, id.length() - StationKey.ID_BYTES_MAX); i < id.length(); i++) {
+      if (id.charAt(i - 1) == ':' || id.charAt(i - 1) == '/') {
+        ids.add(id.substring(i));
+      }
+    }
+    return SiteIndex.candidates(sites, ids);
+  }
+
+  /** At least those that have a track, or ever were in a band. */
+  Stream<Location> locations(SiteIndex.Band band) {
+    List<String> moved = tracks.keySet().stream().map(StationKey::station).toList();
+    return locations(SiteIndex.candidates(sites, moved, band));
+  }
+
+  private Stream<Location> locations(Stream<Site> some) {
+    return some.filter(
             site -> dataset.network().isEmpty() || dataset.network().equals(site.key().network()))
         .map(site -> new Location(site, tracks.getOrDefault(site.key(), List.of())));
   }

@@ -89,10 +89,9 @@ public final class EdrPlan {
   }
 
   private static List<Location> named(EdrCollection collection, String id) {
-    List<Location> found = collection.locations().filter(one -> one.id().equals(id)).toList();
-    if (found.isEmpty()) {
-      found = collection.locations().filter(one -> one.isAlsoNamed(id)).toList();
-    }
+    List<Location> named = collection.locations(id).toList();
+    List<Location> exact = named.stream().filter(one -> one.id().equals(id)).toList();
+    List<Location> found = exact.isEmpty() ? named : exact;
     if (found.size() > 1) {
       throw new InvalidQueryException(
           "location: '%s' names several stations; use one of %s, or the collection of one network"
@@ -105,7 +104,7 @@ public final class EdrPlan {
   private static List<Location> near(EdrCollection collection, Shape shape, TimeRange range) {
     Stream<Location> near =
         collection
-            .locations()
+            .locations(shape.band())
             .filter(one -> !one.track().isEmpty() || one.during(range).anyMatch(shape::isNear));
     if (!(shape instanceof Shape.Circles circles)) {
       return near.toList();

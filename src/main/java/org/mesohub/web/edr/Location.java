@@ -28,8 +28,11 @@ record Location(Site site, List<StationPlace> track) {
     return site.name().isEmpty() ? site.key().station() : site.name();
   }
 
-  /** Whether a text is its id without the network, a former id, or an identifier such as WIGOS. */
-  boolean isAlsoNamed(String text) {
+  /**
+   * Whether a text is its id, with or without the network, a former id, or an identifier such as
+   * WIGOS.
+   */
+  boolean isNamed(String text) {
     return isNamed(site.key(), text)
         || (!site.timeline().equals(StationTimeline.NONE)
             && (site.timeline().history().otherIds().anyMatch(text::equals)
@@ -37,10 +40,15 @@ record Location(Site site, List<StationPlace> track) {
   }
 
   private static boolean isNamed(StationKey key, String text) {
-    return StationKey.unicodeForms(key.station()).stream()
-        .filter(text::endsWith)
-        .map(form -> new StationKey(key.network(), form))
-        .anyMatch(one -> List.of(one.station(), id(one), one.toString()).contains(text));
+    for (String form : StationKey.unicodeForms(key.station())) {
+      if (text.endsWith(form)) {
+        var one = new StationKey(key.network(), form);
+        if (List.of(form, id(one), one.toString()).contains(text)) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** The position of a row that has no coordinates of its own; null if it is unknown. */

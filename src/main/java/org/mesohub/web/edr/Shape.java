@@ -2,6 +2,7 @@ package org.mesohub.web.edr;
 
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
+import org.mesohub.web.SiteIndex;
 
 /** The region of a query. It includes its border. */
 sealed interface Shape {
@@ -14,6 +15,9 @@ sealed interface Shape {
 
   /** Whether a station that is listed at a point may have rows inside. */
   boolean isNear(Point point);
+
+  /** Includes all points that are near. */
+  SiteIndex.Band band();
 
   /** The points within a great-circle distance of any centre. */
   record Circles(List<Point> centres, double metres) implements Shape {
@@ -29,6 +33,12 @@ sealed interface Shape {
     @Override
     public boolean isNear(Point point) {
       return metresTo(point) <= metres + MARGIN_METRES;
+    }
+
+    @Override
+    public SiteIndex.Band band() {
+      var all = centres.stream().mapToDouble(Point::latitude).summaryStatistics();
+      return new SiteIndex.Band(all.getMin(), all.getMax()).widened(metres + MARGIN_METRES);
     }
   }
 
@@ -55,6 +65,12 @@ sealed interface Shape {
     @Override
     public boolean contains(Point point) {
       return isNear(point) && polygons.stream().anyMatch(rings -> contains(rings, point));
+    }
+
+    @Override
+    public SiteIndex.Band band() {
+      return new SiteIndex.Band(
+          latitudes.getMin() - MARGIN_DEGREES, latitudes.getMax() + MARGIN_DEGREES);
     }
 
     /** The even-odd rule. */

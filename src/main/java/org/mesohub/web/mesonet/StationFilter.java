@@ -22,6 +22,7 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
+import org.mesohub.web.SiteIndex;
 
 /**
  * Which stations a request means: all that is said must hold.
@@ -170,11 +171,23 @@ public record StationFilter(
     Stream<Site> candidates =
         namesStations() && !needsAllNames
             ? SiteIndex.candidates(all, stations.spelled())
-            : all.stream();
+            : near(all, around);
     return candidates
         .filter(named)
         .<@Nullable Found>map(site -> Sitings.select(request, site, test))
         .filter(Objects::nonNull);
+  }
+
+  /** At least the sites in the circle and the box. */
+  private Stream<Site> near(List<Site> all, @Nullable Radius around) {
+    if (around != null) {
+      var centre = new SiteIndex.Band(around.latitude, around.latitude);
+      return SiteIndex.candidates(all, List.of(), centre.widened(around.miles * METRES_PER_MILE));
+    }
+    return box == null
+        ? all.stream()
+        : SiteIndex.candidates(
+            all, List.of(), new SiteIndex.Band(box.south(), box.north()).widened(0));
   }
 
   /** The circle, if any, around a point. Throws if its station is unknown. */

@@ -7,14 +7,51 @@ import java.awt.geom.Path2D;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.StationPlace;
+import org.mesohub.query.StationTimeline;
+import org.mesohub.station.RecordHistory;
+import org.mesohub.web.Site;
+import org.mesohub.web.SiteIndex;
 
 class ShapeTest {
   private static Shape area(String wkt) {
     return new Shape.Polygons(Wkt.polygons(wkt));
+  }
+
+  @Test
+  void theBandOfAShapeHasEveryStationThatWasNear() {
+    var random = new Random(1);
+    var sites = new ArrayList<Site>();
+    for (int i = 0; i < 3_000; i++) {
+      double north = random.nextDouble(-90, 90);
+      double east = random.nextDouble(-1, 1);
+      Site site = Site.of(new StationKey("n", "S" + i)).at("" + north, "" + east, "");
+      var moves = List.of(new StationPlace(0, -north, east), new StationPlace(1, north, east));
+      var moved = StationTimeline.of(RecordHistory.NONE, site.description(), moves);
+      sites.add(i % 10 == 0 ? site.with(site.description(), moved) : site);
+    }
+    for (int north = -90; north < 90; north += 7) {
+      var centres = List.of(new Point(0, north), new Point(1, north + 2));
+      String corners = "-1 %1$d,1 %1$d,1 %2$d,-1 %1$d".formatted(north, north + 2);
+      for (Shape shape :
+          List.of(new Shape.Circles(centres, 300_000), area("POLYGON((" + corners + "))"))) {
+        Predicate<Site> near =
+            site -> new Location(site, List.of()).during(TimeRange.ALL).anyMatch(shape::isNear);
+
+        assertThat(SiteIndex.candidates(sites, List.of(), shape.band()))
+            .hasSizeLessThan(sites.size() / 4)
+            .filteredOn(near)
+            .isNotEmpty()
+            .isEqualTo(sites.stream().filter(near).toList());
+      }
+    }
   }
 
   @Test

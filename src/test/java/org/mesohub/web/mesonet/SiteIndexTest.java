@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.observation.StationKey;
 import org.mesohub.web.Site;
+import org.mesohub.web.SiteIndex;
 
 class SiteIndexTest {
   private static final String LETTERS = "aAbBkKiIİıßüÜΣσς09-_ 東";

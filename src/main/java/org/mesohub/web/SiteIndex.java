@@ -1,4 +1,4 @@
-package org.mesohub.web.mesonet;
+package org.mesohub.web;
 
 import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
@@ -7,13 +7,26 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.mesohub.web.Site;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.query.StationTimeline;
 
 /**
- * Finds stations by current or former id, in any letter case, without a scan of a long station
- * list. Immutable.
+ * Finds stations by any of their ids, in any letter case, or by latitude, without a scan of a long
+ * station list. Immutable.
  */
-final class SiteIndex {
+@Internal(shared = true)
+public final class SiteIndex {
+  /** Latitudes in degrees, with both bounds. */
+  @Internal(shared = true)
+  public record Band(double south, double north) {
+    /** With all points within a distance, and a metre more for rounding errors. */
+    public Band widened(double metres) {
+      double degrees = Math.toDegrees((metres + 1) / Site.EARTH_RADIUS_METRES);
+      return new Band(south - degrees, north + degrees);
+    }
+  }
+
   /** Shorter lists are scanned. */
   private static final int SITES_MIN = 512;
 
@@ -24,26 +37,52 @@ final class SiteIndex {
   /** Ascending; the hash of an id in the high half, and its position in the low half. */
   private final long[] entries;
 
+  /** By position; NaN where it is unknown or may vary. */
+  private final double[] latitudes;
+
   private SiteIndex(List<Site> sites) {
+    latitudes = sites.stream().mapToDouble(SiteIndex::latitude).toArray();
     LongStream.Builder all = LongStream.builder();
     for (int position = 0; position < sites.size(); position++) {
       Site site = sites.get(position);
       all.add(hash(site.key().station()) | position);
-      for (String id : site.formerIds()) {
+      for (String id : otherIds(site)) {
         all.add(hash(id) | position);
       }
     }
     entries = all.build().sorted().toArray();
   }
 
+  private static List<String> otherIds(Site site) {
+    return site.timeline().equals(StationTimeline.NONE)
+        ? List.of()
+        : site.timeline().history().otherIds().toList();
+  }
+
+  private static double latitude(Site site) {
+    return site.hasPosition() && site.timeline().equals(StationTimeline.NONE)
+        ? Double.parseDouble(site.latitude())
+        : Double.NaN;
+  }
+
   /** At least the sites with one of some ids, in the order of the list. */
-  static Stream<Site> candidates(List<Site> all, List<String> ids) {
+  public static Stream<Site> candidates(List<Site> all, List<String> ids) {
+    return candidates(all, ids, null);
+  }
+
+  /** The same, and at least those that ever were in a band. */
+  public static Stream<Site> candidates(List<Site> all, List<String> ids, @Nullable Band band) {
     if (all.size() < SITES_MIN) {
       return all.stream();
     }
     SiteIndex index = INDEXES.get(all, SiteIndex::new);
     var positions = new BitSet();
     ids.forEach(id -> index.mark(hash(id), positions));
+    for (int i = 0; band != null && i < index.latitudes.length; i++) {
+      if (!(index.latitudes[i] < band.south || index.latitudes[i] > band.north)) {
+        positions.set(i);
+      }
+    }
     return positions.stream().mapToObj(all::get);
   }
 
