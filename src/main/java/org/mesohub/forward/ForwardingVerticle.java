@@ -106,6 +106,7 @@ import org.mesohub.routing.Grant;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.PeerView;
+import org.mesohub.routing.Scope;
 import org.mesohub.routing.Sharing;
 import org.mesohub.routing.Ticket;
 import org.mesohub.segment.VersionBatch;
@@ -337,7 +338,13 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         .update(newPeers)
         .map(
             updated -> {
-              var planner = new RoutePlanner(settings, commits, overflowLocations, workers);
+              var planner =
+                  new RoutePlanner(
+                      settings,
+                      commits,
+                      overflowLocations,
+                      workers,
+                      () -> resultWarnings.outdated(Scope.AUTO));
               var lists = new PeerListClient(vertx, settings.cluster(), connections.clients());
               lister.set(
                   new ListFanOut(

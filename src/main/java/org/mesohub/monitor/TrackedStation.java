@@ -76,6 +76,10 @@ final class TrackedStation {
       changed = version;
       revised = version;
     }
+    if (listing.history().hasMoved()
+        && !(next.history().equals(listing.history()) && next.places().equals(listing.places()))) {
+      touch(version); // the recent rows were read with the coordinates of a move
+    }
     listing = next;
     status = null;
   }

@@ -89,10 +89,13 @@ public record InsideStations(Set<StationKey> always, Map<StationKey, List<TimeRa
   }
 
   public InsideStations ofNetworks(Predicate<String> networks) {
+    return filtered(key -> networks.test(key.network()));
+  }
+
+  public InsideStations filtered(Predicate<StationKey> stations) {
     var periods = new HashMap<>(moved);
-    periods.keySet().removeIf(key -> !networks.test(key.network()));
+    periods.keySet().removeIf(stations.negate());
     return new InsideStations(
-        always.stream().filter(key -> networks.test(key.network())).collect(Collectors.toSet()),
-        periods);
+        always.stream().filter(stations).collect(Collectors.toSet()), periods);
   }
 }

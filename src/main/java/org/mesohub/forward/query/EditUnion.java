@@ -11,11 +11,15 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.RulePeriod;
+import org.mesohub.query.InsideStations;
 import org.mesohub.query.Query;
 import org.mesohub.query.QueryEdits;
 import org.mesohub.query.VersionRead.Days;
@@ -31,12 +35,14 @@ import org.mesohub.station.Renames;
  *
  * @param local all edits of this cluster
  * @param moves finds the moves of this cluster for a query, and may block; null without records
+ * @param outdated finds the stations of stopped copies whose owner has their current records
  * @param union the edits that count for the read
  * @param disputed by network, the days on which a cluster with rows differs from the union
  */
 record EditUnion(
     Ledger local,
     @Nullable Function<Query, List<Edit>> moves,
+    Supplier<Predicate<StationKey>> outdated,
     Ledger union,
     Map<String, Days> disputed) {
   /**
@@ -53,8 +59,11 @@ record EditUnion(
   }
 
   /** The initial, empty union, before any query is known. */
-  static EditUnion of(Ledger local, @Nullable Function<Query, List<Edit>> moves) {
-    return new EditUnion(local, moves, Ledger.EMPTY, Map.of());
+  static EditUnion of(
+      Ledger local,
+      @Nullable Function<Query, List<Edit>> moves,
+      Supplier<Predicate<StationKey>> outdated) {
+    return new EditUnion(local, moves, outdated, Ledger.EMPTY, Map.of());
   }
 
   /**
@@ -72,10 +81,10 @@ record EditUnion(
     Renames renames = new Ledger(all).renames();
     Query named = QueryEdits.withStoredIds(query, renames);
     var localEdits = new ArrayList<>(QueryEdits.of(local, named, renames));
-    if (moves != null) {
-      localEdits.addAll(moves.apply(named));
-    }
     all.addAll(localEdits);
+    List<Edit> localMoves = moves == null ? List.of() : moves.apply(named);
+    localEdits.addAll(localMoves);
+    all.addAll(withoutOutdated(localMoves, peers));
     var next = new Ledger(all);
     var days = new HashMap<>(disputed);
     Stream.concat(Stream.of(new Report(localHoldings, localEdits)), peers.stream())
@@ -85,7 +94,34 @@ record EditUnion(
                     .map(EditUnion::days)
                     .filter(report::mayHold)
                     .forEach(affected -> add(days, affected)));
-    return new EditUnion(local, moves, next, days);
+    return new EditUnion(local, moves, outdated, next, days);
+  }
+
+  /** Moves travel without withdrawals, so those of an owner replace those of a stopped copy. */
+  private List<Edit> withoutOutdated(List<Edit> localMoves, List<Report> peers) {
+    if (localMoves.isEmpty()) {
+      return localMoves;
+    }
+    Predicate<StationKey> isOutdated = outdated.get();
+    return localMoves.stream()
+        .filter(
+            move ->
+                !isOutdated.test(move.station())
+                    || peers.stream().noneMatch(peer -> peer.mayHold(days(move))))
+        .toList();
+  }
+
+  /** This cluster's stations in a box, without those of a stopped copy whose owner responded. */
+  InsideStations withoutOutdated(InsideStations inside, List<Report> peers) {
+    if (inside.isEmpty()) {
+      return inside;
+    }
+    Predicate<StationKey> isOutdated = outdated.get();
+    var reported = new HashMap<String, Boolean>();
+    Function<String, Boolean> isReported =
+        network -> peers.stream().anyMatch(peer -> peer.mayHold(days(TimeRange.ALL, network)));
+    return inside.filtered(
+        key -> !isOutdated.test(key) || !reported.computeIfAbsent(key.network(), isReported));
   }
 
   private static Stream<Edit> differences(Ledger one, Ledger other) {
@@ -102,10 +138,11 @@ record EditUnion(
   }
 
   private static Days days(Edit edit) {
-    return new Days(
-        RulePeriod.reach(edit).firstDay().epochDay(),
-        RulePeriod.reach(edit).lastDay().epochDay(),
-        Set.of(edit.station().network()));
+    return days(RulePeriod.reach(edit), edit.station().network());
+  }
+
+  private static Days days(TimeRange range, String network) {
+    return new Days(range.firstDay().epochDay(), range.lastDay().epochDay(), Set.of(network));
   }
 
   private static void add(Map<String, Days> byNetwork, Days days) {

@@ -32,6 +32,7 @@ import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerMerge;
 import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.query.InsideStations;
 import org.mesohub.query.Query;
 import org.mesohub.query.RowMerge;
 import org.mesohub.query.RuleMode;
@@ -401,12 +402,19 @@ public final class FanOut {
   private List<VersionMerge.Input> inputs(
       FanOutPlan plan, AnswerHeader local, List<PeerSubquery> subqueries) {
     VersionRead.Context localContext = Objects.requireNonNull(local.context());
+    InsideStations inside =
+        plan.edits().withoutOutdated(localContext.inside(), reports(plan, subqueries));
     var inputs = new ArrayList<VersionMerge.Input>();
     inputs.add(
         new VersionMerge.Input(
             settings.cluster(),
             local.columns(),
-            localContext.exported(settings.cluster()).with(plan.edits().union().all()),
+            new VersionRead.Context(
+                    localContext.deletions(),
+                    inside.always(),
+                    inside.moved(),
+                    plan.edits().union().all())
+                .exported(settings.cluster()),
             (day, station) -> true));
     for (int i = 0; i < subqueries.size(); i++) {
       PeerSubquery subquery = subqueries.get(i);

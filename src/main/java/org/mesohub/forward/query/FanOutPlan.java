@@ -56,7 +56,7 @@ public record FanOutPlan(
           false,
           false,
           Collections.emptySortedMap(),
-          EditUnion.of(Ledger.EMPTY, null),
+          EditUnion.of(Ledger.EMPTY, null, () -> station -> false),
           Set.of(),
           "");
 

@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.api.FederationApi.Copied;
@@ -44,12 +46,17 @@ import org.mesohub.routing.Share;
 import org.mesohub.routing.Wanted;
 import org.mesohub.station.Edit;
 
-/** Plans which peers a read queries, from the catalogue and the peers' state. Thread-safe. */
+/**
+ * Plans which peers a read queries, from the catalogue and the peers' state. Thread-safe.
+ *
+ * @param outdated see {@link EditUnion}
+ */
 public record RoutePlanner(
     FederationSettings settings,
     LocalCommits commits,
     OverflowLocations overflow,
-    WorkerExecutor workers) {
+    WorkerExecutor workers,
+    Supplier<Predicate<StationKey>> outdated) {
   /** The pairs of a day and a network up to which a plan needs no worker. */
   private static final long INLINE_PAIRS_MAX = 1_024;
 
@@ -266,7 +273,8 @@ public record RoutePlanner(
         !state.stationPages().isEmpty() || !state.edits().isEmpty(),
         targets.stream().anyMatch(PeerTracker::hasOlderRules),
         targets.stream().anyMatch(PeerTracker::mayBeOlderHub),
-        EditUnion.of(state.edits().ledger(), state.edits().isEmpty() ? null : this::moves),
+        EditUnion.of(
+            state.edits().ledger(), state.edits().isEmpty() ? null : this::moves, outdated),
         relation.owned(settings.owned(), settings.cluster(), wanted));
   }
 

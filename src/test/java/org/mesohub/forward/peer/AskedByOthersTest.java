@@ -139,7 +139,8 @@ class AskedByOthersTest {
         settings,
         workers,
         new InboundPeerGuard(settings),
-        new RoutePlanner(settings, commits, new OverflowLocations(commits, 0), workers),
+        new RoutePlanner(
+            settings, commits, new OverflowLocations(commits, 0), workers, () -> station -> false),
         new SharingPolicies(settings, () -> books, commits),
         books,
         new PeerListClient(vertx, "here", clients));

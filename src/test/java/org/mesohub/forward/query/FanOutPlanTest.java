@@ -42,7 +42,7 @@ class FanOutPlanTest {
         false,
         olderRules,
         false,
-        EditUnion.of(Ledger.EMPTY, null),
+        EditUnion.of(Ledger.EMPTY, null, () -> station -> false),
         Set.of());
   }
 }

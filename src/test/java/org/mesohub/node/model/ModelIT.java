@@ -99,6 +99,28 @@ class ModelIT {
   }
 
   @Tag("long")
+  @Test
+  void a_reverted_move_leaves_the_overview_and_the_reads_beside_a_stopped_copy() {
+    new Trial(folder)
+        .verify(
+            "reverted move",
+            Step.parseAll(
+                """
+                1 put id=11/A from=10 to=32 coordinates=yes;
+                2 put id=11/B from=10 to=32 coordinates=yes;
+                3 put id=11/C from=10 to=32 coordinates=no;
+                4 copy network=11 of=owner;
+                5 move id=11/B from=20;
+                6 move id=11/A from=7;
+                7 move id=11/C from=7;
+                8 stop-copy network=11 of=owner;
+                9 ask id=11/A from=1 to=32 copy=auto only=overview.*|grpc-rows;
+                10 withdraw step=6 by=commit;
+                11 withdraw step=7 by=commit;
+                12 ask id=11/A from=1 to=32 copy=auto only=overview.*|grpc-rows|edr"""));
+  }
+
+  @Tag("long")
   @Timeout(1_200)
   @Test
   void stored_daily_summaries_give_the_answers_of_rows() throws Exception {

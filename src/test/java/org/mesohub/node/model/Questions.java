@@ -28,6 +28,9 @@ final class Questions {
       List.of(World.OWNER, World.PEER, World.COPY, World.PARTNER);
   private static final UnaryOperator<Filter> ANY = UnaryOperator.identity();
 
+  /** The 2018 contract cannot limit a read to one cluster. */
+  private static final String WITHOUT_SCOPE = "contract-and-pages";
+
   private static final List<Question> ALL =
       List.of(
           new Question("grpc-raw", EVERYWHERE, Filter::withoutBox, GrpcQuestions::raw),
@@ -37,7 +40,7 @@ final class Questions {
           new Question("grpc-latest", EVERYWHERE, ANY, GrpcQuestions::latest),
           new Question("export", STORES, filter -> Filter.ALL, GrpcQuestions::export),
           new Question(
-              "contract-and-pages",
+              WITHOUT_SCOPE,
               EVERYWHERE,
               filter -> Filter.ALL.in(Objects.requireNonNullElse(filter.network(), Draw.NETWORK)),
               TableQuestions::humidities),
@@ -100,6 +103,7 @@ final class Questions {
 
       boolean local =
           step.text("copy").equals("local")
+              && !question.name.equals(WITHOUT_SCOPE)
               && (cluster.equals(World.COPY)
                   || (cluster.equals(World.PARTNER)
                       && world.share(World.OWNER, Draw.NETWORK).isCopying()));
