@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The slow suite: real kills, huge inputs, the unit tests with all their seeds, five minutes of faults in a test cluster, members that
 # come and go, five clusters that ask each other in every topology, an hour's soak of the demo, and every fuzz target for 15 s.
-# Three hours on two cores; CI does not run it.
+# It takes many hours on two cores; CI does not run it.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -9,6 +9,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
 install_test_tools
 [ -n "${MESOHUB_CHROMIUM:-}" ] || install_program chromium chromium chromium-browser google-chrome
+install_program nginx-light nginx /usr/sbin/nginx
 install_mongod
 install_erddapy
 install_js_clients
