@@ -1,5 +1,6 @@
 package org.mesohub.statistics;
 
+import java.util.Collections;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -56,6 +57,10 @@ public final class AmountNotices {
         add(Kind.JUMP_FROM_ZERO, station);
       }
     }
+  }
+
+  boolean has(Kind kind, StationKey station) {
+    return stations.getOrDefault(kind, Collections.emptySortedSet()).contains(station);
   }
 
   void addAll(AmountNotices other) {

@@ -74,7 +74,8 @@ public final class DayRecorder implements DaySummaries.Recorder {
 
   @Override
   public Map<String, DayBlock> blocks(StationKey station) {
-    return adjusted.contains(station) || partition.skipped.contains(station)
+    return adjusted.contains(station)
+            || partition.notices.has(AmountNotices.Kind.UNKNOWN_PERIOD, station)
         ? Map.of()
         : partition.blocks(station, removed.getOrDefault(station, Map.of()));
   }
