@@ -109,6 +109,7 @@ load_csv() {
 # The store may have been loaded by another build, whose derived files this one replaces.
 prepare() {
   start_node "$work/mesohub"
+  [ "$scale" = 1 ] || mesohub compact >/dev/null
   await_preparation
   measure facts mesohub
   stop_node

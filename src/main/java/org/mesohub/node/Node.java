@@ -588,6 +588,7 @@ public final class Node {
             ComponentSettings.upkeep(config),
             objects.keeper()::look,
             ExpiryClock.of(environment, machine.state(), cluster));
+    upkeep.deferTo(() -> started(ingest).largePuts() > 0);
     upkeep.start();
     scrub = scrub(unguarded, cluster, started(damage));
     started(damage).start();

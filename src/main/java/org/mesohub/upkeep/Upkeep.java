@@ -69,6 +69,9 @@ public final class Upkeep implements AutoCloseable {
   /** Pause between two searches for days to coalesce while no run changes. */
   private static final long COALESCING_PAUSE_NANOS = TimeUnit.HOURS.toNanos(1);
 
+  /** How long a large put postpones the work of an idle node; a stalled one must not stop it. */
+  private static final long PUT_WAIT_NANOS = TimeUnit.MINUTES.toNanos(15);
+
   /** How long a purge waits for readers of the snapshots that had its rows. */
   private static final long READERS_WAIT_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -99,6 +102,7 @@ public final class Upkeep implements AutoCloseable {
   private final ClusterView cluster;
   private final PutTokenExpirer tokens;
   private volatile BiPredicate<Day, DayEntry> owed = (day, rows) -> true;
+  private volatile BooleanSupplier largePutsRun = () -> false;
   private final UpkeepCounters counters = new UpkeepCounters();
   private final ScheduledExecutorService thread = Threads.lowPriorityScheduler("mesohub-upkeep");
   private final Set<CompletableFuture<?>> asked = ConcurrentHashMap.newKeySet();
@@ -181,6 +185,12 @@ public final class Upkeep implements AutoCloseable {
   /** Tells which days must not go by their age yet; until then, none goes. */
   public void keep(BiPredicate<Day, DayEntry> owedDays) {
     owed = owedDays;
+  }
+
+  /** Otherwise a series of long uploads would have its days rewritten after each of them. */
+  @Internal(shared = true)
+  public void deferTo(BooleanSupplier largePuts) {
+    largePutsRun = largePuts;
   }
 
   /** Whether clients can store nothing for lack of room. May block, for a second at most. */
@@ -498,8 +508,9 @@ public final class Upkeep implements AutoCloseable {
     }
     long quietNanos = now - quietSinceNanos;
     boolean full = cluster.isFull();
+    long deferredNanos = largePutsRun.getAsBoolean() ? PUT_WAIT_NANOS : 0;
     // Without room nobody commits, however short the silence is.
-    boolean idle = full || quietNanos >= settings.idle.toNanos();
+    boolean idle = full || quietNanos >= settings.idle.toNanos() + deferredNanos;
     boolean compacts = settings.compaction && (full || policy.admits(now));
     boolean compacted = compacts && attempt(() -> compactDue(state, idle, quietNanos) > 0);
     if (compacts && idle && !full) {

@@ -86,6 +86,24 @@ class UpkeepTest {
   }
 
   @Test
+  void a_node_is_not_idle_during_a_large_put() throws Exception {
+    try (var world = new IngestWorld();
+        var upkeep = upkeep(world, () -> false)) {
+      world.put(new Row("A", 0, 1));
+      world.put(new Row("A", 1, 1));
+      Day day = world.catalogue.state().days().firstKey();
+
+      upkeep.deferTo(() -> true);
+      upkeep.look();
+      assertThat(runs(world, day)).hasSize(2);
+
+      upkeep.deferTo(() -> false);
+      upkeep.look();
+      assertThat(runs(world, day)).hasSize(1);
+    }
+  }
+
+  @Test
   void compaction_rests_and_is_done_all_the_same_while_clients_wait_all_the_time()
       throws Exception {
     var rested = new AtomicInteger();

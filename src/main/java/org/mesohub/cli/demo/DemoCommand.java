@@ -95,8 +95,8 @@ public final class DemoCommand implements Callable<Integer> {
   /** Only an inviter's address is known to the other side, so lab is as if behind NAT. */
   private void connectPartners() throws IOException, InterruptedException {
     console.message("connecting the partners: peer invite, peer join");
-    partners.get(0).run("peer join --share valley", hub.get(0).run("peer invite lab --share uni"));
-    hub.get(0).run("peer join --share uni", partners.get(1).run("peer invite hub --share agro"));
+    partners.get(0).joinPeer("valley", hub.get(0).run("peer invite lab --share uni"));
+    hub.get(0).joinPeer("uni", partners.get(1).run("peer invite hub --share agro"));
     for (DemoNode member : hub) {
       member.await("reach its partners", status -> currentPeers(status) == partners.size());
       member.await("replicate", status -> status.getInteger("tolerated") == 1);

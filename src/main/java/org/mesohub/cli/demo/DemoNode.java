@@ -90,6 +90,18 @@ final class DemoNode {
     return out.toString(UTF_8).strip();
   }
 
+  /** Tries twice, because the first TLS handshake of a JVM can time out on a busy machine. */
+  void joinPeer(String sharedNetwork, String invitation) {
+    try {
+      run("peer join --share", sharedNetwork, invitation);
+    } catch (CliException e) {
+      if (e.exitCode() != ExitCode.UNAVAILABLE) {
+        throw e;
+      }
+      run("peer join --share", sharedNetwork, invitation);
+    }
+  }
+
   /** The JSON at a path; empty unless the node responds with success. */
   Optional<JsonObject> get(String path) {
     try {
