@@ -26,9 +26,13 @@ import org.apache.ratis.server.protocol.RaftServerAsynchronousProtocol;
 import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferException;
 import org.apache.ratis.thirdparty.com.google.protobuf.MessageLite;
 import org.apache.ratis.thirdparty.com.google.protobuf.Parser;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The Ratis server transport: sends and serves Raft RPCs over a {@link BusEndpoint}. */
 final class EventBusRpc implements RaftServerRpc {
+  private static final Logger LOG = LoggerFactory.getLogger(EventBusRpc.class);
+
   /** The term for StartLeaderElection, which has only its last entry's, possibly older, term. */
   private static final long NO_TERM = 0;
 
@@ -120,16 +124,25 @@ final class EventBusRpc implements RaftServerRpc {
     return vote.getLastEntry().getTerm() > 0 ? vote : vote.toBuilder().clearLastEntry().build();
   }
 
+  /**
+   * Reports a failure as a refusal, so that the transfer times out. After an immediate exception,
+   * Ratis keeps the transfer pending without a timeout, and the leader rejects all writes.
+   */
   @Override
-  public StartLeaderElectionReplyProto startLeaderElection(StartLeaderElectionRequestProto request)
-      throws IOException {
-    return await(
-        call(
-            FrameKind.START_ELECTION,
-            request.getServerRequest(),
-            NO_TERM,
-            request,
-            StartLeaderElectionReplyProto.parser()));
+  public StartLeaderElectionReplyProto startLeaderElection(
+      StartLeaderElectionRequestProto request) {
+    try {
+      return await(
+          call(
+              FrameKind.START_ELECTION,
+              request.getServerRequest(),
+              NO_TERM,
+              request,
+              StartLeaderElectionReplyProto.parser()));
+    } catch (IOException | RuntimeException e) {
+      LOG.warn("cannot start the election of the next leader: {}", e.getMessage());
+      return StartLeaderElectionReplyProto.getDefaultInstance();
+    }
   }
 
   @Override

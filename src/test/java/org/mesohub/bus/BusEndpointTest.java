@@ -15,6 +15,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import org.apache.ratis.proto.RaftProtos.StartLeaderElectionRequestProto;
+import org.apache.ratis.protocol.RaftPeerId;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -92,6 +94,16 @@ class BusEndpointTest {
     b.serve((kind, message) -> CompletableFuture.failedFuture(new IllegalStateException("oops")));
     assertThatThrownBy(() -> a.call("b", FrameKind.VOTE, 1, new byte[0]).get(60, TimeUnit.SECONDS))
         .hasMessageContaining("oops");
+  }
+
+  @Test
+  void aFailedRequestToStartAnElectionIsARefusal() throws Exception {
+    var request = StartLeaderElectionRequestProto.newBuilder();
+    request.getServerRequestBuilder().setReplyId(RaftPeerId.valueOf("b").toByteString());
+
+    var reply = new EventBusRpc(null, null, a).startLeaderElection(request.build());
+
+    assertThat(reply.getServerReply().getSuccess()).isFalse();
   }
 
   @Test

@@ -287,6 +287,25 @@ class TrioIT {
   }
 
   @Test
+  void a_leader_accepts_writes_after_transfers_to_a_dead_member() throws Exception {
+    try (Trio trio = Trio.steady(folder)) {
+      Trio.Node leader = trio.awaitLeader();
+      trio.submit("before");
+      trio.awaitEqualStates();
+      Trio.Node dead = others(trio, leader).get(0);
+      dead.crash();
+
+      leader.log.admin().transferTimeoutMillis = 10;
+      for (int attempt = 0; attempt < 100; attempt++) {
+        assertThat(leader.log.admin().transfer(dead.id)).failsWithin(60, TimeUnit.SECONDS);
+      }
+
+      trio.submit("after");
+      assertThat(trio.awaitLeader()).isSameAs(leader);
+    }
+  }
+
+  @Test
   void the_successor_is_of_the_first_choice_that_leaves_one() throws Exception {
     try (Trio trio = Trio.steady(folder)) {
       Trio.Node old = trio.awaitLeader();
