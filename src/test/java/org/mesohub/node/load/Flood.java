@@ -255,13 +255,8 @@ final class Flood implements AutoCloseable {
 
   /** Waits for all requests to end; how many ended in which way. */
   Map<String, Integer> outcomes() throws InterruptedException {
-    // Gigabytes take long on a busy machine: only a stall is a failure.
-    for (long left = ended.getCount();
-        !ended.await(240, TimeUnit.SECONDS);
-        left = ended.getCount()) {
-      if (ended.getCount() == left) {
-        throw new AssertionError(left + " requests did not end: " + outcomes);
-      }
+    if (!ended.await(240, TimeUnit.SECONDS)) {
+      throw new AssertionError(ended.getCount() + " requests did not end: " + outcomes);
     }
     return Map.copyOf(outcomes);
   }
