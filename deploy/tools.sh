@@ -112,12 +112,18 @@ install_breakers() {
 #   install_forged NAME PROGRAM VARIABLE PACKAGE...     VARIABLE (may be empty) points to an existing installation
 install_forged() {
   local name=$1 program=$2 variable=$3 home="$PWD/target/tools/$1"
+  if [ -e "$home.incomplete" ]; then
+    rm -rf "$home"
+  fi
   if [ -x "$home/$program" ] || [[ -n $variable && -n ${!variable:-} ]]; then
     return 0
   fi
   if command -v micromamba >/dev/null 2>&1; then
     echo "$(basename "$0"): installing $name in target/tools" >&2
-    micromamba create -q -y -p "$home" -c conda-forge "${@:4}" >&2 && return 0
+    mkdir -p target/tools
+    touch "$home.incomplete"
+    micromamba create -q -y -p "$home" -c conda-forge "${@:4}" >&2 && rm "$home.incomplete" && return 0
+    rm -rf "$home"
   fi
   echo "$(basename "$0"): could not install $name with micromamba; tests that need it are skipped${variable:+ unless $variable is set to its path}" >&2
 }
