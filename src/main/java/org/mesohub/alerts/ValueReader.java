@@ -296,9 +296,17 @@ final class ValueReader {
             ends,
             TimeUnit.MICROSECONDS.convert(rule.window()),
             key -> stations.containsKey(key) ? stations.get(key).zone() : "");
-    return CounterMargin.ifNeeded(
-            source, totals.query(true), totals.query(false).selection().range())
-        .compose(query -> fold(source.prepare(query, false), stations, totals::rows))
+    return CounterMargin.fit(source, totals.query(true), totals.query(false).selection().range())
+        .compose(
+            margin -> {
+              Future<Void> read = Future.succeededFuture();
+              for (Query query : margin.queries()) {
+                read =
+                    read.compose(
+                        done -> fold(source.prepare(query, false), stations, totals::rows));
+              }
+              return read;
+            })
         .compose(
             read ->
                 calls

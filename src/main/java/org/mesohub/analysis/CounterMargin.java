@@ -1,36 +1,66 @@
 package org.mesohub.analysis;
 
 import io.vertx.core.Future;
+import java.util.function.Consumer;
 import org.mesohub.Internal;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.ResultDrain;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
+import org.mesohub.statistics.precipitation.OutageSearch;
 import org.mesohub.statistics.precipitation.Reports;
 
-/** Limits the long margin of a read of precipitation to the selections that have a counter. */
+/** Fits the margin of a read of precipitation to the counters that its selection has. */
 @Internal(shared = true)
 public final class CounterMargin {
   private CounterMargin() {}
 
   /**
+   * Returns a search that has the queries to read.
+   *
    * @param query with the margin that counters need
    * @param sufficient the range to read if the header of a result shows no counter
    */
-  public static Future<Query> ifNeeded(NodeApi node, Query query, TimeRange sufficient) {
+  public static Future<OutageSearch> fit(NodeApi node, Query query, TimeRange sufficient) {
     Query narrow = query.within(sufficient);
-    if (narrow.equals(query) || !Reports.hasCounter(query.variables())) {
-      return Future.succeededFuture(narrow);
+    var wide = new OutageSearch(query);
+    Query probed = narrow.equals(query) ? query.within(wide.firstRange()) : narrow;
+    if (!Reports.hasCounter(query.variables()) || probed.selection().range().isEmpty()) {
+      return Future.succeededFuture(new OutageSearch(narrow));
     }
     Query counters =
-        Query.builder(narrow.selection())
+        Query.builder(probed.selection())
             .asOfCommit(query.asOfCommit())
             .variables(Reports.COUNTERS)
             .limit(1)
             .build();
     return node.query(counters)
-        .map(StoredNames::columnsOf)
-        .map(columns -> columns.stream().anyMatch(Reports::isCounter) ? query : narrow)
+        .map(result -> StoredNames.columnsOf(result).stream().map(Column::variable).toList())
+        .compose(
+            stored ->
+                OutageSearch.appliesTo(stored) && OutageSearch.appliesTo(query.variables())
+                    ? complete(node, wide)
+                    : Future.succeededFuture(
+                        Reports.hasCounter(stored) ? wide : new OutageSearch(narrow)))
         // The read of the rows reports a failure.
-        .otherwise(query);
+        .otherwise(wide);
+  }
+
+  /** Runs a search. A failure leaves outages unresolved, which the totals then state. */
+  public static Future<OutageSearch> complete(NodeApi node, OutageSearch search) {
+    Query next = search.next();
+    if (next == null) {
+      return Future.succeededFuture(search);
+    }
+    return node.query(next)
+        .compose(
+            result -> {
+              Consumer<ObservationBatch> rows = search.rows(result.header().columns());
+              return ResultDrain.into(result, batch -> rows.accept(batch.rows()));
+            })
+        .compose(done -> complete(node, search))
+        .otherwise(search);
   }
 }

@@ -151,7 +151,16 @@ public final class MergedStatistics {
     }
     return StatisticsHashes.ofStations(plan, query.selection(), task.options().empty)
         .map(this::checkStations)
-        .compose(same -> plan.prepare(query))
+        .compose(same -> plan.margin(query))
+        .compose(
+            margin -> {
+              if (margin.needsEarlierRows()) {
+                // The route, the edits and the cache's validator were checked only for the usual
+                // range.
+                throw SplitRead.declined("a gauge needs rows from before the range");
+              }
+              return plan.prepare(margin);
+            })
         .compose(
             read -> {
               var stream = new StatisticsStream(vertx, plan, read, workspace());

@@ -22,6 +22,7 @@ import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.statistics.precipitation.OutageSearch;
 
 /**
  * A request with the stations that it needs. Statistics aggregate the rows of one ordinary read, so
@@ -182,6 +183,14 @@ public record StatisticsPlan(
    * @param query from {@link #resolve}
    */
   Future<PreparedRead> prepare(Query query) {
+    return margin(query).compose(this::prepare);
+  }
+
+  Future<OutageSearch> margin(Query query) {
+    return CounterMargin.fit(node, query, request.query(false).selection().range());
+  }
+
+  Future<PreparedRead> prepare(OutageSearch margin) {
     String variant =
         DependentRead.hash(
             Stream.concat(
@@ -196,8 +205,7 @@ public record StatisticsPlan(
                                 one.zoneChanged(),
                                 one.intervals(),
                                 one.variables()))));
-    return CounterMargin.ifNeeded(node, query, request.query(false).selection().range())
-        .compose(needed -> DerivedReads.prepareResolved(node, needed, false, request.derived()))
+    return DerivedReads.prepareResolved(node, margin.query(), false, request.derived())
         .map(rows -> new DependentRead(rows, variant, stations.peers(), null));
   }
 }

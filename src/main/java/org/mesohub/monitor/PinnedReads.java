@@ -36,6 +36,7 @@ import org.mesohub.statistics.HeapWorkspace;
 import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.precipitation.OutageSearch;
 import org.mesohub.statistics.precipitation.Reports;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -187,14 +188,31 @@ public record PinnedReads(
       Consumer<ObservationBatch> input,
       BiConsumer<StatisticsRow, List<Column>> results) {
     boolean counters = stations.stream().anyMatch(one -> Reports.hasCounter(one.variables()));
-    try (Answer answer = engine.apply(state, request.query(counters))) {
-      List<Column> columns = answer.header().columns();
-      var aggregation = new Aggregation(request, columns, stations, new HeapWorkspace());
-      drain(answer, batch -> input.andThen(aggregation::add).accept(batch.rows()));
-      for (var rows = aggregation.next(1_024); !rows.isEmpty(); rows = aggregation.next(1_024)) {
-        rows.forEach(row -> results.accept(row, columns));
+    Query usual = request.query(counters);
+    boolean gauges =
+        OutageSearch.appliesTo(usual.variables())
+            && stations.stream().anyMatch(one -> OutageSearch.appliesTo(one.variables()));
+    for (Query query : gauges ? acrossOutages(usual) : List.of(usual)) {
+      try (Answer answer = engine.apply(state, query)) {
+        List<Column> columns = answer.header().columns();
+        var aggregation = new Aggregation(request, columns, stations, new HeapWorkspace());
+        drain(answer, batch -> input.andThen(aggregation::add).accept(batch.rows()));
+        for (var rows = aggregation.next(1_024); !rows.isEmpty(); rows = aggregation.next(1_024)) {
+          rows.forEach(row -> results.accept(row, columns));
+        }
       }
     }
+  }
+
+  private List<Query> acrossOutages(Query usual) {
+    var search = new OutageSearch(usual);
+    for (Query query = search.next(); query != null; query = search.next()) {
+      try (Answer answer = engine.apply(state, query)) {
+        Consumer<ObservationBatch> rows = search.rows(answer.header().columns());
+        drain(answer, batch -> rows.accept(batch.rows()));
+      }
+    }
+    return search.queries();
   }
 
   /** A view of the runs that were added after a commit. It does not own the pin. */

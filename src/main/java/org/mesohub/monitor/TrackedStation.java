@@ -15,6 +15,7 @@ import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Target;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
+import org.mesohub.statistics.precipitation.OutageSearch;
 import org.mesohub.statistics.precipitation.Reports;
 
 /** The mutable state of one station, which {@link Tracker} owns. */
@@ -122,7 +123,8 @@ final class TrackedStation {
     changed = version;
     status = null;
     if (times[to - 1] < neededFromMicros()) {
-      return; // a backfill
+      backfill(times[to - 1]);
+      return;
     }
     if (times[from] <= recent.lastMicros()) {
       revise(version);
@@ -146,6 +148,15 @@ final class TrackedStation {
     } else {
       changed = version;
       status = null;
+      backfill(endMicros);
+    }
+  }
+
+  /** Notes a change of old rows, which may have a gauge's level before an outage. */
+  private void backfill(long endMicros) {
+    if (OutageSearch.appliesTo(listing.variables())
+        && endMicros >= today.neededFromMicros(true) - OutageSearch.REACH) {
+      today.invalidate(Today.Part.RAIN);
     }
   }
 

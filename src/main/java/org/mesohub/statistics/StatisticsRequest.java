@@ -42,7 +42,7 @@ public final class StatisticsRequest {
 
   /** Increase it whenever a release computes other statistics from the same rows. */
   @Internal(shared = true)
-  public static final int REVISION = 8;
+  public static final int REVISION = 9;
 
   private static final int SECTORS = 16;
   private static final long PERIODS_MAX = 200_000_000;

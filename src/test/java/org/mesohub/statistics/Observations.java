@@ -17,10 +17,12 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
 import org.mesohub.statistics.index.IndexRequest;
+import org.mesohub.statistics.precipitation.OutageSearch;
 import org.mesohub.statistics.precipitation.Reports;
 import org.mesohub.web.statistics.StatisticsParams;
 
@@ -106,20 +108,14 @@ final class Observations {
   private List<StatisticsRow> run(StatisticsRequest request) {
     List<Column> columns =
         rows.stream().flatMap(row -> row.cells.keySet().stream()).distinct().toList();
-    TimeRange range =
-        request.query(columns.stream().anyMatch(Reports::isCounter)).selection().range();
-    var merged =
-        new TreeMap<Row, Map<Column, String>>(
-            Comparator.<Row>comparingInt(row -> byStation ? 0 : Day.epochDayOf(row.time))
-                .thenComparing(Row::station)
-                .thenComparingLong(Row::time));
-    rows.stream()
-        .filter(row -> range.contains(row.time))
-        .forEach(row -> merged.computeIfAbsent(row, absent -> new HashMap<>()).putAll(row.cells));
-    List<Row> sorted =
-        merged.entrySet().stream()
-            .map(e -> new Row(e.getKey().station, e.getKey().time, e.getValue()))
-            .toList();
+    var search = new OutageSearch(request.query(columns.stream().anyMatch(Reports::isCounter)));
+    if (OutageSearch.appliesTo(columns.stream().map(Column::variable).toList())
+        && OutageSearch.appliesTo(request.query().variables())) {
+      for (Query query = search.next(); query != null; query = search.next()) {
+        search.rows(columns).accept(batch(columns, sorted(query.selection())));
+      }
+    }
+    List<Row> sorted = sorted(Selection.ALL.withRange(search.query().selection().range()));
     var workers = new Workers(ForkJoinPool.commonPool(), threads);
     var aggregation = new Aggregation(request, columns, stations, new Heap(), workers);
     for (int from = 0; from < sorted.size(); from += batchRows) {
@@ -133,6 +129,20 @@ final class Observations {
     removedValues = aggregation.removedValues();
     notices = aggregation.notices();
     return result;
+  }
+
+  private List<Row> sorted(Selection selection) {
+    var merged =
+        new TreeMap<Row, Map<Column, String>>(
+            Comparator.<Row>comparingInt(row -> byStation ? 0 : Day.epochDayOf(row.time))
+                .thenComparing(Row::station)
+                .thenComparingLong(Row::time));
+    rows.stream()
+        .filter(row -> selection.range().contains(row.time) && selection.covers(row.station))
+        .forEach(row -> merged.computeIfAbsent(row, absent -> new HashMap<>()).putAll(row.cells));
+    return merged.entrySet().stream()
+        .map(e -> new Row(e.getKey().station, e.getKey().time, e.getValue()))
+        .toList();
   }
 
   private static StatisticsRow withoutBases(StatisticsRequest request, StatisticsRow row) {

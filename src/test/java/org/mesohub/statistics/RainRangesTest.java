@@ -86,6 +86,21 @@ class RainRangesTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
+  void aGaugeThatReadsZeroForWeeks(int seed) {
+    Random random = rain(seed);
+    int from = 24 + random.nextInt(200);
+    int to = from + 200 + random.nextInt(500);
+    int level = List.of(60, 200, 1_500).get(seed % 3);
+    for (int hour = 0; hour <= HOURS; hour++) {
+      int missed = hour < to ? 0 : fallen[to - 1] - fallen[from - 1];
+      report(GAUGE, hour * HOUR, hour >= from && hour < to ? 0 : level + fallen[hour] - missed);
+    }
+    assertThat(sum(sameInEveryRange("")))
+        .isCloseTo((fallen[HOURS] - fallen[to - 1] + fallen[from - 1]) / 10.0, within(1e-6));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
   void aGaugeThatJittersAndEvaporates(int seed) {
     Random random = rain(seed);
     for (int hour = 0; hour <= HOURS; hour++) {
@@ -158,11 +173,11 @@ class RainRangesTest {
 
   @ParameterizedTest
   @CsvSource({"100, 0.0, 0.9583", "103, 3.0, 0.9583", "30, 30.0, 1.0"})
-  void aJumpFromAZeroThatPrecedesTheReadIsNotCovered(int level, double rain, double coverage) {
+  void aJumpAfterWeeksAtZeroDependsOnTheEarlierLevel(int level, double rain, double coverage) {
     for (int hour = 0; hour <= HOURS; hour++) {
       report(GAUGE, hour * HOUR, hour < 48 ? 1_000 : hour < 30 * 24 + 12 ? 0 : 10 * level);
     }
-    assertThat(data.lines(days(30, 31))).containsExactly("2020-03-31 [0.0] 0.9583");
+    assertThat(data.lines(days(30, 31))).containsExactly("2020-03-31 [" + rain + "] " + coverage);
     assertThat(data.lines(days(0, DAYS))).contains("2020-03-31 [" + rain + "] " + coverage);
   }
 
@@ -183,6 +198,15 @@ class RainRangesTest {
         .containsExactly("2020-03-01", "2020-03-02", "2020-03-11", "2020-03-24");
     assertThat(data.lines(days(23, 24) + "&day-starts=07:00"))
         .containsExactly("2020-03-24 [3.0] 1.0");
+  }
+
+  @Test
+  void aShowerThatPartlyEvaporatesIsNoSpike() {
+    for (int hour = 0; hour <= 72; hour++) {
+      report(GAUGE, hour * HOUR, hour < 19 ? 1_500 : 1_512 - (hour - 19) / 3);
+    }
+    assertThat(data.lines(days(0, 2)))
+        .containsExactly("2020-03-01 [1.2] 1.0", "2020-03-02 [0.0] 1.0");
   }
 
   @Test

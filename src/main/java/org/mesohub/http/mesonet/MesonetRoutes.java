@@ -2,12 +2,14 @@ package org.mesohub.http.mesonet;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.analysis.CounterMargin;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.format.ByteBuilder;
@@ -29,6 +31,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
+import org.mesohub.statistics.precipitation.OutageSearch;
 import org.mesohub.web.Params;
 import org.mesohub.web.mesonet.MesonetAnswer;
 import org.mesohub.web.mesonet.MesonetPlan;
@@ -230,35 +233,56 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
     String key =
         request.range() + " " + request.attimeMicros() + " " + request.clockKey() + " " + errorCode;
     Function<NodeApi, Future<Content>> content =
-        node -> {
-          List<Step> steps =
-              MesonetPlan.steps(request, found).stream().map(step -> step.within(times)).toList();
-          return Content.of(
-              prepare(node, steps, uncached),
-              (reads, encoder) -> {
-                var json = new MesonetAnswer(request, found);
-                return new MesonetBody(
-                        exchange.vertx(),
-                        request,
-                        steps,
-                        reads,
-                        errorCode,
-                        json,
-                        encoder,
-                        exchange.memory())
-                    .report(exchange.missing());
-              });
-        };
+        node ->
+            steps(node, request, found, times)
+                .compose(
+                    steps ->
+                        Content.of(
+                            prepare(node, steps, uncached),
+                            (reads, encoder) -> {
+                              var json = new MesonetAnswer(request, found);
+                              return new MesonetBody(
+                                      exchange.vertx(),
+                                      request,
+                                      steps,
+                                      reads,
+                                      errorCode,
+                                      json,
+                                      encoder,
+                                      exchange.memory())
+                                  .report(exchange.missing());
+                            }));
+    TimeRange usual = request.dependsOn();
+    long reach = request.readsGauge(found) ? OutageSearch.REACH : 0;
+    TimeRange days =
+        new TimeRange(usual.fromMicros() - reach, usual.toMicros()).intersect(TimeRange.ALL);
     exchange.then(
         uncached
             ? Future.succeededFuture(listVersion)
             : exchange.onWorker(() -> TextHash.of(found.stream().map(Found::toString))),
         stations ->
             exchange.serve(
-                request.output().mediaType,
-                key + " " + times + " " + stations,
-                request.dependsOn(),
-                content));
+                request.output().mediaType, key + " " + times + " " + stations, days, content));
+  }
+
+  /** The planned steps, and one more wherever gauges need their rows from before an outage. */
+  private static Future<List<Step>> steps(
+      NodeApi node, MesonetRequest request, List<Found> found, TimeRange times) {
+    var steps = new ArrayList<Step>();
+    Future<?> planned = Future.succeededFuture();
+    for (Step step : MesonetPlan.steps(request, found)) {
+      List<Found> stations = step.completes();
+      planned =
+          planned
+              .compose(
+                  done ->
+                      stations != null && request.readsGauge(stations)
+                          ? CounterMargin.complete(node, new OutageSearch(step.query()))
+                              .map(search -> step.dividedInto(search.queries()))
+                          : Future.succeededFuture(List.of(step.within(times))))
+              .map(steps::addAll);
+    }
+    return planned.map(steps);
   }
 
   /** Too many reads are deferred until their turn comes; their response is then not cached. */

@@ -61,7 +61,7 @@ public final class Reports {
   public static final long MARGIN = 2 * Micros.DAY;
 
   /** The same for counters, whose level and time of reset come from earlier days. */
-  private static final long COUNTER_MARGIN = Counter.MEMORY + MARGIN;
+  static final long COUNTER_MARGIN = Counter.MEMORY + MARGIN;
 
   /** The better source first: the first gauge, and amounts before counters. */
   static final Comparator<Column> AUTHORITY =

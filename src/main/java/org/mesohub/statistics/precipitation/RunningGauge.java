@@ -1,5 +1,6 @@
 package org.mesohub.statistics.precipitation;
 
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.statistics.time.Micros;
@@ -10,7 +11,7 @@ import org.mesohub.statistics.time.Micros;
  */
 final class RunningGauge extends Counter {
   /** Millimetres from which a lasting fall is a reset, however full the gauge is. */
-  private static final double RESET = 5;
+  static final double RESET = 5;
 
   /** The share of its level by which a full gauge drifts with the temperature of a day. */
   private static final double DRIFT = 0.03;
@@ -120,7 +121,14 @@ final class RunningGauge extends Counter {
   /** A fall to near zero after a rise is a reset, and does not disprove the rise. */
   private boolean isSpike(int end) {
     double next = readings.value(end);
-    return end > 0 && (next > RESET || (next > 0 && next == mark));
+    return end > 0 && (next > RESET || (next > 0 && next == mark)) && !isEvaporation(end);
+  }
+
+  /** Whether the level sinks slowly up to a position, and stays above the mark for a day. */
+  private boolean isEvaporation(int end) {
+    return !isSoon(end)
+        && readings.value(end - 1) - readings.value(end) <= JITTER
+        && IntStream.range(end, readings.size()).allMatch(i -> readings.value(i) > mark);
   }
 
   private boolean isSoonBack(int end) {

@@ -66,11 +66,14 @@ final class HighFrequencyReports {
   static void remove(StationColumns series, MesonetRequest request) {
     var keep = new BitSet(series.rows);
     TimeRange range = request.inputRange();
+    long readFrom = request.readRange().fromMicros(); // earlier rows are those of a gauge's outage
     boolean oneRow = request.isAnyAge() && request.wanted().asked().isEmpty();
     for (int row = series.rows - 1; row >= 0; row--) {
       long age = series.time[series.rows - 1] - series.time[row];
       boolean requested =
-          request.isAnyAge() ? age <= LOOKBACK_MICROS : range.contains(series.time[row]);
+          request.isAnyAge()
+              ? age <= LOOKBACK_MICROS
+              : (range.contains(series.time[row]) || series.time[row] < readFrom);
       keep.set(row, requested && !isHighFrequency(series, row));
       if (keep.get(row) && oneRow) {
         break;

@@ -93,6 +93,15 @@ public final class MesonetPlan {
       return new Step(streams ? part.hinting(ScanHint.NONE) : part, latest, completes);
     }
 
+    /** This step as several, whose queries have separate stations. */
+    @Internal(shared = true)
+    public List<Step> dividedInto(List<Query> parts) {
+      Query last = parts.get(parts.size() - 1);
+      return parts.stream()
+          .map(part -> new Step(part, latest, part.equals(last) ? completes : null))
+          .toList();
+    }
+
     /** Whether each station's rows are consecutive. */
     public boolean isTogether() {
       return latest || isOneDay(query.selection().range());

@@ -15,6 +15,7 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
+import org.mesohub.statistics.precipitation.OutageSearch;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.StationFilter.Found;
@@ -326,6 +327,13 @@ public record MesonetRequest(
         : new TimeRange(
             Math.min(read.fromMicros(), minMax.range().fromMicros()),
             Math.max(read.toMicros(), minMax.range().toMicros()));
+  }
+
+  /** Whether the response has totals of a running gauge at one of some stations. */
+  @Internal(shared = true)
+  public boolean readsGauge(List<Found> stations) {
+    return product().inputs() == Inputs.Kind.PRECIPITATION
+        && stations.stream().anyMatch(one -> OutageSearch.appliesTo(one.site().variables()));
   }
 
   /** What the response takes from the clock beside its range, for cache keys and entity tags. */

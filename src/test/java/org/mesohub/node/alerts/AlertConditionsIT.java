@@ -96,14 +96,14 @@ class AlertConditionsIT {
       put(client, "SYNOP", 72, RAIN + "_6h[mm]", age -> "40");
       put(client, "WET", 1, counter + ",BattV[V]", age -> age == 0 ? "1.5,11.2" : "0,12.6");
       put(client, "TIPS", 1, amount + ",vbat[mV]", age -> age < 12 ? "5.3,11000" : "0,12600");
-      // Only the readings of five days ago show that this gauge was emptied, and had no outage.
+      // Only the readings of 25 days ago show that this gauge was emptied, and had no outage.
       var gauge = new StringBuilder("network,station,time,precipitation_gauge_total[mm]\n");
-      for (int age = 150; age >= 0; age--) {
+      for (int age = 630; age >= 0; age--) {
         gauge.append(
             "uni,EMPTIED,%s,%d\n"
                 .formatted(
                     Timestamps.format(start - 12 * STEP * age),
-                    age > 120 ? 200 : age == 0 ? 35 : 0));
+                    age > 600 ? 200 : age == 0 ? 35 : 0));
       }
       client.ok("put -", gauge.toString());
       put(client, "METAR", 12, "P01I", age -> age == 0 ? "2" : "0");

@@ -359,9 +359,10 @@ class OverviewIT {
   }
 
   @Test
-  void aReadThatBeginsWithinAnOutageSaysWhatItAssumes() {
+  void aJumpFromZeroIsMarkedUntilTheLevelBeforeTheOutageIsStored() {
     String head = "network,station,time,precipitation_gauge_total[mm]\n";
-    put(head + rows("longoutage/A", 0, HOUR, 640, i -> i < 27 ? 22 : i < 600 ? 0 : 20));
+    put(head + rows("longoutage/A", 0, HOUR, 1_200, i -> i < 27 ? 22 : 0));
+    put(head + rows("longoutage/B", 0, HOUR, 1_200, i -> i < 27 ? 57 : 50));
     String stats = "/stats.csv?network=longoutage&var=precipitation&stat=sum&to=2024-03-11&from=";
     String indices = "/indices.csv?network=longoutage&index=RR&every=day&to=2024-03-11&from=";
     String totals = "/v2/stations/precip?network=longoutage&end=202403101200&start=";
@@ -375,12 +376,46 @@ class OverviewIT {
           .singleElement()
           .asString()
           .startsWith("longoutage,A,2024-03-09,");
-      assertThat(get.apply(url + "2024-02-18")).doesNotContain("possible_outage").contains(",2.0,");
     }
-    for (String url : List.of(totals, totals.replace("precip?", "timeseries?precip=1&"))) {
-      assertThat(get.apply(url + "202403090000")).contains(notice);
-      assertThat(get.apply(url + "202402180000")).doesNotContain(notice);
+    String series = totals.replace("precip?", "timeseries?precip=1&");
+    assertThat(get.apply(series + "202403090000")).contains(notice);
+    var before = http.get(totals + "202403090000", "authorization", OPS).expect(200);
+    assertThat(before.text()).contains(notice);
+
+    put(head + rows("longoutage/A", 1_200 * HOUR, HOUR, 40, i -> 20));
+
+    http.get(totals + "202403090000", "authorization", OPS, "if-none-match", before.header("etag"))
+        .expect(200);
+    for (String from : List.of("2024-03-09", "2024-03-01", "2024-02-10", "2024-01-01")) {
+      for (String url : List.of(stats, indices)) {
+        assertThat(get.apply(url + from))
+            .as(url + from)
+            .doesNotContain("possible_outage")
+            .containsPattern("A,2024-03-09.*,2\\.0,")
+            .containsPattern("B,2024-03-09.*,7\\.0,");
+      }
+      for (String options : List.of("", "&hfmetars=0", "&limit=2")) {
+        String start = from.replace("-", "") + "0000" + options;
+        assertThat(get.apply(totals + start))
+            .doesNotContain(notice)
+            .containsSubsequence("\"total_precip_value_1\":2.0", "\"total_precip_value_1\":7.0");
+        assertThat(get.apply(series + start))
+            .doesNotContain(notice, "22.0")
+            .containsSubsequence("2.0,2.0]", "7.0,7.0]");
+      }
     }
+  }
+
+  @Test
+  void todaysRainFollowsTheLevelBeforeALongOutage() {
+    String head = "network,station,time,precipitation_gauge_total[mm]\n";
+    put(head + rows("winter/A", 0, HOUR, 3_000, i -> i < 3 ? 22 : 0));
+    put(head + rows("winter/B", 0, HOUR, 300, i -> i < 3 ? 57 : 50));
+    assertThat(column("network=winter", "today_rain")).containsExactly("22", "7");
+
+    put(head + rows("winter/A", 3_000 * HOUR, HOUR, 40, i -> 20));
+
+    assertThat(column("network=winter", "today_rain")).containsExactly("2", "7");
   }
 
   @Test

@@ -103,6 +103,29 @@ class SynopticFederationIT {
   }
 
   @Test
+  void theLevelBeforeALongOutageMayBeAtAnotherCluster() throws Exception {
+    start();
+    String head = "network,station,time,precipitation_gauge_total[mm]\n";
+    var csv = new StringBuilder(head);
+    Instant back = Instant.parse("2017-06-10T12:00:00Z");
+    for (int hour = -900; hour < 12; hour++) {
+      csv.append("1,FAR,%s,%d\n".formatted(back.plusSeconds(3_600L * hour), hour < 0 ? 0 : 22));
+    }
+    clusters.at("b").put(csv.toString().getBytes(UTF_8));
+    clusters.settle();
+    String stats =
+        "/stats.csv?station=FAR&var=precipitation&stat=sum&from=2017-06-10&to=2017-06-11";
+    assertThat(clusters.at("a").page(stats)).contains("mm,22.0,", "possible_outage");
+
+    clusters.at("a").put((head + "1,FAR,2017-05-03T12:00Z,20\n").getBytes(UTF_8));
+    clusters.settle();
+
+    assertThat(clusters.at("a").page(stats)).contains("mm,2.0,").doesNotContain("possible_outage");
+    assertThat(get("precip?stid=far&start=201706100000&end=201706110000").body())
+        .contains("\"total_precip_value_1\":2.0");
+  }
+
+  @Test
   void splitStationsAndNewRowsAreFoundAtOnce() throws Exception {
     start();
     clusters.settle();
