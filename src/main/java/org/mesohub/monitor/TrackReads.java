@@ -30,6 +30,7 @@ import org.mesohub.overview.Today;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
+import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StatisticsRequest;
@@ -180,7 +181,8 @@ record TrackReads(
     // Naming most stations costs more than reading the others too.
     Set<StationKey> named = 4 * windows.size() > 3 * all.size() ? Set.of() : recent.keySet();
     snapshot.read(
-        values(PinnedReads.selection(named, new TimeRange(start, ends.getMax()))),
+        values(PinnedReads.selection(named, new TimeRange(start, ends.getMax())))
+            .hinting(ScanHint.BY_STATION),
         batch -> rows.split(batch.rows()));
     windows.forEach(one -> one.track.recent = Objects.requireNonNull(recent.get(one.track.key())));
     return windows.stream()

@@ -31,7 +31,7 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
   /** Most named stations that are worth reading from tiles for a few days of a period. */
   private static final int STATIONS_MAX = 256;
 
-  /** The same for a single day. */
+  /** The same for each day of a short range: chunks cost by the day, and tiles by the station. */
   private static final int FEW_STATIONS = 8;
 
   /** A scan of all stations gains if it uses one in this many of the days that it pays for. */
@@ -73,13 +73,18 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
     boolean hasDay = scope.range().toMicros() - scope.range().fromMicros() >= Day.MICROS;
     return query.selection().bbox() != null
         || (hasDay
-            && (isFew(scope)
+            && (isFewForDays(scope)
                 || query.selection().hasFilter()
                 || !query.hint().equals(ScanHint.NONE)));
   }
 
   private static boolean isFew(KeyScope scope) {
     return scope.stations().count() <= FEW_STATIONS;
+  }
+
+  private static boolean isFewForDays(KeyScope scope) {
+    return isNarrow(scope)
+        && scope.stations().count() <= FEW_STATIONS * TilePeriod.days(scope.range());
   }
 
   /** The fewest consecutive days of a period that are read from tiles between changed days. */
@@ -99,7 +104,7 @@ public record SeriesPlanner(PeriodFiles files, TileSettings settings) {
 
   private List<TilePeriod> periods(CatalogueState at, Query query, KeyScope scope) {
     boolean takesAll =
-        isFew(scope)
+        isFewForDays(scope)
             || (isNarrow(scope) && TilePeriod.days(scope.range()) >= settings.queryDaysMin());
     boolean isDirect = isDirect(query, scope);
     return files.periods(at, scope.range()).stream()
