@@ -15,6 +15,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Verdict;
+import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Target;
 import org.mesohub.segment.RowKey;
 import org.mesohub.station.Change;
@@ -51,13 +52,20 @@ final class OracleEdits {
         || renames.scope(rule).covers(renames.provenance(storedId, time));
   }
 
+  /** A day's amount that ends at the start of a rule's first date belongs to the date before. */
+  private static boolean isInPeriod(Edit rule, Column column, long time) {
+    return column.intervalSeconds() < 86_400
+        ? rule.period().contains(time)
+        : RulePeriod.covers(rule.period(), rule.change() instanceof Change.Adjust, column, time);
+  }
+
   /** Whether a query removes a stored cell because it is flagged as bad. */
   boolean removes(Query query, RowKey stored, Column column) {
     Change.Grade grade = null;
     for (Edit edit : edits) {
       if (edit.change() instanceof Change.Flag flag
           && renames.related(stored.station()).contains(edit.station())
-          && edit.period().contains(stored.timeMicros())
+          && isInPeriod(edit, column, stored.timeMicros())
           && Target.of(flag).covers(column)
           && covers(edit, stored.station(), stored.timeMicros())) {
         grade = flag.grade();
@@ -79,7 +87,6 @@ final class OracleEdits {
             .filter(edit -> query.rules() != RuleMode.RAW && !query.history())
             .filter(
                 edit -> related.contains(edit.station()) && edit.change() instanceof Change.Rule)
-            .filter(edit -> edit.period().contains(time))
             .toList();
     var result =
         new Reviewed(
@@ -94,6 +101,7 @@ final class OracleEdits {
                   review(
                       column,
                       rules.stream()
+                          .filter(rule -> isInPeriod(rule, column, time))
                           .filter(rule -> covers(rule, storedId.apply(column), time))
                           .map(Edit::change)
                           .toList(),
