@@ -26,12 +26,11 @@ public final class CounterMargin {
   public static Future<OutageSearch> fit(NodeApi node, Query query, TimeRange sufficient) {
     Query narrow = query.within(sufficient);
     var wide = new OutageSearch(query);
-    Query probed = narrow.equals(query) ? query.within(wide.firstRange()) : narrow;
-    if (!Reports.hasCounter(query.variables()) || probed.selection().range().isEmpty()) {
+    if (!Reports.hasCounter(query.variables()) || (narrow.equals(query) && wide.isOpen())) {
       return Future.succeededFuture(new OutageSearch(narrow));
     }
     Query counters =
-        Query.builder(probed.selection())
+        Query.builder(narrow.selection())
             .asOfCommit(query.asOfCommit())
             .variables(Reports.COUNTERS)
             .limit(1)
@@ -43,12 +42,12 @@ public final class CounterMargin {
                 OutageSearch.appliesTo(stored) && OutageSearch.appliesTo(query.variables())
                     ? complete(node, wide)
                     : Future.succeededFuture(
-                        Reports.hasCounter(stored) ? wide : new OutageSearch(narrow)))
-        // The read of the rows reports a failure.
-        .otherwise(wide);
+                        Reports.hasCounter(stored) ? wide : new OutageSearch(narrow)),
+            // The read of the rows reports a failure.
+            failure -> Future.succeededFuture(wide));
   }
 
-  /** Runs a search. A failure leaves outages unresolved, which the totals then state. */
+  /** Runs a search to its end. */
   public static Future<OutageSearch> complete(NodeApi node, OutageSearch search) {
     Query next = search.next();
     if (next == null) {
@@ -60,7 +59,6 @@ public final class CounterMargin {
               Consumer<ObservationBatch> rows = search.rows(result.header().columns());
               return ResultDrain.into(result, batch -> rows.accept(batch.rows()));
             })
-        .compose(done -> complete(node, search))
-        .otherwise(search);
+        .compose(done -> complete(node, search));
   }
 }

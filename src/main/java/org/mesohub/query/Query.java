@@ -177,7 +177,7 @@ public record Query(
   }
 
   /** Returns a copy, with the same hint, of other rows. */
-  @Internal
+  @Internal(shared = true)
   public Query selecting(Selection other) {
     return toBuilder().selection(other).hint(hint).build();
   }

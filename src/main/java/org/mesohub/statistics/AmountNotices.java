@@ -27,7 +27,7 @@ public final class AmountNotices {
             + " choose a longer period, or the statistic long_sum of 'stats'"),
     JUMP_FROM_ZERO(
         "totals of station %s may be wrong: its running gauge jumps after days at zero, which may be rain or the end of an outage;"
-            + " only a steep jump is left out; select that station alone, start the range before the gauge fell to zero, or flag the outage");
+            + " only a steep jump is left out; select that station alone, start the range before the gauge fell to zero, or flag the whole outage");
 
     private final String text;
 

@@ -10,6 +10,7 @@ import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -188,6 +189,38 @@ class RainRangesTest {
       report(GAUGE, hour * HOUR, hour < 30 * 24 ? 0 : 10 * millimetres);
     }
     assertThat(sum(sameInEveryRange(""))).isEqualTo(millimetres);
+  }
+
+  /** 20 mm on the first two days, and 22 from noon of day 30; negative readings are left out. */
+  private void outage(IntUnaryOperator tenths) {
+    for (int hour = 0; hour <= HOURS; hour++) {
+      int reading = hour < 48 ? 200 : hour < 30 * 24 + 12 ? tenths.applyAsInt(hour) : 220;
+      if (reading >= 0) {
+        report(GAUGE, hour * HOUR, reading);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"15, 1, 200", "15, 3, 900", "27, 1, 200", "27, 2, 900", "15, 9, 200"})
+  void strayReadingsDoNotHideTheLevelBeforeAnOutage(int day, int hours, int tenths) {
+    outage(hour -> hour > 24 * day && hour <= 24 * day + hours ? tenths : 0);
+    assertThat(sum(data.run(days(30, 31)))).isEqualTo(2);
+    assertThat(sum(data.run(days(0, DAYS)))).isEqualTo(2);
+  }
+
+  @Test
+  void aSilentGaugeRestartsAtZeroLateInTheRange() {
+    outage(hour -> hour < 28 * 24 ? -1 : 0);
+    assertThat(sum(data.run(days(12, DAYS)))).isEqualTo(2);
+  }
+
+  @Test
+  void theRowsThatAreReadForAnOutageDoNotDecideUnits() {
+    outage(hour -> 0);
+    data.add("precipitation_gauge_total[in_i]", "1T00:30=0.79");
+    data.rows.remove(0);
+    assertThat(data.run(days(30, 31))).map(StatisticsRow::unit).containsExactly("mm");
   }
 
   @Test

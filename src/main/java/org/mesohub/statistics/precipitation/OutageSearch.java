@@ -31,7 +31,7 @@ public final class OutageSearch {
   /** How much earlier than its usual margin a read may start: a gauge may rest for a season. */
   public static final long REACH = 400 * Micros.DAY;
 
-  /** How far into the range all stations are searched; later, only those that are still at zero. */
+  /** The part of the range that is searched first, which decides most stations. */
   private static final long FIRST_DAYS = 10 * Micros.DAY;
 
   /** The most rows that an earlier start may add to a read of all selected stations. */
@@ -45,9 +45,34 @@ public final class OutageSearch {
 
   private record Key(StationKey station, String kind) {}
 
+  private static final long NONE = Long.MAX_VALUE;
+
+  /**
+   * Follows the readings of one gauge. As a {@link RunningGauge} does, it ignores spikes from zero.
+   */
   private static final class Track {
     State state = State.AT_ZERO;
-    long lastZero = Long.MAX_VALUE;
+
+    /** The time of the previous reading, if that was zero. */
+    long zero = NONE;
+
+    /** The time of a jump from zero that may still be taken back. */
+    long spike = NONE;
+
+    boolean isJump(double value) {
+      return zero != NONE && value > RunningGauge.RESET;
+    }
+
+    /** Returns the time of a level above zero that a reading establishes, or {@link #NONE}. */
+    long add(long time, double value) {
+      boolean isZero = value <= Counter.JITTER;
+      spike = isJump(value) ? time : spike;
+      boolean isBrief = spike != NONE && time - spike <= Counter.GLITCH_MAX;
+      long level = isBrief ? NONE : isZero ? spike : time;
+      spike = isBrief && !isZero ? spike : NONE;
+      zero = isZero ? time : NONE;
+      return level;
+    }
   }
 
   private final Query query;
@@ -77,11 +102,13 @@ public final class OutageSearch {
     return variables.contains(Reports.GAUGE);
   }
 
-  /** The times in which a gauge must report to be searched; empty if nothing precedes the read. */
-  public TimeRange firstRange() {
-    long end = Math.min(requested.fromMicros() + FIRST_DAYS, end());
-    boolean isOpen = read.fromMicros() <= TimeRange.TIME_MIN_MICROS;
-    return new TimeRange(read.fromMicros(), isOpen ? read.fromMicros() : end);
+  /** Whether no row can precede the read, so that there is nothing to search. */
+  public boolean isOpen() {
+    return read.fromMicros() <= TimeRange.TIME_MIN_MICROS;
+  }
+
+  private TimeRange firstRange() {
+    return new TimeRange(read.fromMicros(), Math.min(requested.fromMicros() + FIRST_DAYS, end()));
   }
 
   private long end() {
@@ -90,24 +117,43 @@ public final class OutageSearch {
 
   /** Null when the search is complete. */
   public @Nullable Query next() {
+    if (isOpen()) {
+      return null;
+    }
     return switch (++passes) {
       case 1 -> gauges(query.selection().stations(), firstRange());
-      case 2 -> gauges(State.AT_ZERO, firstRange().toMicros(), end());
-      case 3 ->
-          gauges(
-              State.JUMPED, read.fromMicros() - REACH + Reports.COUNTER_MARGIN, read.fromMicros());
+      case 2 -> restOfRange();
+      case 3 -> beforeJumps();
       default -> null;
     };
   }
 
-  private @Nullable Query gauges(State state, long from, long to) {
-    List<StationSelector> stations =
-        selectors(
-            tracks.entrySet().stream()
-                .filter(one -> one.getValue().state == state)
-                .map(Map.Entry::getKey)
-                .toList());
-    return stations.isEmpty() ? next() : gauges(stations, new TimeRange(from, to));
+  /** Of all stations that are undecided, including those that have not reported so far. */
+  private @Nullable Query restOfRange() {
+    var decided = new HashMap<StationSelector, Boolean>();
+    tracks.forEach(
+        (key, track) -> {
+          for (String network : List.of(key.station.network(), "")) {
+            decided.merge(
+                new StationSelector(network, key.station.station()),
+                track.state != State.AT_ZERO,
+                Boolean::logicalAnd);
+          }
+        });
+    List<StationSelector> named = query.selection().stations();
+    List<StationSelector> rest =
+        named.stream().filter(one -> !decided.getOrDefault(one, false)).toList();
+    return rest.isEmpty() && !named.isEmpty()
+        ? next()
+        : gauges(rest, new TimeRange(firstRange().toMicros(), end()));
+  }
+
+  private @Nullable Query beforeJumps() {
+    tracks.values().removeIf(track -> track.state != State.JUMPED);
+    long from = read.fromMicros() - REACH + Reports.COUNTER_MARGIN;
+    return tracks.isEmpty()
+        ? null
+        : gauges(selectors(tracks.keySet()), new TimeRange(from, read.fromMicros()));
   }
 
   private @Nullable Query gauges(List<StationSelector> stations, TimeRange range) {
@@ -159,16 +205,19 @@ public final class OutageSearch {
       track = track == null ? tracks.computeIfAbsent(key, absent -> new Track()) : track;
       long time = times[row];
       if (time < read.fromMicros()) {
-        if (track.state == State.JUMPED && value > Counter.JITTER) {
-          starts.put(key, time - Reports.COUNTER_MARGIN);
+        long level = track.add(time, value);
+        if (track.state == State.JUMPED && level != NONE) {
+          starts.put(key, level - Reports.COUNTER_MARGIN);
         }
       } else if (track.state != State.AT_ZERO) {
         return;
-      } else if (value <= Counter.JITTER) {
-        track.lastZero = time;
-      } else {
-        boolean inRange = track.lastZero < requested.toMicros() && time > requested.fromMicros();
-        track.state = inRange && value > RunningGauge.RESET ? State.JUMPED : State.DECIDED;
+      } else if (track.isJump(value)
+          && track.zero < requested.toMicros()
+          && time > requested.fromMicros()) {
+        track.state = State.JUMPED;
+        track.zero = NONE; // it continues with the earlier rows
+      } else if (track.add(time, value) != NONE) {
+        track.state = State.DECIDED;
       }
     }
   }
@@ -200,12 +249,14 @@ public final class OutageSearch {
     Set<StationSelector> named = Set.copyOf(all.stations());
     Selection rest =
         all.withStations(all.stations().stream().filter(one -> !early.contains(one)).toList());
-    if (!named.containsAll(early)
-        || starts.keySet().stream().anyMatch(key -> rest.covers(key.station))) {
-      return List.of(query());
+    Query earlier = from(Collections.min(starts.values()), all.withStations(early));
+    if (named.equals(Set.copyOf(early))) {
+      return List.of(earlier);
     }
-    return List.of(
-        from(Collections.min(starts.values()), all.withStations(early)), query.selecting(rest));
+    boolean separate =
+        named.containsAll(early)
+            && starts.keySet().stream().noneMatch(key -> rest.covers(key.station));
+    return separate ? List.of(earlier, query.selecting(rest)) : List.of(query());
   }
 
   private Query from(long start, Selection stations) {

@@ -14,6 +14,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.query.DayBlock;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.precipitation.Amount;
@@ -184,7 +185,14 @@ public final class AmountSeries implements Series {
       return;
     }
     hasRules |= input.hasRules(from, to);
-    storedUnit = storedUnit == null ? input.reports.storedUnitOfFirst(from, to) : storedUnit;
+    if (storedUnit == null) {
+      // Rows before the margin are read only for the outage of some gauge.
+      TimeRange range = input.request.widestRange();
+      long start = range.fromMicros() - Reports.margin(range, true);
+      storedUnit =
+          input.reports.storedUnitOfFirst(
+              RunBounds.after(input.reports.times(), from, to, start - 1), to);
+    }
     for (int kind = 0; kind < channels.length; kind++) {
       long[] time = input.times(kinds.get(kind));
       double[] values = input.reports.millimetres(kind);
@@ -317,7 +325,8 @@ public final class AmountSeries implements Series {
   /** The same for one of its periods, if it holds for the range. */
   public boolean needsEarlierRows(TimeRange period) {
     return Arrays.stream(channels)
-        .anyMatch(one -> one != null && one.gauge.needsEarlierRows(period));
+        .anyMatch(
+            one -> one != null && one.gauge.needsEarlierRows(period.intersect(periods.range())));
   }
 
   /** The merged amounts in time order, then null. Once, instead of {@link #finish}. */
