@@ -112,21 +112,20 @@ public final class EditOracle {
         && (time < join.getTargetFromUs() || (!targetSucceeds && join.getTargetToUs() <= time));
   }
 
-  private Stream<StationEdit> covering(String at, Key key) {
+  private Stream<Made> covering(String at, Key key) {
     return inForce.stream()
         .filter(
             made ->
                 made.cluster.equals(at)
                     || made.cluster.equals(owners.getOrDefault(key.network(), made.cluster)))
         .filter(made -> wasMadeFor(made, key))
-        .map(Made::edit)
-        .filter(edit -> edit.getNetwork().equals(key.network()))
-        .filter(edit -> edit.getFromUs() <= key.time() && key.time() < edit.getToUs());
+        .filter(made -> made.edit.getNetwork().equals(key.network()))
+        .filter(made -> made.edit.getFromUs() <= key.time() && key.time() < made.edit.getToUs());
   }
 
   /** Whether a record places the station of a row; all are inside every box. */
   boolean isPlaced(String at, Key key) {
-    return covering(at, key).anyMatch(StationEdit::hasDescribe);
+    return covering(at, key).anyMatch(made -> made.edit.hasDescribe());
   }
 
   /**
@@ -140,8 +139,17 @@ public final class EditOracle {
       return row;
     }
     boolean bad = false;
-    for (StationEdit edit : covering(at, stored).toList()) {
-      if (edit.hasAdjust()) {
+    // An offset applies as often as any one cluster has made it for different periods.
+    var periods = new HashMap<List<String>, Set<List<Long>>>();
+    var applied = new HashMap<String, Integer>();
+    for (Made made : covering(at, stored).toList()) {
+      StationEdit edit = made.edit;
+      String offset = edit.getAdjust().getOffset();
+      Set<List<Long>> own =
+          periods.computeIfAbsent(List.of(made.cluster, offset), absent -> new HashSet<>());
+      own.add(List.of(edit.getFromUs(), edit.getToUs()));
+      if (edit.hasAdjust() && own.size() > applied.getOrDefault(offset, 0)) {
+        applied.put(offset, own.size());
         cells.put(
             "RELH",
             new BigDecimal(cells.get("RELH"))
