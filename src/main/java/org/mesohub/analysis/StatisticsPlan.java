@@ -23,6 +23,7 @@ import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.precipitation.OutageSearch;
+import org.mesohub.statistics.precipitation.Reports;
 
 /**
  * A request with the stations that it needs. Statistics aggregate the rows of one ordinary read, so
@@ -187,7 +188,14 @@ public record StatisticsPlan(
   }
 
   Future<OutageSearch> margin(Query query) {
-    return CounterMargin.fit(node, query, request.query(false).selection().range());
+    TimeRange sufficient = request.query(false).selection().range();
+    boolean listsNoCounter =
+        request.needsStations()
+            && stations.peers().stream().noneMatch(PeerOutcome::isIncomplete)
+            && stations.items().stream().noneMatch(one -> Reports.hasCounter(one.variables()));
+    return listsNoCounter && query.asOfCommit() == 0
+        ? Future.succeededFuture(new OutageSearch(query.within(sufficient)))
+        : CounterMargin.fit(node, query, sufficient);
   }
 
   Future<PreparedRead> prepare(OutageSearch margin) {
