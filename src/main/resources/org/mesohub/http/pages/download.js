@@ -98,6 +98,9 @@ function result({ stations, variables, namesakes }, chosen, options, findings) {
     .filter(({ first, last }) => first === null || last === null || localDate(last, UTC) < from || (to && localDate(first, UTC) > to));
   return [
     downloadLink(`Download ${format}`, address, `mesohub.${format}`),
+    h("details", {}, h("summary", {}, "Code for programmers"),
+      Object.entries({ URL: address, pandas, R }).flatMap(([name, text]) => [h("h3", {}, name), codeBlock(text)])),
+    // The findings arrive later, and would move any control below them during a click.
     findings(stations, wanted.map(({ id }) => id), options),
     ...outside.map(({ key }) => errorMessage(`The record of ${key} is outside these dates.`)),
     ...(every ? [] : namesakes.map((key) => errorMessage(`The file also contains ${key}, which shares an id with a chosen station.`))),
@@ -111,8 +114,6 @@ function result({ stations, variables, namesakes }, chosen, options, findings) {
       !every && withRain && "Precipitation reports can overlap, and counters are running totals: choose statistics for totals.",
       format === "xlsx" && "A table of more than 1,048,575 rows is refused.",
     ),
-    h("details", {}, h("summary", {}, "Code for programmers"),
-      Object.entries({ URL: address, pandas, R }).flatMap(([name, text]) => [h("h3", {}, name), codeBlock(text)])),
   ];
 }
 

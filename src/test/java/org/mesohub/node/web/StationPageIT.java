@@ -243,10 +243,10 @@ class StationPageIT {
       browser.awaitText(PAGE, "Highest 17.9 °C");
 
       browser.open(url("/#/data?station=uni/PEAK&from=2021-06-02&to=2021-06-02&every=day"));
-      // The findings arrive later and move the summary down.
-      browser.awaitText("#download-result", "unreviewed finding", "frozen");
       browser.click("#download-result summary");
-      browser.awaitText("#download-result", "var=daily_temperature&");
+      browser.awaitText(
+          "#download-result", "var=daily_temperature&", "unreviewed finding", "frozen");
+
       assertThat(node.page("/report.html?station=PEAK&month=2021-06"))
           .contains("nobody has reviewed", "<dt>Unreviewed", "frozen");
 
