@@ -15,7 +15,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
@@ -32,9 +31,9 @@ import org.mesohub.feed.Receipts;
 import org.mesohub.feed.WatchedFolder;
 import org.mesohub.feed.WatchedFolder.Found;
 import org.mesohub.feed.WatchedFolder.Stored;
-import org.mesohub.format.ReadOption;
 import org.mesohub.proto.v1.DeleteObjectRequest;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
+import org.mesohub.proto.v1.Preview;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutObjectHeader;
 import org.mesohub.proto.v1.PutObjectResponse;
@@ -355,7 +354,7 @@ public final class WatchCommand extends ClientCommand {
         console.report("stored before  " + file.path());
         return "";
       }
-      if (as == As.any && e.status().equals("INVALID_ARGUMENT") && !isAboutOption(e)) {
+      if (as == As.any && e.status().equals("INVALID_ARGUMENT") && isUnknown(client, file, at)) {
         return putObject(client, file, at, grown);
       }
       throw e;
@@ -383,11 +382,24 @@ public final class WatchCommand extends ClientCommand {
         .formatted(done.getRejected(), cells, done.getPutId(), rejects);
   }
 
-  /** Whether the file is of a known format, and --zone is all that its observations lack. */
-  private static boolean isAboutOption(CallException refusal) {
-    String message = String.valueOf(refusal.getMessage());
-    return Stream.of(ReadOption.values())
-        .anyMatch(option -> option != ReadOption.MAPPING && message.contains(option.flag()));
+  /**
+   * Whether a refused file has no known format: its preview is a refusal without a question, a
+   * table or a sheet. The preview takes no options for reading, since those may be at fault.
+   */
+  private boolean isUnknown(NodeClient client, Found file, Path at) throws IOException {
+    PutHeader.Builder given = options.header(file.path().toString());
+    PutHeader header =
+        PutHeader.newBuilder()
+            .setSource(given.getSource())
+            .setDefaultNetwork(given.getDefaultNetwork())
+            .setDryRun(true)
+            .setPreview(true)
+            .build();
+    try (InputStream in = open(at)) {
+      Preview preview = new PutUpload(client, sent -> {}).send(header, in).getPreview();
+      return !preview.getRefusal().isEmpty()
+          && preview.getQuestionsCount() + preview.getTablesCount() + preview.getSheetsCount() == 0;
+    }
   }
 
   /** Makes room for the whole of a file that was taken before it was finished. */

@@ -27,6 +27,7 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.FakeNode;
 import org.mesohub.format.Collected;
 import org.mesohub.format.FormatException;
+import org.mesohub.proto.v1.Preview;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutResponse;
 
@@ -80,6 +81,29 @@ class WatchIT {
     assertThat(node.headers).isEmpty();
   }
 
+  private void previews(Preview.Builder preview) {
+    node.putAnswer = PutResponse.newBuilder().setPreview(preview).build();
+  }
+
+  @Test
+  void aRefusalWithAQuestionFailsWhateverItsWords() {
+    node.putFailures.add(Optional.of(GrpcStatus.INVALID_ARGUMENT));
+    var unit = Preview.Question.newBuilder().setOption("mapping");
+    previews(Preview.newBuilder().setRefusal(FakeNode.SAID).addQuestions(unit));
+    assertThat(watch("any")).isEqualTo(ExitCode.PARTIAL);
+    assertThat(folder.resolve("failed/a.csv.reason.txt")).content().contains(FakeNode.SAID);
+    assertThat(node.objects.stored).isEmpty();
+  }
+
+  @Test
+  void aFileThatOnlyTheOptionsMakeUnreadableFails() {
+    node.putFailures.add(Optional.of(GrpcStatus.INVALID_ARGUMENT));
+    previews(Preview.newBuilder());
+    assertThat(watch("any", "--zone", "UTC")).isEqualTo(ExitCode.PARTIAL);
+    assertThat(node.headers).extracting(PutHeader::getZone).containsExactly("UTC", "");
+    assertThat(node.objects.stored).isEmpty();
+  }
+
   /** Folders of stations have pictures and tables of loggers in them. */
   @Test
   void aTableThatLacksItsZoneOnlyIsNotTakenForAnyBytes() {
@@ -95,11 +119,14 @@ class WatchIT {
         .isInstanceOf(FormatException.class)
         .satisfies(refusal -> node.said = refusal.getMessage());
     node.putFailures.add(Optional.of(GrpcStatus.INVALID_ARGUMENT));
+    var zone = Preview.Question.newBuilder().setOption("zone");
+    previews(Preview.newBuilder().setRefusal(node.said).addQuestions(zone));
     assertThat(watch("any")).isEqualTo(ExitCode.PARTIAL);
     assertThat(folder.resolve("failed/a.csv.reason.txt")).content().contains("--zone=");
     assertThat(node.objects.stored).isEmpty();
 
     node.said = "not a known format";
+    previews(Preview.newBuilder().setRefusal(node.said));
     node.putFailures.add(Optional.of(GrpcStatus.INVALID_ARGUMENT));
     assertThat(write("b.jpg")).exists();
     assertThat(watch("any")).isZero();
