@@ -19,6 +19,7 @@ record TimeParts(Table table) {
   private static final List<String> STANDARD_ZONES = List.of("EST", "CST", "MST", "PST", "HST");
   private static final Pattern FINER =
       Pattern.compile("d|h|hh|hr|date|.*day|dayof.*|hour.*|time|week|dekad");
+  private static final Pattern PLURAL = Pattern.compile("minut(es|os|en)|seconds");
   private static final int LEADING_COLUMNS_MAX = 8;
 
   TimeColumns byHeadings() {
@@ -111,12 +112,13 @@ record TimeParts(Table table) {
   }
 
   private boolean isWithin(int index, int min, int max) {
-    return table.isMostly(
-        index,
-        cell ->
-            WHOLE.matcher(cell).matches()
-                && Double.parseDouble(cell) >= min
-                && Double.parseDouble(cell) <= max);
+    return table.isMostly(index, cell -> isWithin(cell, min, max));
+  }
+
+  private static boolean isWithin(String cell, int min, int max) {
+    return WHOLE.matcher(cell).matches()
+        && Double.parseDouble(cell) >= min
+        && Double.parseDouble(cell) <= max;
   }
 
   /** The column of a part, also under a heading such as 年/Year or Hour_UTC; -1 for none. */
@@ -149,17 +151,34 @@ record TimeParts(Table table) {
           : !table.isMostly(index, cell -> !cell.startsWith("-"))) {
         index = after(last, "mm?", 59);
       }
-      // Away from the hour, "minutes" and "seconds" are durations.
-      boolean isDuration =
-          index >= 0
-              && index != last + 1
-              && table.heading(index).key().matches("minut(es|os|en)|seconds");
-      if (index < 0 || isDuration || indexes.contains(index)) {
+      if (index < 0
+          || indexes.contains(index)
+          || (!part.equals("hour") && isDuration(index, part, last))) {
         break;
       }
       indexes.add(index);
     }
     return indexes;
+  }
+
+  /**
+   * Whether a column counts minutes or seconds, instead of continuing the time. A plural does so if
+   * it is away from the previous part, or has words that this lacks, as {@code obs_minutes} after
+   * {@code hour}. A plural or such words also do so if most values are too high for a clock.
+   */
+  private boolean isDuration(int index, String part, int previous) {
+    List<String> words = table.heading(index).words();
+    boolean isPlural = words.stream().anyMatch(PLURAL.asMatchPredicate());
+    boolean isQualified =
+        words.stream()
+            .filter(word -> !KeyHeadings.list(part).contains(word))
+            .anyMatch(word -> !table.heading(previous).words().contains(word));
+    if (isPlural && (isQualified || index != previous + 1)) {
+      return true;
+    }
+    List<String> cells = table.values(index);
+    return (isPlural || isQualified)
+        && 2 * cells.stream().filter(cell -> isWithin(cell, 60, 9_999)).count() > cells.size();
   }
 
   /** HR is also the relative humidity, and a daily row may state its time of observation. */
