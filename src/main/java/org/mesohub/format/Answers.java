@@ -50,7 +50,11 @@ public record Answers(
 
   /** Whether the station, or if that is empty any of the network, has values in the column. */
   public boolean isStored(String network, String station, Column column) {
-    return stored.test(new StationSelector(network, station), column);
+    return stored.test(new StationSelector(asStored(network), asStored(station)), column);
+  }
+
+  private static String asStored(String id) {
+    return id.strip().replace(' ', '_');
   }
 
   public Answers withMode(Mode other) {

@@ -158,6 +158,8 @@ final class FieldColumns {
                 : located(field, column, context);
         if (inWeewxUnit(field.heading.text(), context).isPresent()) {
           column = WeewxColumns.continued(name, column, field.own, proposals(name));
+        } else {
+          column = LoneHeading.orRunning(name, field.heading.text(), column, proposals(name));
         }
       } else if (field.guess.basis() != Basis.EXACT) {
         boolean isCertain =

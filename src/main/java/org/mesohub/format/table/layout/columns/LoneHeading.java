@@ -1,5 +1,7 @@
 package org.mesohub.format.table.layout.columns;
 
+import java.math.BigDecimal;
+import org.mesohub.Internal;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.OwnNames;
@@ -28,5 +30,17 @@ public record LoneHeading(Column column, Column own, boolean isKnown, boolean is
     return Synonyms.column(heading, false)
         .map(column -> new LoneHeading(column, own, true, true))
         .orElseGet(() -> new LoneHeading(own, own, false, false));
+  }
+
+  /** The column of a sender's field, or with a question the own name of its running series. */
+  @Internal
+  public static Column orRunning(String reference, String name, Column named, Proposals proposals) {
+    LoneHeading alone = of(name);
+    Meaning meaning = Meaning.certain(named, BigDecimal.ONE, alone.own);
+    boolean takes =
+        !alone.isKnown
+            || proposals.takesName(reference, Heading.of(name), meaning, RowPeriod.INSTANT);
+    proposals.report();
+    return takes ? named : alone.own;
   }
 }

@@ -3,6 +3,7 @@ package org.mesohub.format.table.layout.columns;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.mesohub.Internal;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.observation.Column;
 
@@ -15,7 +16,7 @@ import org.mesohub.observation.Column;
  * @param reason a clause that completes "because"; of a certain column, empty unless its values
  *     settled the unit
  * @param alternatives other targets of a likely column, all with units
- * @param former the column by whole names alone, as release 0.3.0 read it
+ * @param former the column if the meaning is not taken, which is where earlier releases stored it
  */
 public record Meaning(
     Certainty certainty,
@@ -37,6 +38,12 @@ public record Meaning(
     POSSIBLE,
     /** Stored under its own name. */
     OWN
+  }
+
+  /** The meaning of a name that gives both variable and unit. */
+  @Internal
+  public static Meaning certain(Column column, BigDecimal factor, Column former) {
+    return new Meaning(Certainty.CERTAIN, column, factor, "", List.of(), former);
   }
 
   /** Whether the user must choose among the alternatives, since nothing suggests a unit. */

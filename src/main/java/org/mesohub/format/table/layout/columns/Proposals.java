@@ -4,13 +4,17 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Answers;
 import org.mesohub.format.Question;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.heading.Heading;
+import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.layout.columns.Meaning.Certainty;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 
 /** Decides which {@link Meaning}s of one table or message are read, and asks about the others. */
@@ -56,13 +60,10 @@ public final class Proposals {
       add(question(reference, meaning, period, "because " + meaning.reason()));
       return false;
     }
-    // A variable of the dictionary remains one series in any unit.
-    boolean isSameSeries =
-        VariableDictionary.variable(meaning.former().variable()).isPresent()
-            && meaning.column().withUnit(meaning.former().unit()).equals(meaning.former());
-    if (!isSameSeries && answers.isStored(network, station, meaning.former())) {
-      String former = ColumnNames.describe(meaning.former());
-      add(question(reference, meaning, period, "but the network already has it as " + former));
+    Column running = running(meaning);
+    if (running != null) {
+      String reason = "but the network already has it as " + ColumnNames.describe(running);
+      add(question(reference, meaning.withFormer(running), period, reason));
       return false;
     }
     if (!meaning.reason().isEmpty()) {
@@ -71,6 +72,42 @@ public final class Proposals {
               .formatted(reference, meaning.column().unit(), meaning.reason()));
     }
     return true;
+  }
+
+  /**
+   * As {@link #takes}, for a heading whose whole name gives its variable and unit. Only the names
+   * of {@link HeadingVocabulary} have always done so. For any other, a series may be running under
+   * the heading's own name, unless it has moved to the variable.
+   */
+  public boolean takesName(String reference, Heading heading, Meaning meaning, RowPeriod period) {
+    return HeadingVocabulary.column(heading).isPresent()
+        || running(meaning) == null
+        || isStored(meaning.column())
+        || takes(reference, meaning, period);
+  }
+
+  /** The column in which the series is running, if that is not its meaning's; else null. */
+  private @Nullable Column running(Meaning meaning) {
+    Column former = meaning.former();
+    // A variable of the dictionary remains one series in any unit.
+    if (VariableDictionary.variable(former.variable()).isPresent()
+        && meaning.column().withUnit(former.unit()).equals(former)) {
+      return null;
+    }
+    if (isStored(former)) {
+      return former;
+    }
+    // Under its own name, a column of words such as compass points is text.
+    Column text = ColumnGuess.ofKind(former, ValueKind.TEXT);
+    return Stream.of(text, text.withInterval(0))
+        .distinct()
+        .filter(column -> isStored(column) && !isStored(meaning.column()))
+        .findFirst()
+        .orElse(null);
+  }
+
+  private boolean isStored(Column column) {
+    return answers.isStored(network, station, column);
   }
 
   /** Asks about a column that is not stored at all. */

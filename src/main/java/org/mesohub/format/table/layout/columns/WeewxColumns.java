@@ -143,8 +143,7 @@ public final class WeewxColumns {
 
   /** The known column, or with a question that of release 0.3.0 if the network has it. */
   public static Column continued(String name, Column known, Column former, Proposals proposals) {
-    var meaning =
-        new Meaning(Meaning.Certainty.CERTAIN, known, BigDecimal.ONE, "", List.of(), former);
+    Meaning meaning = Meaning.certain(known, BigDecimal.ONE, former);
     boolean takes = proposals.takes(name, meaning, RowPeriod.INSTANT);
     proposals.report();
     return takes ? known : former;

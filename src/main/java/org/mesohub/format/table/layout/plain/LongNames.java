@@ -84,8 +84,12 @@ final class LongNames {
         name,
         () -> cells,
         stated == null
-            ? columns.names.guess(name)
+            ? guess(name)
             : new ColumnGuess(columns.period.applied(stated), Basis.EXACT));
+  }
+
+  private ColumnGuess guess(Heading name) {
+    return columns.orRunning(name.text(), name, 0, columns.names.guess(name));
   }
 
   private void decide(ColumnMeanings.Field field, Meaning meaning) {
@@ -98,7 +102,10 @@ final class LongNames {
     ColumnGuess decided = isKnown ? guess : columns.decide(name.text(), name, guess, meaning);
     settled.add(
         new ColumnMeanings.Field(name, List::of, new ColumnGuess(meaning.column(), Basis.EXACT)));
-    if (!decided.equals(guess)) {
+    if (columns.running.contains(name.text())) {
+      // Without a line, the saved mapping would read the name as its variable.
+      draft.store(new Target(name.text(), columns.period.removed(guess.column()), Style.USUAL));
+    } else if (!decided.equals(guess)) {
       draft.store(new Target(name.text(), columns.period.removed(decided.column()), Style.USUAL));
       if (!draft.corrections.mapping.scales().containsKey(name.text())) {
         draft.scale(name.text(), meaning.factor());
@@ -116,7 +123,7 @@ final class LongNames {
 
   /** A name below the sample is only proposed, since the mapping is already being executed. */
   private ColumnGuess unlisted(Heading name) {
-    var field = new ColumnMeanings.Field(name, List::of, columns.names.guess(name));
+    var field = new ColumnMeanings.Field(name, List::of, guess(name));
     if (field.former().lacksUnit()) {
       seen.remove(name.text());
     }

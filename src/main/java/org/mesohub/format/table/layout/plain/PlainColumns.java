@@ -1,6 +1,7 @@
 package org.mesohub.format.table.layout.plain;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -67,6 +68,9 @@ final class PlainColumns {
 
   /** The own names of the corrected columns, under which an earlier put may have stored them. */
   private final Map<Integer, Column> renamed = new HashMap<>();
+
+  /** The references of the known names whose series keep their own names. */
+  final Set<String> running = new HashSet<>();
 
   private final Set<String> offered = new HashSet<>();
 
@@ -135,6 +139,9 @@ final class PlainColumns {
         continue;
       }
       ColumnGuess guess = names.guess(index, names.headings.heading(index));
+      if (!isCorrected) {
+        guess = orRunning(index, guess, guesses.values());
+      }
       guesses.put(index, guess);
       if (isCorrected) {
         corrected.add(index);
@@ -157,6 +164,51 @@ final class PlainColumns {
       guesses.computeIfPresent(index, (any, guess) -> guess.with(sensors.distinct(guess.column())));
     }
     return inexact;
+  }
+
+  /** Columns with one own name are its successive sensors, in the order of their headings. */
+  private ColumnGuess orRunning(int index, ColumnGuess guess, Collection<ColumnGuess> earlier) {
+    if (guess.basis() != Basis.NAME) {
+      return guess;
+    }
+    Heading heading = unscaledHeading(index);
+    String name = ColumnGuess.unknown(heading).column().variable();
+    int sensor = (int) earlier.stream().filter(one -> one.column().variable().equals(name)).count();
+    ColumnGuess kept = orRunning(draft.reference(index), heading, sensor, guess);
+    if (kept.basis() == Basis.NONE) {
+      names.synonyms.remove(index);
+      names.formerColumns.remove(index);
+    }
+    return kept;
+  }
+
+  /** The heading of cells that are stored as they are, so its unit keeps its factor. */
+  private Heading unscaledHeading(int index) {
+    Heading written = table.heading(index);
+    return PlainHeadings.isScaled(written) ? written : names.headings.heading(index);
+  }
+
+  /**
+   * The reading by a whole name, or with a question the own name of a running series.
+   *
+   * @param sensor that of the column under its own name
+   */
+  ColumnGuess orRunning(String reference, Heading heading, int sensor, ColumnGuess guess) {
+    if (guess.basis() != Basis.NAME || guess.lacksUnit() || export.isCertain()) {
+      return guess;
+    }
+    Column column = period.applied(ColumnGuess.unknown(heading).column()).withSensor(sensor);
+    var own = new ColumnGuess(column, Basis.NONE);
+    if (running.contains(reference)) {
+      return own;
+    }
+    Meaning meaning = Meaning.certain(guess.column(), PlainHeadings.factor(heading), column);
+    if (corrections.proposals.takesName(reference, heading, meaning, period)) {
+      return guess;
+    }
+    running.add(reference);
+    proposed.put(reference, meaning);
+    return own;
   }
 
   /** Such a column leaves the first sensor to the highest gust. */
@@ -197,8 +249,8 @@ final class PlainColumns {
         (index, guess) ->
             fields.add(
                 new ColumnMeanings.Field(
-                    guess.basis() == Basis.NONE && PlainHeadings.isScaled(table.heading(index))
-                        ? table.heading(index)
+                    guess.basis() == Basis.NONE
+                        ? unscaledHeading(index)
                         : names.headings.heading(index),
                     () -> table.values(index),
                     corrections.target(index) == null
@@ -245,6 +297,7 @@ final class PlainColumns {
   /** The reading of a column or name: its meaning, or else the guess and perhaps a question. */
   ColumnGuess decide(String reference, Heading heading, ColumnGuess guess, Meaning meaning) {
     if (meaning.certainty() == Certainty.OWN
+        || running.contains(reference)
         || (meaning.certainty() == Certainty.CERTAIN && meaning.column().equals(guess.column()))) {
       return guess;
     }
@@ -278,7 +331,7 @@ final class PlainColumns {
               : corrections.target(index);
       ColumnGuess guess =
           stated == null
-              ? names.guess(index, heading)
+              ? orRunning(reference, heading, 0, names.guess(index, heading))
               : new ColumnGuess(period.applied(stated), Basis.NAME);
       if ((guess.lacksUnit() || guess.basis() == Basis.NONE) && !offered.contains(reference)) {
         var field = new ColumnMeanings.Field(heading, () -> table.values(index), guess);
