@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.read.BatchFiller;
+import org.mesohub.format.table.evidence.RejectedRows;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
@@ -24,6 +25,7 @@ final class ObservationSection implements TableSection {
   private final BatchFiller filler;
   private final CellWriter cells;
   private final RepeatedHours repeated;
+  private final RejectedRows rejected = new RejectedRows();
   private final int width;
   private final int paddedWidth;
   private final byte[] key = new byte[2 * KeyField.BYTES_MAX];
@@ -70,6 +72,15 @@ final class ObservationSection implements TableSection {
 
   @Override
   public @Nullable String read(TableRow row) {
+    String fault = readRow(row);
+    // A line without values is a remark, or the heading of the next table.
+    if (fault != null && !row.isComment() && row.hasValues()) {
+      rejected.addRejected(row.line, fault);
+    }
+    return fault;
+  }
+
+  private @Nullable String readRow(TableRow row) {
     if (plan.filter != null && !plan.filter.test(row)) {
       skipped++;
       return null;
@@ -112,6 +123,8 @@ final class ObservationSection implements TableSection {
 
   private void write(TableRow row, long micros) {
     if (plan.variableIndex >= 0 || plan.joinsReports) {
+      // Other variables of a long table may hold words, which says nothing about its reading.
+      rejected.addReadable();
       addToGroup(row, micros);
       return;
     }
@@ -121,14 +134,20 @@ final class ObservationSection implements TableSection {
         startRow(series, row, micros);
         readFields(series, row);
         if (cells.values == 0 && !cells.rejected.isEmpty()) {
-          context.reject(row, cells.rejected.get(0));
+          reject(row, cells.rejected.get(0));
         } else if (endRow(row, micros)) {
+          rejected.addReadable();
           for (int cell = 0; cell < cells.rejected.size(); cell++) {
             context.rejectCell(row, cells.rejected.get(cell));
           }
         }
       }
     }
+  }
+
+  private void reject(TableRow row, String reason) {
+    rejected.addRejected(row.line, reason);
+    context.reject(row, reason);
   }
 
   private static boolean hasCells(TablePlan.Series series, TableRow row) {
@@ -160,12 +179,12 @@ final class ObservationSection implements TableSection {
 
     int station = filler.stations.intern(key, 0, stationEnd, stationEnd, networkEnd);
     if (station < 0) {
-      context.reject(row, filler.stations.error());
+      reject(row, filler.stations.error());
       return false;
     }
     long stamp = plan.time.stamp(micros);
     if (stamp != micros && !TimeRange.ALL.contains(stamp)) {
-      context.reject(row, "its interval ends after 2199");
+      reject(row, "its interval ends after 2199");
       return false;
     }
     filler.endRow(station, stamp);
@@ -240,7 +259,7 @@ final class ObservationSection implements TableSection {
     repeated.finish();
     writeGroup();
     if (plan.evidence != null) {
-      plan.evidence.finish(plan);
+      plan.evidence.finish(plan, rejected);
     }
     plan.time.finish();
     plan.series.forEach(series -> series.fields().forEach(FieldReader::finish));

@@ -8,41 +8,51 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.Answers;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
+import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.Recall;
 import org.mesohub.format.table.evidence.ClockSteps;
 import org.mesohub.format.table.evidence.ColumnReading;
 import org.mesohub.format.table.evidence.Finding;
+import org.mesohub.format.table.evidence.RejectedRows;
 import org.mesohub.format.table.evidence.Replacements;
 import org.mesohub.format.table.evidence.Steps;
 import org.mesohub.format.table.evidence.ValueCheck;
 import org.mesohub.format.table.evidence.ValueSample;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 
 /**
  * Gathers evidence from all rows of a table, and judges their reading at its end. A contradiction
- * refuses a detected reading, and gives a warning for a stated one. A doubt never refuses.
+ * refuses a detected reading, and gives a warning for a stated one. A doubt never refuses. A unit
+ * that the input states, and a reading that the station already has, are only doubted.
  */
 public final class TableEvidence {
   private static final Pattern READING = Pattern.compile("(air|dew|lwe|wind|relative)_.*");
   private static final int COLUMNS_MAX = 512;
+  private static final int DAY_SECONDS = 86_400;
 
   /** Receives the values of one column. */
   final class Watch {
     private final NumberField field;
     private final ColumnReading reading;
+    private final BooleanSupplier statesUnit;
     private final ValueSample values = new ValueSample();
     private final @Nullable Steps steps;
     private final int number = watches.size();
 
-    private Watch(NumberField field, ColumnReading reading) {
+    private Watch(NumberField field, ColumnReading reading, BooleanSupplier statesUnit) {
+      this.statesUnit = statesUnit;
       this.field = field;
       this.reading = reading;
       this.steps = Steps.of(reading.column());
@@ -80,14 +90,21 @@ public final class TableEvidence {
     this.table = table;
   }
 
-  /** Checks a column, whose scale must be set. A mapping names it by {@code reference}. */
-  public void watch(NumberField field, String reference, boolean isStated) {
+  /**
+   * Checks a column, whose scale must be set.
+   *
+   * @param reference how a mapping names it
+   * @param isStated whether a mapping or an answer has chosen its reading
+   * @param statesUnit whether the input gives the unit in which it is read
+   */
+  public void watch(
+      NumberField field, String reference, boolean isStated, BooleanSupplier statesUnit) {
     field.sample = table;
     ColumnReading reading = field.reading(reference, isStated);
     if (watches.size() < COLUMNS_MAX
         && reading.column().kind() != ValueKind.TEXT
         && VariableDictionary.variable(reading.column().variable()).isPresent()) {
-      field.watch = new Watch(field, reading);
+      field.watch = new Watch(field, reading, statesUnit);
       watches.add(field.watch);
     }
   }
@@ -129,12 +146,17 @@ public final class TableEvidence {
       watches.forEach(watch -> watch.field.read(row, cells));
     }
 
-    judgeColumns();
+    judgeColumns(column -> ids != null && isStored(KeyField.network(table.context()), ids, column));
     return List.copyOf(questions.values());
   }
 
   /** Throws {@link FormatException} if the rows contradict a detected reading. */
-  void finish(TablePlan plan) {
+  void finish(TablePlan plan, RejectedRows rejected) {
+    Predicate<Column> isStored =
+        column -> plan.series.stream().anyMatch(one -> isStored(plan.network, one.station(), column));
+    if (isGuessed(plan)) {
+      judgeRows(rejected.finding());
+    }
     judgeTimes(replacements.finding());
     judgeTimes(clocks.misread(plan.variableIndex >= 0));
     if (plan.series.get(0).fields().stream().anyMatch(SummaryDate.class::isInstance)) {
@@ -143,10 +165,9 @@ public final class TableEvidence {
     } else if (!isIntervalStated
         && !plan.format.equals("toa5") // a logger states what it samples at midnight
         && watches.stream().anyMatch(watch -> isReading(watch.reading.column()))) {
-      judgeTimes(
-          clocks.asReadings(plan.time.hasBareDates(), plan.time.hasLocalTimes, isTimeStated));
+      judgeReadings(plan.time, isStored);
     }
-    judgeColumns();
+    judgeColumns(isStored);
     if (isContradicted) {
       throw FormatException.asking(
           questions.values().stream()
@@ -175,13 +196,72 @@ public final class TableEvidence {
     return column.intervalSeconds() == 0 && READING.matcher(column.variable()).matches();
   }
 
+  /** Whether one of the first stations of the sample already has values in a column. */
+  private boolean isStored(KeyField network, KeyField ids, Column column) {
+    ReaderOptions options = table.context().options();
+    return table.rows().stream()
+        .map(row -> Map.entry(network.id(row), ids.id(row)))
+        .filter(key -> !key.getValue().isEmpty())
+        .distinct()
+        .limit(Steps.STATIONS_MAX)
+        .anyMatch(
+            key ->
+                options
+                    .answers()
+                    .isStored(
+                        key.getKey().isEmpty() ? options.defaultNetwork() : key.getKey(),
+                        key.getValue(),
+                        column));
+  }
+
+  /**
+   * Whether detection has chosen the keys of a plain table; an accepted proposal is a guess too.
+   * The lines that continue a growing file are exempt: its stored lines bear the reading out, and
+   * damaged ones must not block the rest.
+   */
+  private boolean isGuessed(TablePlan plan) {
+    ReaderOptions options = table.context().options();
+    boolean mayBeAccepted =
+        options.answers().mode() == Answers.Mode.ACCEPT && options.hints().mapping().isEmpty();
+    return plan.format.equals("table")
+        && (!isTimeStated || mayBeAccepted)
+        && options.hints().settings().contextBytes() == 0;
+  }
+
+  private void judgeRows(@Nullable Finding finding) {
+    if (finding != null) {
+      report(finding, finding.question("", "", timeLine), false);
+    }
+  }
+
+  /**
+   * Judges rows that are stored as readings, but may be daily summaries. Midnights that the cells
+   * spell out are only doubted, unless the table has amounts, which need a period.
+   */
+  private void judgeReadings(TimeField time, Predicate<Column> isStored) {
+    Finding finding = clocks.asReadings(time.hasBareDates(), time.hasLocalTimes, isTimeStated);
+    if (finding == null) {
+      return;
+    }
+    List<Column> readings =
+        watches.stream().map(one -> one.reading.column()).filter(TableEvidence::isReading).toList();
+    boolean needsPeriod =
+        time.hasBareDates()
+            || readings.stream().anyMatch(one -> one.variable().equals(PlainNames.PRECIPITATION));
+    boolean isEstablished =
+        finding.isDecisive()
+            && readings.stream().anyMatch(isStored)
+            && readings.stream().map(one -> one.withInterval(DAY_SECONDS)).noneMatch(isStored);
+    judgeTimes(needsPeriod && !isEstablished ? finding : finding.asDoubt());
+  }
+
   private void judgeTimes(@Nullable Finding finding) {
     if (finding != null && !timeLine.isEmpty()) {
       report(finding, finding.question("", "", timeLine), isTimeStated);
     }
   }
 
-  private void judgeColumns() {
+  private void judgeColumns(Predicate<Column> isStored) {
     List<ValueCheck> checks = new ArrayList<>();
     // Empty where several stations have a column each.
     Map<Column, Optional<ValueCheck>> byColumn = new HashMap<>();
@@ -208,15 +288,31 @@ public final class TableEvidence {
             checks
                 .get(watch.number)
                 .finding(
+                    watch.statesUnit,
                     other ->
                         byColumn
                             .getOrDefault(own.withVariable(other), Optional.empty())
                             .orElse(null));
       }
+      if (finding != null && isEstablished(watch.reading.column(), finding, isStored)) {
+        finding = finding.asDoubt();
+      }
       if (finding != null) {
         report(finding, watch.reading.question(finding), watch.reading.isStated());
       }
     }
+  }
+
+  /**
+   * Whether a finding would refuse a column that the station has, in favour of one that it lacks.
+   * Stored values do not show by what they were scaled, and dry rows fit every kind of rain.
+   */
+  private static boolean isEstablished(Column read, Finding finding, Predicate<Column> isStored) {
+    Column instead = finding.instead();
+    return finding.isDecisive()
+        && instead != null
+        && isStored.test(read)
+        && !isStored.test(instead);
   }
 
   private static Column bare(Column column) {

@@ -103,7 +103,7 @@ class TableEvidenceTest {
   void reports_of_00_utc_are_stored_with_a_question() {
     TextInput input = lines("station,time,temp_c", 40, i -> "A," + START.plusDays(i) + "Z,8.5");
     assertThat(input.rows()).hasSize(40).allMatch(row -> row.contains("T00:00:00Z"));
-    assertThat(input.questions()).extracting(Question::proposal).containsExactly("interval : day");
+    assertThat(input.questions()).extracting(Question::proposal).containsExactly("");
   }
 
   @Test
@@ -258,11 +258,6 @@ class TableEvidenceTest {
 
   @ParameterizedTest
   @CsvSource({
-    "temp_c, 60.5, 1, air_temperature[[degF]],",
-    "temp_c, 280.5, 1, air_temperature[K],",
-    "temp_c, 100, 10, air_temperature[Cel], 0.1",
-    "RH (%), 0.25, 0.03125, relative_humidity[1],",
-    "Station Pressure (hPa), 98000, 10, surface_air_pressure[Pa],",
     "Sea Level Pressure (hPa), 840, 1, surface_air_pressure[hPa],",
     "wind_dir, 2, 2, wind_from_direction[deg], 10",
     "wind_dir, 0, 1, wind_from_direction[deg], 22.5"
@@ -272,6 +267,23 @@ class TableEvidenceTest {
     assertProposes(
         every(60, 100, heading, i -> low + i % 16 * step),
         target + " = " + heading + (scale == null ? "" : "\nscale " + heading + " : " + scale));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "temp_c, 60.5, 1, air_temperature[[degF]],",
+    "temp_c, 280.5, 1, air_temperature[K],",
+    "temp_c, 100, 10, air_temperature[Cel], 0.1",
+    "RH (%), 0.25, 0.03125, relative_humidity[1],",
+    "Station Pressure (hPa), 98000, 10, surface_air_pressure[Pa],"
+  })
+  void the_unit_that_fits_is_offered_beside_a_stated_one(
+      String heading, double low, double step, String target, String scale) {
+    List<Question> questions = every(60, 100, heading, i -> low + i % 16 * step).questions();
+    assertThat(questions).extracting(Question::proposal).containsExactly("");
+    assertThat(questions.get(0).choices().get(0).value())
+        .isEqualTo(
+            target + " = " + heading + (scale == null ? "" : "\nscale " + heading + " : " + scale));
   }
 
   @Test
@@ -323,7 +335,7 @@ class TableEvidenceTest {
         .anyMatch(text -> text.contains("'interval : day'"));
     assertThat(every(60, 48, "t", i -> 9).mapping(mapping, "interval : day").read().warnings)
         .anyMatch(text -> text.contains("share their date"));
-    assertProposes(every(1_440, 40, "temp_c", i -> 9), "interval : day");
+    assertProposes(every(1_440, 40, "temp_c,rain_mm", i -> "9,0"), "interval : day");
     assertThat(
             lines("station,time,temp_c", 9, i -> "A," + START.plusHours(1 + 24L * i) + ",9")
                 .read()

@@ -2,22 +2,43 @@ package org.mesohub.format.table.evidence;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Question;
 import org.mesohub.format.Question.Choice;
+import org.mesohub.observation.Column;
 
 /**
  * Why a reading may be wrong.
  *
  * @param isDecisive whether the reading is contradicted, and not merely doubtful
  * @param proposes whether the evidence points to the first of the other readings
+ * @param instead the column of the first other reading; null if it has no column of its own
  */
-public record Finding(String reason, boolean isDecisive, boolean proposes, List<Choice> others) {
+public record Finding(
+    String reason,
+    boolean isDecisive,
+    boolean proposes,
+    List<Choice> others,
+    @Nullable Column instead) {
+  Finding(String reason, boolean isDecisive, boolean proposes, List<Choice> others) {
+    this(reason, isDecisive, proposes, others, null);
+  }
+
   static Finding doubt(String reason, Choice... others) {
     return new Finding(reason, false, false, List.of(others));
   }
 
   static Finding proposal(String reason, boolean isDecisive, Choice... others) {
     return new Finding(reason, isDecisive, others.length > 0, List.of(others));
+  }
+
+  Finding pointingTo(@Nullable Column column) {
+    return new Finding(reason, isDecisive, proposes, others, column);
+  }
+
+  /** The same choices without a default, for a reading that values alone must not overrule. */
+  public Finding asDoubt() {
+    return new Finding(reason, false, false, others);
   }
 
   /**

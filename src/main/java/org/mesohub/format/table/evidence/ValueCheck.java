@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Question.Choice;
@@ -63,8 +64,12 @@ public final class ValueCheck {
     this.days = days;
   }
 
-  /** {@code neighbours} finds the table's only column of another variable. */
-  public @Nullable Finding finding(Function<String, @Nullable ValueCheck> neighbours) {
+  /**
+   * @param statesUnit whether the input itself gives the column's unit, which is then only doubted
+   * @param neighbours finds the table's only column of another variable
+   */
+  public @Nullable Finding finding(
+      BooleanSupplier statesUnit, Function<String, @Nullable ValueCheck> neighbours) {
     String variable = column.variable();
     Finding found =
         switch (variable.replace("_minimum", "").replace("_maximum", "")) {
@@ -75,6 +80,9 @@ public final class ValueCheck {
           case "wind_from_direction", "wind_gust_from_direction" -> directionCode();
           default -> null;
         };
+    if (found != null && statesUnit.getAsBoolean()) {
+      return found.asDoubt();
+    }
     if (found == null && UPPER.containsKey(variable)) {
       found = exceeding(neighbours.apply(UPPER.get(variable)));
     }
@@ -111,7 +119,8 @@ public final class ValueCheck {
       return null;
     }
     List<Choice> fitting = new ArrayList<>();
-    usual.units.stream().filter(other -> fits(usual, other, 1)).map(this::in).forEach(fitting::add);
+    List<String> units = usual.units.stream().filter(other -> fits(usual, other, 1)).toList();
+    units.forEach(other -> fitting.add(in(other)));
     if (areWhole() && fits(usual, column.unit(), 0.1)) {
       fitting.add(reading.scaled("0.1", "tenths"));
     } else if (areWhole() && fitting.isEmpty() && fits(usual, column.unit(), 0.01)) {
@@ -127,9 +136,12 @@ public final class ValueCheck {
         days >= WEATHER_DAYS
             || quantile(0.75, unit) > usual.peak
             || quantile(0.9, unit) < usual.min;
-    return fitting.isEmpty()
-        ? null
-        : new Finding(reason, isClear && isAmple(), isClear && fitting.size() == 1, fitting);
+    if (fitting.isEmpty()) {
+      return null;
+    }
+    boolean proposes = isClear && fitting.size() == 1;
+    return new Finding(reason, isClear && isAmple(), proposes, fitting)
+        .pointingTo(proposes && !units.isEmpty() ? column.withUnit(units.get(0)) : null);
   }
 
   private boolean fits(Usual usual, String unit, double factor) {
@@ -230,7 +242,8 @@ public final class ValueCheck {
         "its values are too low for sea level",
         isAmple() && !mayBeCyclone,
         !mayBeMercury && !mayBeCyclone,
-        mayBeMercury ? List.of(station, in("mm[Hg]")) : List.of(station));
+        mayBeMercury ? List.of(station, in("mm[Hg]")) : List.of(station),
+        column.withVariable(STATION));
   }
 
   private @Nullable Finding stationPressure(@Nullable ValueCheck elevation) {
@@ -243,10 +256,11 @@ public final class ValueCheck {
     Choice reduced = reading.as(SEA_LEVEL, "the pressure at sea level");
     if (hectopascals > Math.max(950, expected + WEATHER_HPA)) {
       return Finding.proposal(
-          "at %.0f m that is about %.0f hPa, and its values of about %.0f hPa suggest sea-level pressure"
-              .formatted(metres, expected, hectopascals),
-          isAmple(),
-          reduced);
+              "at %.0f m that is about %.0f hPa, and its values of about %.0f hPa suggest sea-level pressure"
+                  .formatted(metres, expected, hectopascals),
+              isAmple(),
+              reduced)
+          .pointingTo(column.withVariable(SEA_LEVEL));
     }
     boolean isSettled =
         reading.isStated()

@@ -11,6 +11,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.mesohub.Internal;
 import org.mesohub.Resources;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
@@ -96,6 +97,13 @@ public record HeadingReading(
     return heading.words().isEmpty()
         ? List.of()
         : READINGS.get(new Key(heading, rowSeconds), heading.text(), heading.unit());
+  }
+
+  /** The unit that a heading states, if it is one of the same quantity as {@code like}. */
+  @Internal
+  public static Optional<String> statedUnit(Heading heading, String like) {
+    return UnitNames.code(heading.unit(), like)
+        .or(() -> UnitNames.code(new HeadingParts(heading).unit, like));
   }
 
   private static List<HeadingReading> find(Key key) {

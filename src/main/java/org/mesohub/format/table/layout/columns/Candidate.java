@@ -156,6 +156,16 @@ final class Candidate {
     isOwn &= taken.use() == Use.OPTIONAL && (lacksUnit() || !reason.isEmpty());
   }
 
+  /** Whether the values have led to another unit or scale than the heading or the cells state. */
+  boolean changesStatedUnit() {
+    if (field.former().basis() != Basis.NONE || lacksUnit()) {
+      return false;
+    }
+    var stated = new StatedUnit(field.heading(), field.cells().get());
+    return stated.contradicts(column)
+        || (factor.compareTo(reading.factor()) != 0 && stated.confirms(column));
+  }
+
   void doubt(String why) {
     reason = reason.isEmpty() ? why : reason;
   }

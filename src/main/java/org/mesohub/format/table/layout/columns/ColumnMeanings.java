@@ -184,7 +184,7 @@ public final class ColumnMeanings {
             ? "; nothing shows its unit"
             : one.unitReason.isEmpty() ? "" : ", and " + one.unitReason;
     return new Meaning(
-        one.isWeak ? Certainty.POSSIBLE : Certainty.LIKELY,
+        one.isWeak || one.changesStatedUnit() ? Certainty.POSSIBLE : Certainty.LIKELY,
         one.column,
         one.factor,
         one.reason + unit,

@@ -18,10 +18,13 @@ import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.TableEvidence;
 import org.mesohub.format.table.TableLayout;
+import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TextField;
+import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.FlagFields;
+import org.mesohub.format.table.layout.columns.StatedUnit;
 import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
@@ -234,8 +237,26 @@ final class MappedFields {
                     : setting(given.mapping.values(), index, target.reference()))
                 != null;
     if (!found.export.isCertain() && (isStated || hasLayout || target.style() == Style.OWN)) {
-      evidence.watch(numbers, target.reference(), isStated);
+      evidence.watch(
+          numbers,
+          target.reference(),
+          isStated,
+          () -> statedUnit(index, target.reference()).confirms(target.column()));
     }
+  }
+
+  /** In a long table, the sampled rows of a name state its unit. */
+  private StatedUnit statedUnit(int index, String name) {
+    if (!mapping.isLong() || mapping.isWide()) {
+      return StatedUnit.of(table, index);
+    }
+    int variable = columns.indexes(Role.VARIABLE)[0];
+    int[] unit = columns.indexes(Role.UNIT);
+    List<TableRow> rows =
+        table.rows().stream().filter(row -> row.cell(variable).equals(name)).toList();
+    String unitCell = unit.length == 0 || rows.isEmpty() ? "" : rows.get(0).cell(unit[0]);
+    return new StatedUnit(
+        Heading.of(name, unitCell), rows.stream().map(row -> row.cell(index)).toList());
   }
 
   /** The sender's entry for a column goes before a profile's. */

@@ -22,6 +22,7 @@ import org.mesohub.format.table.TableEvidence;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TimeField;
 import org.mesohub.format.table.layout.columns.ColumnUses;
+import org.mesohub.format.table.layout.columns.StatedUnit;
 import org.mesohub.format.table.layout.columns.UnknownColumns;
 import org.mesohub.format.table.layout.mapped.FoundTable;
 import org.mesohub.format.table.layout.mapped.MappedPlanner;
@@ -201,7 +202,11 @@ public final class MappingDraft {
           && complete.stream().noneMatch(line -> line.startsWith("scale " + reference + " :"))
           && corrections.proposals.questions().stream()
               .noneMatch(one -> one.column().equals(reference))) {
-        evidence.watch(NumberField.of(found.table, index, target.column()), reference, false);
+        evidence.watch(
+            NumberField.of(found.table, index, target.column()),
+            reference,
+            false,
+            () -> StatedUnit.of(found.table, index).confirms(target.column()));
       }
     }
     for (Question question : evidence.sampleQuestions(station, time)) {
@@ -310,7 +315,8 @@ public final class MappingDraft {
         String reason =
             "'%s' has a remembered answer in a table with other headings"
                 .formatted(found.table.name(i));
-        String proposal = related.size() == 1 ? related.get(0) : "";
+        String proposal =
+            related.size() == 1 && !changesStatedUnit(related.get(0), i) ? related.get(0) : "";
         found
             .table
             .context()
@@ -318,6 +324,11 @@ public final class MappingDraft {
             .proposed(headings, Question.ofColumn(reference, reason, proposal, choices));
       }
     }
+  }
+
+  private boolean changesStatedUnit(String lines, int index) {
+    return ColumnMapping.parse(ColumnUses.DETECTED + "\n" + lines).values().values().stream()
+        .anyMatch(StatedUnit.of(found.table, index)::contradicts);
   }
 
   private void askAboutUnknown() {

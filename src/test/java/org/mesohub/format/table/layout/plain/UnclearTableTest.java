@@ -121,7 +121,8 @@ class UnclearTableTest {
 
   @Test
   void values_that_contradict_a_heading_are_reported() {
-    assertThat(hours("RH (%)", hour -> "0." + (50 + hour)).refusal()).contains("fraction");
+    assertThat(hours("RH (%)", hour -> "0." + (50 + hour)).read().warnings)
+        .anyMatch(text -> text.contains("fraction"));
     assertThat(hours("wind_dir", hour -> "" + (hour + 9)).read().warnings)
         .singleElement()
         .asString()
