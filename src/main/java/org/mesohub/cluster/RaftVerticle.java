@@ -1,7 +1,6 @@
 package org.mesohub.cluster;
 
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import java.io.Closeable;
 import java.io.IOException;
@@ -36,7 +35,7 @@ public final class RaftVerticle extends VerticleBase {
   /** The log is idle after a whole period without entries. */
   private static final long IDLE_PERIOD_MS = 5_000;
 
-  /** Time without leadership or replay progress after which a standalone node fails to start. */
+  /** Time between the reports of a standalone node on the progress of its replay. */
   long stallMillis = 30_000;
 
   private final RaftConfig config;
@@ -177,9 +176,6 @@ public final class RaftVerticle extends VerticleBase {
   }
 
   private Future<Void> awaitLeader(RatisLog opened) {
-    Promise<Void> elected = Promise.promise();
-    Future.fromCompletionStage(opened.leaderKnown(), context)
-        .onComplete(elected::tryComplete, elected::tryFail);
     var lastApplied = new AtomicLong(opened.status().appliedIndex());
     long timer =
         vertx.setPeriodic(
@@ -187,7 +183,7 @@ public final class RaftVerticle extends VerticleBase {
             id -> {
               ReplicatedLog.LogStatus status = opened.status();
               if (lastApplied.getAndSet(status.appliedIndex()) == status.appliedIndex()) {
-                elected.tryFail(stalled(status));
+                warnOfStall(status);
               } else {
                 LOG.info(
                     "replaying the log: at entry {} of {}",
@@ -195,8 +191,7 @@ public final class RaftVerticle extends VerticleBase {
                     status.commitIndex());
               }
             });
-    return elected
-        .future()
+    return Future.fromCompletionStage(opened.leaderKnown(), context)
         .andThen(ended -> vertx.cancelTimer(timer))
         .compose(ready -> claimFolder(opened))
         .recover(failure -> stop().transform(stopped -> Future.failedFuture(failure)));
@@ -210,11 +205,13 @@ public final class RaftVerticle extends VerticleBase {
         });
   }
 
-  private IllegalStateException stalled(ReplicatedLog.LogStatus status) {
-    return new IllegalStateException(
-        ("the log has made no progress for %d s at entry %d, although this node is the only voter: check that the"
-                + " machine has free memory and that its disk responds, and start again. If it stops at the same entry, %s")
-            .formatted(stallMillis / 1_000, status.appliedIndex(), RaftFolder.RECOVER));
+  private void warnOfStall(ReplicatedLog.LogStatus status) {
+    LOG.warn(
+        "the log has made no progress for {} s at entry {}, and the node keeps waiting: check the"
+            + " machine's load, free memory and disk. If it stays at this entry after a restart, {}",
+        stallMillis / 1_000,
+        status.appliedIndex(),
+        RaftFolder.RECOVER);
   }
 
   @Override

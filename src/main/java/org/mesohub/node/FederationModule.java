@@ -340,11 +340,15 @@ final class FederationModule {
     };
   }
 
+  /** Applies the configured name of the cluster; before {@link #start}. */
+  Future<?> applyName(Vertx vertx) {
+    return clusterName.start(vertx, isLeader);
+  }
+
   /** Runs {@code onPeersChanged} after the start, and each time a new peer list is applied. */
   Future<?> start(Vertx vertx, Runnable onPeersChanged) {
-    return clusterName
-        .start(vertx, isLeader)
-        .compose(named -> vertx.deployVerticle(verticle))
+    return vertx
+        .deployVerticle(verticle)
         .onSuccess(
             deployed -> {
               onPeersChanged.run();

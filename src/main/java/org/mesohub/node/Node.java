@@ -26,11 +26,13 @@ import org.mesohub.backup.LocalRepairs;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.CatalogueMachine;
+import org.mesohub.cluster.LogException;
 import org.mesohub.cluster.LogStop;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.RaftVerticle;
 import org.mesohub.cluster.RosterFile;
 import org.mesohub.concurrent.NameResolution;
+import org.mesohub.concurrent.Startup;
 import org.mesohub.concurrent.WorkerPools;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
@@ -125,6 +127,7 @@ public final class Node {
   private final NodeConfig config;
   private final Profiles profiles;
   private final Vertx vertx;
+  private final Startup startup;
   private final NodeIdentity identity;
   private final Supplier<Names> names;
   private final NodeRegistry registry = new NodeRegistry(Version.TEXT);
@@ -172,6 +175,7 @@ public final class Node {
                 .setEventLoopPoolSize(Math.max(2, Runtime.getRuntime().availableProcessors()))
                 .setMaxWorkerExecuteTime(WORKER_WARN_SECONDS)
                 .setMaxWorkerExecuteTimeUnit(TimeUnit.SECONDS));
+    this.startup = new Startup(vertx, environment.timeouts().startReport());
     Members members = config.cluster().members();
     this.membership =
         members == null ? null : new RosterFile(config.data()).membership(members, machine);
@@ -225,16 +229,24 @@ public final class Node {
   /** Opens and claims the store, and reads the evidence that the log will be checked against. */
   private Future<?> startStore() {
     RaftConfig log = RaftConfig.alone(identity.nodeId(), identity.clusterId(), config.data());
-    return NodeStore.start(vertx, config)
+    Identity owner = Identity.of(identity.clusterId(), identity.nodeId());
+    Duration deadline = environment.timeouts().store();
+    return startup
+        .step("the store to open", () -> NodeStore.start(vertx, config, startup, deadline))
         .map(opened -> store = opened)
-        .compose(
-            opened -> opened.mongo().claim(Identity.of(identity.clusterId(), identity.nodeId())))
-        .compose(claimed -> started(store).settle(vertx, config, log))
-        .compose(
-            settled ->
-                vertx.executeBlocking(
-                    () -> guard = new LogGuard(vertx, log, started(store).mongo(), machine)))
+        .compose(opened -> startup.step("the store's identity", () -> opened.mongo().claim(owner)))
+        .compose(claimed -> startup.step("the store to be checked or copied", () -> settle(log)))
+        .compose(settled -> startup.step("the checkpoint to be read", () -> readEvidence(log)))
         .recover(failure -> Future.failedFuture(withRemedy(failure)));
+  }
+
+  private Future<?> settle(RaftConfig log) {
+    return started(store).settle(vertx, config, log, startup);
+  }
+
+  private Future<?> readEvidence(RaftConfig log) {
+    return vertx.executeBlocking(
+        () -> guard = new LogGuard(vertx, log, started(store).mongo(), machine));
   }
 
   private static Throwable withRemedy(Throwable failure) {
@@ -253,8 +265,11 @@ public final class Node {
             .map(ports::memberBind)
             .compose(
                 bind ->
-                    ClusterBus.start(
-                        identity.clusterId(), membership, bind, config.cluster().tls()))
+                    startup.step(
+                        "the cluster bus to open",
+                        () ->
+                            ClusterBus.start(
+                                identity.clusterId(), membership, bind, config.cluster().tls())))
             .map(opened -> bus = opened);
   }
 
@@ -276,7 +291,30 @@ public final class Node {
               reason ->
                   vertx.executeBlocking(Executors.callable(() -> verticle.fence(reason)), false));
     }
-    return vertx.deployVerticle(verticle);
+    return startup.step(
+        membership == null ? "the log to be replayed" : "the join handshake and the log",
+        () -> vertx.deployVerticle(verticle));
+  }
+
+  /** Whether the store or the bus is still opening, so that no other member can add this node. */
+  boolean isOpening() {
+    return raft == null;
+  }
+
+  /** A step of the start that writes to the log of a single node. It must be idempotent. */
+  private <T> Future<T> logStep(String what, Supplier<Future<T>> write) {
+    return startup.step(what, () -> startup.retryTimeouts(this::isLogTimeout, write));
+  }
+
+  private boolean isLogTimeout(Throwable failure) {
+    for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
+      if (cause instanceof LogException log) {
+        return !started(raft).log().stopped().isDone()
+            && (log.reason() == LogException.Reason.INDETERMINATE
+                || log.reason() == LogException.Reason.OVERLOADED);
+      }
+    }
+    return false;
   }
 
   /** Records the cluster id on a single node. In a cluster, the leader does so. */
@@ -284,8 +322,8 @@ public final class Node {
     if (membership != null) {
       return Future.succeededFuture();
     }
-    return catalogue()
-        .submit(Entry.newBuilder().setInit(Init.newBuilder().setCluster(identity.clusterId())))
+    var init = Entry.newBuilder().setInit(Init.newBuilder().setCluster(identity.clusterId()));
+    return logStep("the log to record the cluster id", () -> catalogue().submit(init))
         .compose(
             applied ->
                 applied.hasRefused()
@@ -295,7 +333,9 @@ public final class Node {
   }
 
   private Future<?> emptySpill() {
-    return vertx.executeBlocking(() -> Ingest.emptyFolder(config.data().resolve("spill")));
+    return startup.step(
+        "the spill folder to be emptied",
+        () -> vertx.executeBlocking(() -> Ingest.emptyFolder(config.data().resolve("spill"))));
   }
 
   private Future<?> restrictFolders() {
@@ -328,7 +368,7 @@ public final class Node {
                 disk,
                 clockMicros);
     this.cluster = cluster;
-    Future<?> guarded = startGuard(cluster);
+    Future<?> guarded = startup.step("the checkpoint to be written", () -> startGuard(cluster));
     Engine engine = engine(catalogue, localStore, pins, disk, cluster);
     retrieval = engine.retrieval;
     ingest = ingest(engine);
@@ -385,7 +425,11 @@ public final class Node {
     alerts = alertService(parts);
     mqtt = new MqttModule(parts);
     return guarded
+        .compose(
+            ready ->
+                logStep("the log to record the cluster name", () -> federation.applyName(vertx)))
         .compose(ready -> federation.start(vertx, () -> metrics.peers(federation.api())))
+        .andThen(ready -> startup.end())
         .compose(
             ready ->
                 ports.open(
@@ -841,8 +885,8 @@ public final class Node {
     if (!closing.compareAndSet(null, done)) {
       return Future.fromCompletionStage(closing.get());
     }
+    startup.end();
     // A dedicated thread: the last steps run after Vert.x and its threads are gone.
-
     new Thread(
             () -> {
               try {

@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.RaftVerticle;
 import org.mesohub.cluster.ReplicatedLog;
+import org.mesohub.concurrent.Startup;
 import org.mesohub.forward.ForwardingVerticle;
 import org.mesohub.store.ChunkStore;
+import org.mesohub.store.MongoOptions;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -39,10 +41,19 @@ record NodeEnvironment(
     Supplier<Future<?>> warmUp,
     Consumer<ClusterModule> onJoin,
     Timeouts timeouts) {
-  /** The timeouts of elections, and of a peer's confirmation of its digest. */
-  record Timeouts(RaftConfig.Election election, Duration digest) {
+  /**
+   * @param digest of a peer's confirmation of its digest
+   * @param store of an operation of the embedded store
+   * @param startReport time between the log lines about a step of the start that has not finished
+   */
+  record Timeouts(
+      RaftConfig.Election election, Duration digest, Duration store, Duration startReport) {
     static final Timeouts DEFAULT =
         new Timeouts(RaftConfig.Election.DEFAULT, ForwardingVerticle.DIGEST_TIMEOUT);
+
+    Timeouts(RaftConfig.Election election, Duration digest) {
+      this(election, digest, Duration.ofMillis(MongoOptions.DEADLINE_MS), Startup.REPORT_PERIOD);
+    }
   }
 
   private static final Logger LOG = LoggerFactory.getLogger(NodeEnvironment.class);

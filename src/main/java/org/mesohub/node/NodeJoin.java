@@ -145,6 +145,10 @@ public final class NodeJoin implements AutoCloseable {
       }
       Member self = Objects.requireNonNull(config.cluster().members()).self();
       Future<Node> started = start.apply(supervisor);
+      // The time for the vote begins after the local work, which has no deadline.
+      while (supervisor.isOpening() && !started.isComplete()) {
+        Thread.sleep(POLL_MS);
+      }
       repeat(JoinStep.newBuilder().setAdd(Rosters.toProto(self, false)), voteTimeout, started);
       Files.delete(folder.file(KEY));
       LOG.info(

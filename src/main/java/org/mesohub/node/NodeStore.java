@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cluster.LogStop;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.RatisLog;
+import org.mesohub.concurrent.Startup;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.host.DiskSpaceMonitor;
@@ -37,7 +38,11 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
 
   private static final long PROBE_PAUSE_MS = 1_000;
 
-  static Future<NodeStore> start(Vertx vertx, NodeConfig config) {
+  /**
+   * @param deadline of an operation of the embedded engine, once the start has ended
+   */
+  static Future<NodeStore> start(
+      Vertx vertx, NodeConfig config, Startup startup, Duration deadline) {
     String uri = config.mongoUri();
     if (uri != null) {
       var mongo = new MongoVerticle(MongoOptions.of(uri), STARTUP_TIMEOUT);
@@ -48,10 +53,17 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
         .compose(
             engine -> {
               engine.compactWhenIdle(IDLE);
-              var options = MongoOptions.of(engine.connectionString());
+              var options =
+                  new MongoOptions(
+                      engine.connectionString(),
+                      MongoOptions.of(engine.connectionString()).database(),
+                      deadline.toMillis(),
+                      MongoOptions.IN_FLIGHT_MAX,
+                      MongoOptions.WAITING_MAX);
               var store =
                   new NodeStore(
-                      engine, new MongoVerticle(options, engine, () -> shrink(vertx, engine)));
+                      engine,
+                      new MongoVerticle(options, engine, () -> shrink(vertx, engine), startup));
               return vertx
                   .deployVerticle(store.mongo)
                   .map(id -> store)
@@ -64,12 +76,12 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
   }
 
   /** Brings the node's data into this store, which may take hours; then watches for outages. */
-  Future<?> settle(Vertx vertx, NodeConfig config, RaftConfig log) {
+  Future<?> settle(Vertx vertx, NodeConfig config, RaftConfig log, Startup startup) {
     var done = new CompletableFuture<Void>();
     Runnable settle =
         () -> {
           try {
-            new StoreLocation(config).settle(vertx, mongo, log);
+            new StoreLocation(config).settle(vertx, mongo, log, startup);
             done.complete(null);
           } catch (IOException | RuntimeException | Error e) {
             done.completeExceptionally(e);

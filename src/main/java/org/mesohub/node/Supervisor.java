@@ -184,6 +184,12 @@ public final class Supervisor {
     }
   }
 
+  /** Whether the first node of a member is still opening its store or its bus. */
+  boolean isOpening() {
+    Node first = starting;
+    return first != null && first.isOpening();
+  }
+
   /** Null while a node starts. */
   @Nullable Node node() {
     return node;

@@ -42,7 +42,6 @@ public final class Checkpoints {
   private static final int HASH_BYTES = 32;
   private static final String HEAD = "-head";
   private static final int NUMBER_DIGITS = 12;
-  private static final long TIMEOUT_MS = 60_000;
 
   /** Of so many checkpoints, the first two read back the pages that they reuse. */
   private static final int VERIFY_PERIOD = 120;
@@ -269,6 +268,6 @@ public final class Checkpoints {
   }
 
   private static <T> T await(Future<T> call) {
-    return Blocking.await(call, TIMEOUT_MS, "the store");
+    return Blocking.await(call, "the store");
   }
 }

@@ -34,7 +34,6 @@ public record SetAside(Path folder) {
   private static final String PINNED = "pinned-chunks";
   private static final Pattern CHUNK_ID = Pattern.compile("[0-9a-f]{64}");
   private static final int PAGE = 4_096;
-  private static final long STORE_TIMEOUT_MS = 60_000;
 
   /** Makes a new one in a data folder. */
   public static SetAside create(Path data, Instant now, String reason) throws IOException {
@@ -75,7 +74,7 @@ public record SetAside(Path folder) {
     ChunkId after = null;
     List<ChunkId> page;
     do {
-      page = Blocking.await(store.list(after, PAGE), STORE_TIMEOUT_MS, "the store");
+      page = Blocking.await(store.list(after, PAGE), "the store");
       for (ChunkId id : page) {
         ids.append(id.hex()).append('\n');
         after = id;

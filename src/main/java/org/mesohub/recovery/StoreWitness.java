@@ -21,7 +21,6 @@ import org.slf4j.LoggerFactory;
 /** The commit mark and the newest checkpoint as a node finds them when it starts. Thread-safe. */
 final class StoreWitness implements LogWitness {
   private static final Logger LOG = LoggerFactory.getLogger(StoreWitness.class);
-  private static final long STORE_TIMEOUT_MS = 60_000;
 
   private final RaftConfig log;
   private final Checkpoints checkpoints;
@@ -41,7 +40,7 @@ final class StoreWitness implements LogWitness {
         new LogEvidence(
             CommitMark.read(log.folder()),
             checkpoints.heads().stream().findFirst(),
-            !Blocking.await(chunks.list(null, 1), STORE_TIMEOUT_MS, "the store").isEmpty());
+            !Blocking.await(chunks.list(null, 1), "the store").isEmpty());
   }
 
   /** What was found at the start; nothing once the node is rejoining. */

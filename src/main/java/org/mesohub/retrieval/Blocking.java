@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 
 /** Waiting for futures on worker threads, where waiting is allowed. */
@@ -36,6 +37,12 @@ public final class Blocking {
       Thread.currentThread().interrupt();
       throw ApiException.shuttingDown(e);
     }
+  }
+
+  /** Like {@link #await(Future, long, String)}, for a call that enforces its own deadline. */
+  @Internal(shared = true)
+  public static <T> T await(Future<T> future, String what) {
+    return await(future, Long.MAX_VALUE, what);
   }
 
   /** Sleeps. */

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.concurrent.Startup;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.connection.DriverFailure;
 import org.mesohub.store.connection.MongoConnector;
@@ -44,6 +45,7 @@ public final class MongoVerticle extends VerticleBase {
   private final @Nullable EmbeddedMongo engine;
   private final Supplier<Future<Void>> compactor;
   private final Duration startupTimeout;
+  private final @Nullable Startup startup;
   private final TopologyMonitor monitor;
   private volatile @Nullable MongoClient client;
   private @Nullable WorkerExecutor verifiers;
@@ -59,7 +61,7 @@ public final class MongoVerticle extends VerticleBase {
 
   /** For a server that may not be up yet: deployment retries until {@code startupTimeout}. */
   public MongoVerticle(MongoOptions options, Duration startupTimeout) {
-    this(options, null, Future::succeededFuture, startupTimeout);
+    this(options, null, Future::succeededFuture, startupTimeout, null);
   }
 
   /**
@@ -71,15 +73,27 @@ public final class MongoVerticle extends VerticleBase {
   public MongoVerticle(
       MongoOptions options, @Nullable EmbeddedMongo engine, Supplier<Future<Void>> compactor) {
     // On a busy machine, loading the driver can outlast the first probe.
-    this(options, engine, compactor, Duration.ofSeconds(engine == null ? 0 : 30));
+    this(options, engine, compactor, Duration.ofSeconds(engine == null ? 0 : 30), null);
+  }
+
+  /** For the embedded engine of a node: operations have no deadline until the start has ended. */
+  @Internal(shared = true)
+  public MongoVerticle(
+      MongoOptions options,
+      EmbeddedMongo engine,
+      Supplier<Future<Void>> compactor,
+      Startup startup) {
+    this(options, engine, compactor, Duration.ZERO, startup);
   }
 
   private MongoVerticle(
       MongoOptions options,
       @Nullable EmbeddedMongo engine,
       Supplier<Future<Void>> compactor,
-      Duration startupTimeout) {
+      Duration startupTimeout,
+      @Nullable Startup startup) {
     this.startupTimeout = startupTimeout;
+    this.startup = startup;
     this.options = options;
     this.engine = engine;
     this.compactor = compactor;
@@ -116,7 +130,10 @@ public final class MongoVerticle extends VerticleBase {
   private MongoCommands connect() {
     MongoClient created;
     try {
-      created = MongoConnector.connect(vertx, options, monitor);
+      created =
+          engine == null
+              ? MongoConnector.connect(vertx, options, monitor)
+              : MongoConnector.connectEmbedded(vertx, options, monitor);
     } catch (MongoException e) {
       // The DNS look-up of a mongodb+srv:// URI.
       throw new StoreException(StoreException.Reason.UNAVAILABLE, DriverFailure.explain(e), e);
@@ -125,7 +142,7 @@ public final class MongoVerticle extends VerticleBase {
     // Half the deadline, so that the look-up's own message precedes the bulkhead's timeout.
     return new MongoCommands(
         created,
-        new Bulkhead(vertx, options, monitor::problem),
+        new Bulkhead(vertx, options, monitor, startup),
         engine == null ? new MajorityLookup(vertx, created, options.deadlineMs() / 2) : null);
   }
 

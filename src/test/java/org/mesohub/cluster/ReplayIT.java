@@ -1,8 +1,8 @@
 package org.mesohub.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -13,6 +13,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.node.CapturedLog;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.retrieval.Blocking;
 
@@ -68,7 +69,7 @@ class ReplayIT {
   }
 
   @Test
-  void givesUpWhenTheReplayStalls() throws Exception {
+  void waitsAndWarnsWhileTheReplayStalls() throws Exception {
     try (var fixture = RaftFixture.start(config)) {
       fixture.machine.release.countDown();
       fixture.submit(LedgerMachine.STALL);
@@ -76,9 +77,19 @@ class ReplayIT {
     var stalling = new LedgerMachine();
     var verticle = new RaftVerticle(config, stalling, () -> 1);
     verticle.stallMillis = 200;
-    try {
-      assertThatThrownBy(() -> RaftFixture.await(vertx.deployVerticle(verticle)))
-          .hasMessageContainingAll("has made no progress", "start again");
+    try (var log = new CapturedLog()) {
+      Future<String> deployed = vertx.deployVerticle(verticle);
+      NodeFixture.eventually(
+          "two warnings",
+          () ->
+              assertThat(log.lines())
+                  .filteredOn(line -> line.contains("has made no progress"))
+                  .hasSizeGreaterThan(1));
+      assertThat(deployed.isComplete()).isFalse();
+
+      stalling.release.countDown();
+      RaftFixture.await(deployed);
+      assertThat(stalling.entries()).hasSize(ENTRIES + 1);
     } finally {
       stalling.release.countDown();
     }

@@ -6,6 +6,7 @@ import static org.mesohub.node.NodeFixture.await;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -13,6 +14,7 @@ import org.mesohub.cluster.CatalogueMachine;
 import org.mesohub.cluster.LogStop;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.RaftVerticle;
+import org.mesohub.concurrent.Startup;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.host.SystemClock;
 
@@ -23,7 +25,9 @@ class NodeStoreIT {
   void aLeaderWhoseStoreHasLostItsDiskLeadsNoMore() throws Exception {
     Vertx vertx = Vertx.vertx();
     NodeConfig config = NodeFixture.config(folder, "uni", 0, NodeConfig.Federation.NONE);
-    NodeStore store = await(NodeStore.start(vertx, config));
+    var startup = new Startup(vertx, Startup.REPORT_PERIOD);
+    NodeStore store = await(NodeStore.start(vertx, config, startup, Duration.ofSeconds(10)));
+    startup.end();
     try {
       var raft =
           new RaftVerticle(

@@ -5,6 +5,7 @@ import io.vertx.core.Vertx;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Startup;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.recovery.Checkpoints;
 import org.mesohub.recovery.FolderOwner;
@@ -17,17 +18,19 @@ import org.mesohub.store.MongoVerticle;
 
 /** The store of a stopped node, opened by this process. Blocks. */
 final class OfflineStore implements AutoCloseable {
-  private static final long TIMEOUT_MS = 60_000;
-
   private final Vertx vertx;
   private final @Nullable EmbeddedMongo engine;
   final MongoVerticle database;
   private final String deployment;
 
   OfflineStore(Vertx vertx, @Nullable EmbeddedMongo engine, String uri) {
+    this(vertx, engine, new MongoVerticle(MongoOptions.of(uri), engine, Future::succeededFuture));
+  }
+
+  private OfflineStore(Vertx vertx, @Nullable EmbeddedMongo engine, MongoVerticle database) {
     this.vertx = vertx;
     this.engine = engine;
-    this.database = new MongoVerticle(MongoOptions.of(uri), engine, Future::succeededFuture);
+    this.database = database;
     try {
       this.deployment = await(vertx.deployVerticle(database));
     } catch (RuntimeException e) {
@@ -64,6 +67,13 @@ final class OfflineStore implements AutoCloseable {
     return new OfflineStore(vertx, engine, engine.connectionString());
   }
 
+  /** An embedded store that a starting node copies. */
+  static OfflineStore of(Vertx vertx, EmbeddedMongo engine, Startup startup) {
+    var options = MongoOptions.of(engine.connectionString());
+    return new OfflineStore(
+        vertx, engine, new MongoVerticle(options, engine, Future::succeededFuture, startup));
+  }
+
   ChunkStore chunks() {
     return database.chunks();
   }
@@ -94,7 +104,7 @@ final class OfflineStore implements AutoCloseable {
   }
 
   static <T> T await(Future<T> call) {
-    return Blocking.await(call, TIMEOUT_MS, "the store");
+    return Blocking.await(call, "the store");
   }
 
   @Override

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.cluster.LogBootstrap;
 import org.mesohub.cluster.RaftConfig;
+import org.mesohub.concurrent.Startup;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.disk.DurableFile;
 import org.mesohub.recovery.Checkpoints;
@@ -81,7 +82,8 @@ public final class StoreLocation {
    * Makes the configured store the node's, before the log opens. Throws IllegalStateException if a
    * copy fails or the data may be elsewhere.
    */
-  public void settle(Vertx vertx, MongoVerticle target, RaftConfig log) throws IOException {
+  public void settle(Vertx vertx, MongoVerticle target, RaftConfig log, Startup startup)
+      throws IOException {
     String from = config.mongoFrom();
     if (!configured.equals(recorded)) {
       try (Closeable lock = LogBootstrap.lock(config.data())) {
@@ -90,7 +92,7 @@ public final class StoreLocation {
         if (recorded != null && !hasSource && target.location().await().equals(recorded)) {
           record();
         } else {
-          move(vertx, target, new FolderOwner(log.clusterId(), config.nodeId()));
+          move(vertx, target, new FolderOwner(log.clusterId(), config.nodeId()), startup);
         }
       }
     } else if (from != null) {
@@ -105,7 +107,8 @@ public final class StoreLocation {
     }
   }
 
-  private void move(Vertx vertx, MongoVerticle target, FolderOwner owner) throws IOException {
+  private void move(Vertx vertx, MongoVerticle target, FolderOwner owner, Startup startup)
+      throws IOException {
     var copy = new StoreCopy(target, configured, owner, recorded);
     List<String> copied = new ArrayList<>();
     boolean isComplete = false;
@@ -123,7 +126,8 @@ public final class StoreLocation {
                   .heads().stream().anyMatch(head -> head.content().getCommit() >= commit);
       try {
         isComplete |=
-            copy.from(EMBEDDED, () -> OfflineStore.of(vertx, EmbeddedMongo.inspect(folder)));
+            copy.from(
+                EMBEDDED, () -> OfflineStore.of(vertx, EmbeddedMongo.inspect(folder), startup));
         copied.add(folder.toString());
       } catch (StoreException | IllegalStateException e) {
         boolean isUnusable = recorded == null && e instanceof StoreException;

@@ -30,8 +30,27 @@ public final class MongoConnector {
 
   /** Blocks. Throws IllegalArgumentException if the URI or a file that it names is unusable. */
   public static MongoClient connect(Vertx vertx, MongoOptions options, TopologyMonitor monitor) {
+    return connect(vertx, options, monitor, settings(vertx, options));
+  }
+
+  /**
+   * Connects to the embedded engine, without socket timeouts. No packet is lost within a process,
+   * so they would only turn a pause of the machine into an outage. Blocks.
+   */
+  public static MongoClient connectEmbedded(
+      Vertx vertx, MongoOptions options, TopologyMonitor monitor) {
     MongoClientSettings settings =
         MongoClientSettings.builder(settings(vertx, options))
+            .applyToSocketSettings(
+                socket -> socket.connectTimeout(0L, MILLISECONDS).readTimeout(0L, MILLISECONDS))
+            .build();
+    return connect(vertx, options, monitor, settings);
+  }
+
+  private static MongoClient connect(
+      Vertx vertx, MongoOptions options, TopologyMonitor monitor, MongoClientSettings base) {
+    MongoClientSettings settings =
+        MongoClientSettings.builder(base)
             .applyToClusterSettings(cluster -> cluster.addClusterListener(monitor))
             .build();
     var config = new JsonObject().put("db_name", options.database());

@@ -33,6 +33,7 @@ public final class TopologyMonitor implements ClusterListener {
   private volatile boolean logsOutages;
   private volatile @Nullable String problem;
   private volatile @Nullable String probeFailure;
+  private volatile boolean hasFailedConnection;
   private boolean outageLogged;
 
   public TopologyMonitor(boolean logsOutages) {
@@ -42,6 +43,11 @@ public final class TopologyMonitor implements ClusterListener {
   /** The state of each server and the next step; empty while one accepts writes. */
   public Optional<String> problem() {
     return Optional.ofNullable(problem).or(() -> Optional.ofNullable(probeFailure));
+  }
+
+  /** Whether the last heartbeat of some server failed, as opposed to being late. */
+  public boolean hasFailedConnection() {
+    return hasFailedConnection;
   }
 
   /** Records the outcome of a probe; if that fails or is late, fails without naming a server. */
@@ -85,6 +91,7 @@ public final class TopologyMonitor implements ClusterListener {
   public synchronized void clusterDescriptionChanged(ClusterDescriptionChangedEvent event) {
     ClusterDescription cluster = event.getNewDescription();
     List<ServerDescription> servers = cluster.getServerDescriptions();
+    hasFailedConnection = servers.stream().anyMatch(server -> server.getException() != null);
     // isPrimary() is also true of a standalone server and of mongos.
     if (servers.stream().anyMatch(ServerDescription::isPrimary)) {
       problem = null;

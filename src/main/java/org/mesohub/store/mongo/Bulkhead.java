@@ -11,8 +11,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.concurrent.AsyncSemaphore;
 import org.mesohub.concurrent.Futures;
+import org.mesohub.concurrent.Startup;
 import org.mesohub.store.MongoOptions;
 import org.mesohub.store.StoreException;
+import org.mesohub.store.connection.TopologyMonitor;
 
 /**
  * A bulkhead around the database: bounded concurrency, a bounded queue, and a deadline for each
@@ -21,22 +23,28 @@ import org.mesohub.store.StoreException;
  * <p>Callable from any thread. An operation starts, and its future completes, on the caller's
  * Vert.x context if it has one. An operation past its deadline keeps its slot until the driver
  * gives up, so that requests do not pile up on a hung server.
+ *
+ * <p>The embedded engine is local work, so its deadlines are suspended during a {@link Startup}.
  */
 public final class Bulkhead {
   private final Vertx vertx;
   private final MongoOptions options;
   private final AsyncSemaphore inFlight;
-  private final Supplier<Optional<String>> outage;
+  private final TopologyMonitor monitor;
+  private final @Nullable Startup startup;
 
   public Bulkhead(Vertx vertx, MongoOptions options) {
-    this(vertx, options, Optional::empty);
+    this(vertx, options, new TopologyMonitor(false), null);
   }
 
   /**
-   * @param outage why no server is available, if none is; explains timeouts
+   * @param monitor explains timeouts
+   * @param startup null if deadlines always apply
    */
-  public Bulkhead(Vertx vertx, MongoOptions options, Supplier<Optional<String>> outage) {
-    this.outage = outage;
+  public Bulkhead(
+      Vertx vertx, MongoOptions options, TopologyMonitor monitor, @Nullable Startup startup) {
+    this.startup = startup;
+    this.monitor = monitor;
     this.vertx = vertx;
     this.options = options;
     this.inFlight = new AsyncSemaphore(options.inFlightMax());
@@ -46,17 +54,14 @@ public final class Bulkhead {
   <T extends @Nullable Object> Future<T> run(String what, Supplier<Future<T>> operation) {
     @Nullable Context caller = Vertx.currentContext();
     Promise<T> promise = Promise.promise();
-    long timer =
-        vertx.setTimer(
-            options.deadlineMs(), id -> on(caller, () -> promise.tryFail(timedOut(what))));
-    promise.future().onComplete(ended -> vertx.cancelTimer(timer));
+    failAtDeadline(what, caller, promise);
     Consumer<AsyncSemaphore.Permit> start =
         permit -> {
           if (promise.future().isComplete()) {
             permit.release();
             return;
           }
-          Futures.attempt(operation)
+          attempt(operation)
               .onComplete(
                   result -> {
                     permit.release();
@@ -82,14 +87,39 @@ public final class Bulkhead {
     return promise.future();
   }
 
+  private void failAtDeadline(String what, @Nullable Context caller, Promise<?> promise) {
+    long timer =
+        vertx.setTimer(
+            options.deadlineMs(),
+            id -> {
+              if (startup != null && startup.isInProgress()) {
+                failAtDeadline(what, caller, promise);
+              } else {
+                on(caller, () -> promise.tryFail(timedOut(what)));
+              }
+            });
+    promise.future().onComplete(ended -> vertx.cancelTimer(timer));
+  }
+
+  private <T extends @Nullable Object> Future<T> attempt(Supplier<Future<T>> operation) {
+    return startup == null
+        ? Futures.attempt(operation)
+        : startup.retryTimeouts(this::isSlowToConnect, operation);
+  }
+
+  /** The driver has sent nothing: it waited in vain for a connection, although none has failed. */
+  private boolean isSlowToConnect(Throwable failure) {
+    return failure instanceof MongoTimeoutException && !monitor.hasFailedConnection();
+  }
+
   private StoreException timedOut(String what) {
     String advice =
-        outage.get().orElse("Check the load and the disk of the database, then try again.");
+        monitor.problem().orElse("Check the load and the disk of the database, then try again.");
     return unavailable(what + " timed out after " + options.deadlineMs() + " ms. " + advice);
   }
 
   private StoreException failed(String what, Throwable cause) {
-    Optional<String> problem = outage.get();
+    Optional<String> problem = monitor.problem();
     return cause instanceof MongoTimeoutException && problem.isPresent()
         ? unavailable(what + " timed out. " + problem.get())
         : MongoErrors.of(what, cause);

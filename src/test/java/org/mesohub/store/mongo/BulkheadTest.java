@@ -4,20 +4,34 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.store.ChunkStoreContract.await;
 import static org.mesohub.store.ChunkStoreContract.failure;
 
+import com.mongodb.MongoTimeoutException;
+import com.mongodb.ServerAddress;
+import com.mongodb.connection.ClusterConnectionMode;
+import com.mongodb.connection.ClusterDescription;
+import com.mongodb.connection.ClusterId;
+import com.mongodb.connection.ClusterType;
+import com.mongodb.connection.ServerConnectionState;
+import com.mongodb.connection.ServerDescription;
+import com.mongodb.event.ClusterDescriptionChangedEvent;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import java.net.ConnectException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.mesohub.VertxTimers;
+import org.mesohub.concurrent.Startup;
 import org.mesohub.store.MongoOptions;
 import org.mesohub.store.StoreException;
 import org.mesohub.store.StoreException.Reason;
+import org.mesohub.store.connection.TopologyMonitor;
 
 class BulkheadTest {
   private final Vertx vertx = Vertx.vertx();
@@ -66,6 +80,54 @@ class BulkheadTest {
     assertThat(failure(second)).hasMessageContaining("a write timed out after 60000 ms");
     hanging.fail("gave up");
     assertThat(await(gate.run("it", () -> Future.succeededFuture("ok")))).isEqualTo("ok");
+  }
+
+  @Test
+  void deadlinesAreSuspendedUntilTheStartEnds() throws Exception {
+    var timers = new VertxTimers(vertx);
+    var startup = new Startup(vertx, Startup.REPORT_PERIOD);
+    Bulkhead gate = starting(timers, startup, new TopologyMonitor(false));
+    Promise<String> slow = Promise.promise();
+    Future<String> first = gate.run("a read", slow::future);
+    Future<String> second = gate.run("a write", Promise.<String>promise()::future);
+    timers.fire(Duration.ofMinutes(1));
+    timers.fire(Duration.ofMinutes(1));
+    slow.complete("late");
+    assertThat(await(first)).isEqualTo("late");
+    assertThat(second.isComplete()).isFalse();
+
+    startup.end();
+    timers.fire(Duration.ofMinutes(1));
+    assertThat(failure(second)).hasMessageContaining("a write timed out after 60000 ms");
+  }
+
+  @Test
+  void aStartWaitsForASlowConnectionButNotForAFailedOne() throws Exception {
+    var monitor = new TopologyMonitor(false);
+    Bulkhead gate = starting(vertx, new Startup(vertx, Startup.REPORT_PERIOD), monitor);
+    Future<Integer> timeout = Future.failedFuture(new MongoTimeoutException("no server"));
+    var attempts = new AtomicInteger();
+    Supplier<Future<Integer>> slow =
+        () -> attempts.incrementAndGet() < 3 ? timeout : Future.succeededFuture(attempts.get());
+    assertThat(await(gate.run("a read", slow))).isEqualTo(3);
+    assertThat(failure(gate.run("a read", () -> Future.failedFuture("corrupt"))))
+        .hasMessageContaining("corrupt");
+
+    var refused =
+        ServerDescription.builder()
+            .address(new ServerAddress())
+            .state(ServerConnectionState.CONNECTING)
+            .exception(new ConnectException("refused"))
+            .build();
+    var down =
+        new ClusterDescription(ClusterConnectionMode.SINGLE, ClusterType.UNKNOWN, List.of(refused));
+    monitor.clusterDescriptionChanged(
+        new ClusterDescriptionChangedEvent(new ClusterId(), down, down));
+    assertThat(failure(gate.run("a read", () -> timeout))).hasMessageContaining("refused");
+  }
+
+  private static Bulkhead starting(Vertx vertx, Startup startup, TopologyMonitor monitor) {
+    return new Bulkhead(vertx, new MongoOptions("mongodb://x", "d", 60_000, 1, 1), monitor, startup);
   }
 
   @Test
