@@ -15,6 +15,10 @@ import org.junit.jupiter.api.Test;
 /** Rules of this house that a compiler does not know. */
 class HouseRulesTest {
   private static final Path MAIN = Path.of("src/main/java");
+  private static final Path TESTS = Path.of("src/test/java");
+  private static final Pattern HEAP_MEASUREMENT =
+      Pattern.compile("(\\.|::)((total|free)Memory|getMemory(Pool)?MXBeans?|getHeapMemoryUsage)\\b");
+  private static final Pattern TEST_METHOD = Pattern.compile("@\\w*Test\\w*\\b");
   private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b");
   private static final Pattern LISTENER = Pattern.compile("\\.onSuccess\\(");
   private static final Pattern STEP =
@@ -52,6 +56,35 @@ class HouseRulesTest {
         .singleElement()
         .asString()
         .startsWith("org/mesohub/heap/HeapPlan.java:");
+  }
+
+  /**
+   * Other tests leave objects and threads in a shared JVM. Assert charged bytes or a thread's
+   * allocations, or measure in the main class of a {@link ChildJvm}.
+   */
+  @Test
+  void noTestMeasuresTheHeapOfASharedJvm() throws IOException {
+    List<Path> wrong = new ArrayList<>();
+    for (Path file : sources(TESTS)) {
+      if (measuresSharedHeap(Files.readString(file))) {
+        wrong.add(file);
+      }
+    }
+    assertThat(wrong).isEmpty();
+  }
+
+  @Test
+  void theHeapRuleAcceptsOnlyProgramsWithoutTests() {
+    String measurement = String.join(".", "runtime", "freeMemory();");
+    String program = "public static void main(String[] args) {}" + measurement;
+    assertThat(measuresSharedHeap(measurement)).isTrue();
+    assertThat(measuresSharedHeap("@Test " + program)).isTrue();
+    assertThat(measuresSharedHeap(program)).isFalse();
+  }
+
+  private static boolean measuresSharedHeap(String source) {
+    return HEAP_MEASUREMENT.matcher(source).find()
+        && (!source.contains("static void main(") || TEST_METHOD.matcher(source).find());
   }
 
   @Test
@@ -101,9 +134,13 @@ class HouseRulesTest {
   }
 
   private static List<Path> sources() throws IOException {
-    try (Stream<Path> files = Files.walk(MAIN)) {
+    return sources(MAIN);
+  }
+
+  private static List<Path> sources(Path root) throws IOException {
+    try (Stream<Path> files = Files.walk(root)) {
       List<Path> sources = files.filter(file -> file.toString().endsWith(".java")).toList();
-      assertThat(sources).as("sources below " + MAIN.toAbsolutePath()).hasSizeGreaterThan(100);
+      assertThat(sources).as("sources below " + root.toAbsolutePath()).hasSizeGreaterThan(100);
       return sources;
     }
   }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,30 +35,15 @@ class IdleMemoryIT {
                 "-XX:MinHeapSize=8m",
                 "-Xmx" + HEAP_MIB + "m",
                 option,
-                Idle.class.getName(),
-                String.valueOf(seconds))
+                IdleHeap.class.getName(),
+                String.valueOf(seconds),
+                String.valueOf(HEAP_MIB))
             .redirectError(ProcessBuilder.Redirect.INHERIT)
             .start();
     try (BufferedReader output = idle.inputReader(StandardCharsets.UTF_8)) {
       return Integer.parseInt(output.readLine());
     } finally {
       idle.destroyForcibly().waitFor();
-    }
-  }
-
-  static final class Idle {
-    private Idle() {}
-
-    public static void main(String[] args) throws InterruptedException {
-      IdleMemory.watch(Duration.ofMillis(200));
-      for (int left = 10 * Integer.parseInt(args[0]); left > 0 && heapMib() >= HEAP_MIB; left--) {
-        Thread.sleep(100);
-      }
-      System.out.println(heapMib());
-    }
-
-    private static long heapMib() {
-      return Runtime.getRuntime().totalMemory() >> 20;
     }
   }
 }

@@ -1,12 +1,14 @@
 package org.mesohub.web.mesonet;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mesohub.web.mesonet.LatestValuesHeap.KEYS;
+import static org.mesohub.web.mesonet.LatestValuesHeap.STATIONS;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.lang.management.ManagementFactory;
+import java.io.BufferedReader;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -14,6 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.mesohub.ChildJvm;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
@@ -22,15 +25,10 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
-import org.mesohub.observation.Variable;
-import org.mesohub.observation.VariableDictionary;
 import org.mesohub.web.mesonet.MesonetRequest.Kind;
 import org.mesohub.web.table.RowFunction;
 
 class MesonetAnswerTest {
-  private static final int STATIONS = 1_250;
-  private static final List<StationKey> KEYS =
-      IntStream.range(0, STATIONS).mapToObj(i -> new StationKey("1", "K" + i)).toList();
   private static final long MARCH = 18_322 * Times.DAY; // 1 March 2020
   private static final Column GAUGE = Column.decimal("precipitation_gauge_total", 0, "mm");
 
@@ -57,30 +55,27 @@ class MesonetAnswerTest {
 
   @Test
   @Tag("long")
-  void latestValuesOfManyVariablesTakeNoMoreMemoryThanIsCounted() {
-    List<String> variables =
-        VariableDictionary.variables().stream()
-            .filter(one -> one.kind() == ValueKind.DECIMAL && !Sensor.POSITION.contains(one.id()))
-            .map(Variable::id)
-            .limit(40)
-            .toList();
-    MesonetRequest request =
-        MesonetRequest.parse(
-            Kind.LATEST, MesonetRequest.params("vars=" + String.join(",", variables)), 0);
-    var answer = new MesonetAnswer(request, List.of());
+  void latestValuesOfManyVariablesTakeNoMoreMemoryThanIsCounted() throws Exception {
+    MesonetAnswer answer = LatestValuesHeap.emptyAnswer();
     var out = new ByteBuilder(1_000);
-    long before = heapBytes();
-    for (int i = 0; i < variables.size(); i++) {
-      var column = VariableDictionary.named(variables.get(i)).orElseThrow().column();
-      answer.begin(List.of(column), true);
-      answer.rows(latest(column, i), out);
-      answer.flush(out);
-    }
-    long held = heapBytes() - before;
-    assertThat(answer.cells()).isEqualTo(2L * STATIONS * variables.size());
-    assertThat(held).isLessThan(2 * answer.cells() * RowFunction.CELL_BYTES);
+    LatestValuesHeap.fill(answer, out);
+    long chargedBytes = answer.cells() * RowFunction.CELL_BYTES;
+    assertThat(answer.cells()).isEqualTo(2L * STATIONS * LatestValuesHeap.VARIABLES.size());
+    assertThat(heldBytesInOwnJvm()).isPositive().isLessThan(2 * chargedBytes);
     answer.tail(out, Map.of());
     assertThat(answer.objects()).isEqualTo(STATIONS);
+  }
+
+  private static long heldBytesInOwnJvm() throws Exception {
+    Process jvm =
+        ChildJvm.withClassPath("-XX:+UseSerialGC", "-Xmx256m", LatestValuesHeap.class.getName())
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    try (BufferedReader output = jvm.inputReader(StandardCharsets.UTF_8)) {
+      return Long.parseLong(output.readLine());
+    } finally {
+      jvm.destroyForcibly().waitFor();
+    }
   }
 
   @Test
@@ -182,23 +177,5 @@ class MesonetAnswerTest {
     batches.forEach(batch -> answer.rows(batch, out));
     answer.tail(out, Map.of());
     return new JsonObject(out.toString()).getJsonArray("STATION");
-  }
-
-  /** A row of each station, at another time for each variable. */
-  private static ObservationBatch latest(Column column, int minute) {
-    var times = new long[STATIONS];
-    Arrays.fill(times, minute * 60_000_000L);
-    return new ObservationBatch(
-        STATIONS,
-        KEYS,
-        IntStream.range(0, STATIONS).toArray(),
-        times,
-        List.of(
-            new ColumnVector.Decimals(column, STATIONS, new byte[STATIONS], new long[STATIONS])));
-  }
-
-  private static long heapBytes() {
-    System.gc();
-    return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
   }
 }
