@@ -54,7 +54,7 @@ class AnswerCheckTest {
         int count = Math.min(told.size() - at, 1 + random.nextInt(20));
         AnswerBatch wanted = check.wanted(batch(told.subList(at, at + count)));
         if (wanted != null) {
-          OracleRow.of(wanted).forEach(row -> kept.add(row.key()));
+          ResultRow.of(wanted).forEach(row -> kept.add(row.key()));
         }
         at += count;
       }

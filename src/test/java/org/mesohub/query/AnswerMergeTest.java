@@ -31,11 +31,11 @@ class AnswerMergeTest {
   private static final Set<String> OWNED = Set.of("n1\tc2");
 
   /** A cluster's rows, in its order, with the columns that it has. */
-  private record Told(List<Column> columns, List<OracleRow> rows, boolean stamped) {}
+  private record Told(List<Column> columns, List<ResultRow> rows, boolean stamped) {}
 
   private static Told told(Random random, int source, Order order, int rowsMax, boolean stamped) {
     List<Column> columns = COLUMNS.stream().filter(c -> random.nextInt(4) > 0).toList();
-    Map<Object, OracleRow> rows = new TreeMap<>();
+    Map<Object, ResultRow> rows = new TreeMap<>();
     int count = random.nextInt(rowsMax + 1);
     for (int i = 0; i < count; i++) {
       var station = new StationKey("n" + random.nextInt(3), "s" + random.nextInt(4));
@@ -56,12 +56,12 @@ class AnswerMergeTest {
                   "",
                   "")
               : null;
-      rows.put(order == Order.KEYS ? key : station, new OracleRow(key, cells, 0, origin));
+      rows.put(order == Order.KEYS ? key : station, new ResultRow(key, cells, 0, origin));
     }
     return new Told(columns, List.copyOf(rows.values()), stamped);
   }
 
-  private static AnswerBatch batch(Told told, List<OracleRow> rows) {
+  private static AnswerBatch batch(Told told, List<ResultRow> rows) {
     var none = new Origin(0, "", 0, 0, "", "");
     VersionBatch versions =
         Version.batch(
@@ -113,14 +113,14 @@ class AnswerMergeTest {
     assertThat(merge.columns()).containsExactly(humidity, temperature, Quality.FAILED_CHECKS);
   }
 
-  private static List<OracleRow> merged(Random random, Order order, List<Told> told) {
+  private static List<ResultRow> merged(Random random, Order order, List<Told> told) {
     return merged(random, order, told, 0);
   }
 
   /**
    * @param rivals how many of the last ones only have a say in which rows count
    */
-  private static List<OracleRow> merged(Random random, Order order, List<Told> told, int rivals) {
+  private static List<ResultRow> merged(Random random, Order order, List<Told> told, int rivals) {
     var merge =
         new AnswerMerge(
             order,
@@ -129,10 +129,10 @@ class AnswerMergeTest {
             OWNED,
             rivals);
     int[] at = new int[told.size()];
-    var rows = new ArrayList<OracleRow>();
+    var rows = new ArrayList<ResultRow>();
     while (true) {
       for (int source : merge.wants()) {
-        List<OracleRow> all = told.get(source).rows();
+        List<ResultRow> all = told.get(source).rows();
         int left = all.size() - at[source];
         if (left == 0) {
           merge.end(source);
@@ -146,7 +146,7 @@ class AnswerMergeTest {
       if (batch != null) {
         assertThat(batch.rows().columns().stream().map(c -> c.column()).toList())
             .isEqualTo(merge.columns());
-        rows.addAll(OracleRow.of(batch));
+        rows.addAll(ResultRow.of(batch));
       } else if (merge.wants().isEmpty()) {
         long taken = 0;
         for (int source = 0; source < told.size(); source++) {
@@ -158,13 +158,13 @@ class AnswerMergeTest {
     }
   }
 
-  private static List<OracleRow> expected(Order order, List<Told> told) {
-    Map<Object, OracleRow> best = new TreeMap<>();
+  private static List<ResultRow> expected(Order order, List<Told> told) {
+    Map<Object, ResultRow> best = new TreeMap<>();
     Map<Object, Integer> from = new HashMap<>();
     for (int source = 0; source < told.size(); source++) {
-      for (OracleRow row : told.get(source).rows()) {
+      for (ResultRow row : told.get(source).rows()) {
         Object key = order == Order.KEYS ? row.key() : row.key().station();
-        OracleRow known = best.get(key);
+        ResultRow known = best.get(key);
         if (known == null || isBetter(row, known, order)) {
           best.put(key, row);
           from.put(key, source);
@@ -174,7 +174,7 @@ class AnswerMergeTest {
     return List.copyOf(best.values());
   }
 
-  private static boolean isBetter(OracleRow row, OracleRow known, Order order) {
+  private static boolean isBetter(ResultRow row, ResultRow known, Order order) {
     int byTime = Long.compare(row.key().timeMicros(), known.key().timeMicros());
     if (order == Order.STATIONS && byTime != 0) {
       return byTime > 0;
@@ -191,8 +191,8 @@ class AnswerMergeTest {
         > 0;
   }
 
-  private static List<OracleRow> plain(List<OracleRow> rows) {
-    return rows.stream().map(r -> new OracleRow(r.key(), r.cells(), r.flags(), null)).toList();
+  private static List<ResultRow> plain(List<ResultRow> rows) {
+    return rows.stream().map(r -> new ResultRow(r.key(), r.cells(), r.flags(), null)).toList();
   }
 
   @Test
@@ -205,8 +205,8 @@ class AnswerMergeTest {
       for (int source = 0; source < sources; source++) {
         told.add(told(random, source, order, seed % 2 == 0 ? 10 : 300, source > 0 || seed % 5 > 0));
       }
-      List<OracleRow> rows = merged(random, order, told);
-      List<OracleRow> expected = expected(order, told);
+      List<ResultRow> rows = merged(random, order, told);
+      List<ResultRow> expected = expected(order, told);
       assertThat(plain(rows)).as("seed %d", seed).isEqualTo(plain(expected));
       if (told.stream().allMatch(Told::stamped)) {
         assertThat(rows).as("seed %d, stamps", seed).isEqualTo(expected);
@@ -225,15 +225,15 @@ class AnswerMergeTest {
         fold.add(batch(told, told.rows.subList(from, end)), told.columns);
         end = from;
       }
-      Map<StationKey, OracleRow> expected = new TreeMap<>();
+      Map<StationKey, ResultRow> expected = new TreeMap<>();
       told.rows.forEach(
           row ->
               expected.merge(
                   row.key().station(),
                   row,
                   (a, b) -> a.key().timeMicros() > b.key().timeMicros() ? a : b));
-      var latest = new ArrayList<OracleRow>();
-      fold.latest().forEach(batch -> latest.addAll(OracleRow.of(batch)));
+      var latest = new ArrayList<ResultRow>();
+      fold.latest().forEach(batch -> latest.addAll(ResultRow.of(batch)));
       assertThat(latest).as("seed %d", seed).isEqualTo(List.copyOf(expected.values()));
     }
   }
@@ -256,7 +256,7 @@ class AnswerMergeTest {
                 told.rows().stream().filter(AnswerMergeTest::matches).toList(),
                 true));
       }
-      List<OracleRow> expected =
+      List<ResultRow> expected =
           expected(Order.KEYS, all).stream().filter(AnswerMergeTest::matches).toList();
       hidden += expected(Order.KEYS, matching).size() - expected.size();
       int clusters = all.size();
@@ -278,20 +278,20 @@ class AnswerMergeTest {
                   Origin was = row.origin();
                   var own =
                       new Origin(was.commit(), "c" + cluster, 1, was.originTimeMicros(), "", "");
-                  return new OracleRow(row.key(), row.cells(), row.flags(), own);
+                  return new ResultRow(row.key(), row.cells(), row.flags(), own);
                 })
             .toList(),
         true);
   }
 
-  private static boolean matches(OracleRow row) {
+  private static boolean matches(ResultRow row) {
     return row.cells().hashCode() % 3 == 0;
   }
 
   @Test
   void a_run_of_one_source_is_found_however_long_it_is() {
     for (int length : List.of(1, 2, 3, 4, 5, 7, 8, 9, 100, 8_191, 8_192, 8_193, 20_000)) {
-      var run = new ArrayList<OracleRow>();
+      var run = new ArrayList<ResultRow>();
       for (int i = 0; i < length; i++) {
         run.add(row("a", i));
       }
@@ -307,8 +307,8 @@ class AnswerMergeTest {
     }
   }
 
-  private static OracleRow row(String station, long time) {
-    return new OracleRow(
+  private static ResultRow row(String station, long time) {
+    return new ResultRow(
         new RowKey(new StationKey("n", station), time),
         new TreeMap<>(Map.of(COLUMNS.get(0), new Decimal(time, (byte) 1))),
         0,

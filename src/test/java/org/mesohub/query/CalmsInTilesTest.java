@@ -62,7 +62,7 @@ class CalmsInTilesTest {
     var directions = new ArrayList<Object>();
     try (Answer answer = engine.open(world.state(), query)) {
       for (AnswerBatch batch; (batch = answer.next()) != null; ) {
-        OracleRow.of(batch).forEach(row -> directions.add(row.cells().get(DIRECTION)));
+        ResultRow.of(batch).forEach(row -> directions.add(row.cells().get(DIRECTION)));
       }
     }
 

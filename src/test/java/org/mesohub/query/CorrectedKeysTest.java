@@ -95,7 +95,7 @@ class CorrectedKeysTest {
     Answer answer = new QueryEngine(world).open(world.state(), Query.of(Selection.ALL));
     assertThat(rows(answer))
         .singleElement()
-        .extracting(OracleRow::cells)
+        .extracting(ResultRow::cells)
         .isEqualTo(Map.of(kept, new Decimal(1, 0), corrected, new Decimal(10_001, 0)));
     assertThat(answer.sources().list())
         .extracting(AnswerSources.Source::source)
@@ -124,7 +124,7 @@ class CorrectedKeysTest {
       QueryEngine engine = engine(world, seed % 2 == 0 ? OWNED : Set.of());
       Query query = Query.of(Selection.ALL).stamp();
       Answer full = engine.open(world.state(), query);
-      List<OracleRow> expected = rows(full);
+      List<ResultRow> expected = rows(full);
 
       world.keepsDecoded = true;
       Answer fast = engine.open(world.state(), query);
@@ -159,7 +159,7 @@ class CorrectedKeysTest {
   private static void check(long seed, World world, int queries) {
     Set<String> owned = seed % 2 == 0 ? OWNED : Set.of();
     QueryEngine engine = engine(world, owned);
-    var oracle = new Oracle(world, owned, (box, station) -> false);
+    var oracle = new OracleAdapter(world, owned, (box, station) -> false);
     var random = new RandomQueries(world);
     CatalogueState at = world.state();
     for (int i = 0; i < queries; i++) {
@@ -192,12 +192,12 @@ class CorrectedKeysTest {
       QueryEngine engine,
       CatalogueState at,
       Selection selection,
-      Oracle oracle,
+      OracleAdapter oracle,
       Set<String> owned,
       String what) {
     Query query = Query.of(selection).asVersions(new VersionRead(List.of()));
-    var byKey = new TreeMap<RowKey, List<OracleRow>>();
-    for (OracleRow row : rows(engine.open(at, query))) {
+    var byKey = new TreeMap<RowKey, List<ResultRow>>();
+    for (ResultRow row : rows(engine.open(at, query))) {
       byKey.computeIfAbsent(row.key(), key -> new ArrayList<>()).add(row);
     }
     var rank = new VersionRank(owned);
@@ -207,25 +207,25 @@ class CorrectedKeysTest {
           Set<String> owners = rank.owners(key.station().network());
           versions.sort((a, b) -> rank.compare(a.origin(), b.origin(), owners));
           var cells = new TreeMap<Column, Object>();
-          versions.forEach(version -> Oracle.lay(version.cells(), cells));
+          versions.forEach(version -> OracleAdapter.lay(version.cells(), cells));
           resolved.add(cells);
         });
     assertThat(resolved)
         .as("versions, %s", what)
-        .isEqualTo(oracle.rows(selection, Long.MAX_VALUE).stream().map(OracleRow::cells).toList());
+        .isEqualTo(oracle.rows(selection, Long.MAX_VALUE).stream().map(ResultRow::cells).toList());
   }
 
   /** What a put is compared with. */
   private static void checkStored(
-      QueryEngine engine, CatalogueState at, Oracle oracle, String what) {
+      QueryEngine engine, CatalogueState at, OracleAdapter oracle, String what) {
     var keys = new KeyFilter(Version.batch(oracle.versions()).rows());
-    var found = new ArrayList<OracleRow>();
+    var found = new ArrayList<ResultRow>();
     try (var cursor = engine.stored(at, keys, World.COLUMNS)) {
       for (FoldedBatch batch = cursor.next(); batch != null; batch = cursor.next()) {
-        found.addAll(OracleRow.of(new AnswerBatch(batch.rows(), batch.flags(), List.of(), null)));
+        found.addAll(ResultRow.of(new AnswerBatch(batch.rows(), batch.flags(), List.of(), null)));
       }
     }
-    found.sort(Comparator.comparing(OracleRow::key)); // batches come in no order
+    found.sort(Comparator.comparing(ResultRow::key)); // batches come in no order
     assertThat(found).as("stored, %s", what).isEqualTo(oracle.rows(Selection.ALL, Long.MAX_VALUE));
   }
 

@@ -64,7 +64,7 @@ class HotKeysTest {
         hot.count(
             corrected(
                 batch(keys.stream().filter(k -> world.random.nextInt(3) > 0).toList(), columns)));
-        List<OracleRow> rows =
+        List<ResultRow> rows =
             rows(
                 hot.stored(
                     world.state(),
@@ -78,7 +78,7 @@ class HotKeysTest {
         assertThat(rows.stream().filter(row -> keys.contains(row.key())))
             .as("seed %d, step %d", seed, step)
             .containsExactlyElementsOf(
-                new Oracle(world, owned, (box, station) -> false)
+                new OracleAdapter(world, owned, (box, station) -> false)
                     .rows(keys::contains, Long.MAX_VALUE).stream()
                         .map(row -> unflagged(QueryEngineTest.only(row, columns)))
                         .toList());
@@ -164,19 +164,19 @@ class HotKeysTest {
     return new PutDiff.Result(rows, new boolean[rows.rows().rows()], List.of());
   }
 
-  private static List<OracleRow> rows(FoldedCursor cursor) {
-    var rows = new ArrayList<OracleRow>();
+  private static List<ResultRow> rows(FoldedCursor cursor) {
+    var rows = new ArrayList<ResultRow>();
     try (cursor) {
       for (FoldedBatch batch = cursor.next(); batch != null; batch = cursor.next()) {
         ObservationBatch some = batch.rows();
-        rows.addAll(OracleRow.of(new AnswerBatch(some, null, List.of(), null)));
+        rows.addAll(ResultRow.of(new AnswerBatch(some, null, List.of(), null)));
       }
     }
-    rows.sort(Comparator.comparing(OracleRow::key));
+    rows.sort(Comparator.comparing(ResultRow::key));
     return rows;
   }
 
-  private static OracleRow unflagged(OracleRow row) {
-    return new OracleRow(row.key(), row.cells(), 0, null);
+  private static ResultRow unflagged(ResultRow row) {
+    return new ResultRow(row.key(), row.cells(), 0, null);
   }
 }

@@ -48,7 +48,7 @@ class LatestKeySearchTest {
         var selection = new Selection(some.range(), stations, some.networks(), null, some.where());
         var query = new Query(selection, random.variables(), random.units(), 0, false, 0);
         Answer latest = engine.latest(world.state(), query);
-        List<OracleRow> rows = QueryEngineTest.rows(latest);
+        List<ResultRow> rows = QueryEngineTest.rows(latest);
         assertThat(latest.header().columns())
             .as("seed %d: %s", seed, query)
             .hasSameElementsAs(
@@ -56,7 +56,7 @@ class LatestKeySearchTest {
         assertThat(rows)
             .as("seed %d: %s", seed, query)
             .isEqualTo(
-                new Oracle(world, Set.of(), (box, station) -> false)
+                new OracleAdapter(world, Set.of(), (box, station) -> false)
                     .latest(selection, query.variables(), query.units()));
       }
     }
@@ -108,8 +108,8 @@ class LatestKeySearchTest {
                 i % 2 == 0 ? some.where() : List.of());
         long asOf = i % 5 < 3 ? 0 : world.commit - i % 7;
         var query = new Query(selection, random.variables(), random.units(), asOf, false, 0);
-        List<OracleRow> expected =
-            new Oracle(world, Set.of(), (box, station) -> false).latest(query);
+        List<ResultRow> expected =
+            new OracleAdapter(world, Set.of(), (box, station) -> false).latest(query);
 
         for (int pass = 0; pass < 2; pass++) {
           assertThat(QueryEngineTest.rows(engine.latest(at, query)))
@@ -142,7 +142,7 @@ class LatestKeySearchTest {
             .asVersions(new VersionRead(List.of(new VersionRead.Days(5, 5, Set.of()))));
 
     assertThat(QueryEngineTest.rows(engine.latest(world.state(), query)))
-        .extracting(OracleRow::key)
+        .extracting(ResultRow::key)
         .containsExactly(new RowKey(station, 5 * Day.MICROS));
   }
 
@@ -166,7 +166,7 @@ class LatestKeySearchTest {
     Answer latest = new QueryEngine(world).withStations(stored).latest(state, Query.of(anyNetwork));
 
     assertThat(QueryEngineTest.rows(latest))
-        .extracting(OracleRow::key)
+        .extracting(ResultRow::key)
         .containsExactly(new RowKey(closed, 19 * Day.MICROS));
   }
 

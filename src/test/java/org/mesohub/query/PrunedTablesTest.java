@@ -484,10 +484,10 @@ class PrunedTablesTest {
     assertThat(tiles.reads).hasPositiveValue();
   }
 
-  private static List<OracleRow> rows(Answer answer) {
-    var rows = new ArrayList<OracleRow>();
+  private static List<ResultRow> rows(Answer answer) {
+    var rows = new ArrayList<ResultRow>();
     for (AnswerBatch batch; (batch = answer.next()) != null; ) {
-      rows.addAll(OracleRow.of(batch));
+      rows.addAll(ResultRow.of(batch));
     }
     return rows;
   }

@@ -107,7 +107,7 @@ public class QueryEngineTest {
     var engine =
         new QueryEngine(
             world, new VersionRank(owned), ListedStations.NONE, seed % 2 == 0 ? WORKERS : null, 3);
-    var oracle = new Oracle(world, owned, (box, station) -> false);
+    var oracle = new OracleAdapter(world, owned, (box, station) -> false);
     CatalogueState at = world.state();
     for (int i = 0; i < queries; i++) {
       Query query = new RandomQueries(world).query();
@@ -186,7 +186,7 @@ public class QueryEngineTest {
                     .collect(Collectors.toSet()),
             parallel ? WORKERS : null,
             parallel ? 3 : 0);
-    var oracle = new Oracle(world, owned, (box, station) -> isListed(seed, box, station));
+    var oracle = new OracleAdapter(world, owned, (box, station) -> isListed(seed, box, station));
     var random = new RandomQueries(world);
     for (int i = 0; i < queries; i++) {
       Query query = random.query();
@@ -196,7 +196,7 @@ public class QueryEngineTest {
         assertThat(engine.count(world.state(), query.selection(), query.asOfCommit()))
             .as("count, %s", what)
             .isEqualTo(oracle.rows(query.selection(), asOf(query)).size());
-        List<OracleRow> latest = oracle.latest(query.selection(), query.variables(), query.units());
+        List<ResultRow> latest = oracle.latest(query.selection(), query.variables(), query.units());
         assertThat(
                 rows(
                     engine.latest(
@@ -227,9 +227,9 @@ public class QueryEngineTest {
     return query.asOfCommit() == 0 ? Long.MAX_VALUE : query.asOfCommit();
   }
 
-  private static void checkRows(Answer answer, Query query, Oracle oracle, String what) {
+  private static void checkRows(Answer answer, Query query, OracleAdapter oracle, String what) {
     List<Column> columns = answer.header().columns();
-    List<OracleRow> rows = rows(answer);
+    List<ResultRow> rows = rows(answer);
     assertThat(rows).as(what).isEqualTo(oracle.query(query));
     assertThat(columns).as("header, %s", what).doesNotHaveDuplicates();
     var seen = new HashSet<Column>();
@@ -256,7 +256,7 @@ public class QueryEngineTest {
   }
 
   private static List<Column> ordered(List<Column> columns, Query query) {
-    List<Column> plan = Oracle.inPlanOrder(columns);
+    List<Column> plan = OracleAdapter.inPlanOrder(columns);
     if (query.variables().isEmpty()) {
       return plan;
     }
@@ -268,22 +268,22 @@ public class QueryEngineTest {
     return List.copyOf(ordered);
   }
 
-  public static List<OracleRow> rows(Answer answer) {
-    var rows = new ArrayList<OracleRow>();
+  public static List<ResultRow> rows(Answer answer) {
+    var rows = new ArrayList<ResultRow>();
     AnswerBatch batch;
     while ((batch = answer.next()) != null) {
       assertThat(batch.rows().rows()).isBetween(1, 8_192);
       assertThat(batch.rows().columns().stream().map(c -> c.column()).toList())
           .isEqualTo(answer.header().columns());
       assertThat(batch.rows().stations()).isSorted().doesNotHaveDuplicates();
-      rows.addAll(OracleRow.of(batch));
+      rows.addAll(ResultRow.of(batch));
     }
     assertThat(answer.next()).isNull();
     answer.close();
     return rows;
   }
 
-  private static void checkStored(QueryEngine engine, World world, Oracle oracle, String what) {
+  private static void checkStored(QueryEngine engine, World world, OracleAdapter oracle, String what) {
     var wanted = new TreeMap<RowKey, Version>();
     for (Version v : oracle.versions()) {
       if (world.random.nextInt(5) == 0) {
@@ -295,20 +295,20 @@ public class QueryEngineTest {
       wanted.put(key, new Version(key, Map.of(), oracleOrigin()));
     }
     List<Column> columns = World.COLUMNS.stream().filter(c -> world.random.nextBoolean()).toList();
-    List<OracleRow> expected =
+    List<ResultRow> expected =
         oracle.rows(Selection.ALL, Long.MAX_VALUE).stream()
             .filter(r -> wanted.containsKey(r.key()))
             .map(r -> only(r, columns))
             .toList();
-    var rows = new ArrayList<OracleRow>();
+    var rows = new ArrayList<ResultRow>();
     var keys = new KeyFilter(Version.batch(List.copyOf(wanted.values())).rows());
     try (var cursor = engine.stored(world.state(), keys, columns)) {
       FoldedBatch batch;
       while ((batch = cursor.next()) != null) {
-        rows.addAll(OracleRow.of(new AnswerBatch(batch.rows(), batch.flags(), List.of(), null)));
+        rows.addAll(ResultRow.of(new AnswerBatch(batch.rows(), batch.flags(), List.of(), null)));
       }
     }
-    rows.sort(Comparator.comparing(OracleRow::key)); // batches come in no order
+    rows.sort(Comparator.comparing(ResultRow::key)); // batches come in no order
     assertThat(rows).as("stored, %s", what).isEqualTo(expected);
     checkParts(engine, world, keys, columns, expected, what);
   }
@@ -319,21 +319,21 @@ public class QueryEngineTest {
       World world,
       KeyFilter keys,
       List<Column> columns,
-      List<OracleRow> expected,
+      List<ResultRow> expected,
       String what) {
-    var parts = new TreeMap<RowKey, List<OracleRow>>();
+    var parts = new TreeMap<RowKey, List<ResultRow>>();
     try (var cursor = engine.storedParts(world.state(), keys, columns)) {
       FoldedBatch batch;
       while ((batch = cursor.next()) != null) {
-        OracleRow.of(new AnswerBatch(batch.rows(), batch.flags(), List.of(), null))
+        ResultRow.of(new AnswerBatch(batch.rows(), batch.flags(), List.of(), null))
             .forEach(row -> parts.computeIfAbsent(row.key(), k -> new ArrayList<>()).add(row));
       }
     }
     assertThat(List.copyOf(parts.keySet()))
         .as("parts, %s", what)
-        .isEqualTo(expected.stream().map(OracleRow::key).toList());
-    for (OracleRow row : expected) {
-      List<OracleRow> found = parts.getOrDefault(row.key(), List.of());
+        .isEqualTo(expected.stream().map(ResultRow::key).toList());
+    for (ResultRow row : expected) {
+      List<ResultRow> found = parts.getOrDefault(row.key(), List.of());
       if (found.size() == 1) {
         assertThat(found.get(0)).as("parts, %s", what).isEqualTo(row);
       }
@@ -344,15 +344,15 @@ public class QueryEngineTest {
     return org.mesohub.segment.Origin.local("", "");
   }
 
-  static OracleRow only(OracleRow row, List<Column> columns) {
+  static ResultRow only(ResultRow row, List<Column> columns) {
     var cells = new TreeMap<>(row.cells());
     cells
         .keySet()
         .removeIf(
             column ->
                 !columns.contains(column)
-                    && columns.stream().noneMatch(c -> Oracle.replaces(column, c)));
-    return new OracleRow(row.key(), cells, row.flags(), null);
+                    && columns.stream().noneMatch(c -> OracleAdapter.replaces(column, c)));
+    return new ResultRow(row.key(), cells, row.flags(), null);
   }
 
   private static void checkVersions(QueryEngine engine, World world, String what) {
@@ -368,7 +368,7 @@ public class QueryEngineTest {
     for (RunRef ref : runs) {
       for (Version v : world.rows.get(ref)) {
         if (range.contains(v.key().timeMicros())) {
-          expected.add(Oracle.resolved(v, ref));
+          expected.add(OracleAdapter.resolved(v, ref));
         }
       }
     }
@@ -387,7 +387,7 @@ public class QueryEngineTest {
             for (RunRef ref : runs) {
               for (Version v : world.rows.get(ref)) {
                 if (Day.of(v.key().timeMicros()).equals(day)) {
-                  expected.add(Oracle.resolved(v, ref));
+                  expected.add(OracleAdapter.resolved(v, ref));
                 }
               }
             }
@@ -405,13 +405,13 @@ public class QueryEngineTest {
     try (versions) {
       VersionBatch batch;
       while ((batch = versions.next()) != null) {
-        assertThat(OracleRow.key(batch.rows(), 0)).as(what).isNotEqualTo(lastOfBatch);
+        assertThat(ResultRow.key(batch.rows(), 0)).as(what).isNotEqualTo(lastOfBatch);
         for (int row = 0; row < batch.rows().rows(); row++) {
-          lastOfBatch = OracleRow.key(batch.rows(), row);
+          lastOfBatch = ResultRow.key(batch.rows(), row);
           found.add(
               new Version(
                   lastOfBatch,
-                  OracleRow.cells(batch.rows(), row),
+                  ResultRow.cells(batch.rows(), row),
                   batch.origins().get(batch.origin()[row])));
         }
       }

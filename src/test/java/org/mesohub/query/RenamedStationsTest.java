@@ -59,7 +59,7 @@ class RenamedStationsTest {
     rename();
     Query query = Query.builder(of(NEW)).history(true).deletions(true).build();
 
-    List<OracleRow> rows = QueryEngineTest.rows(engine.open(world.state(), query));
+    List<ResultRow> rows = QueryEngineTest.rows(engine.open(world.state(), query));
 
     assertThat(rows).extracting(row -> row.key().station()).containsExactly(NEW, NEW);
     assertThat(rows)

@@ -23,7 +23,7 @@ import org.mesohub.segment.Sorter;
 /** Rows of random stores in any order, some twice, against the oracle of stored ones. */
 class RowsQueryTest {
   private static final Origin ORIGIN = new Origin(1, "other", 1, 1, "other", "");
-  private static final List<Column> COLUMNS = Oracle.inPlanOrder(World.COLUMNS);
+  private static final List<Column> COLUMNS = OracleAdapter.inPlanOrder(World.COLUMNS);
 
   private record Row(RowKey key, Map<Column, Object> cells) {}
 
@@ -32,7 +32,7 @@ class RowsQueryTest {
     int found = 0;
     for (long seed = 0; seed < Seeds.count(100, 300); seed++) {
       var world = new World(seed, 1 + (int) (seed % 7), 60, 60 * World.MINUTE);
-      var oracle = new Oracle(world, Set.of(), (box, station) -> false);
+      var oracle = new OracleAdapter(world, Set.of(), (box, station) -> false);
       ObservationBatch rows = shuffled(world, seed);
       if (rows == null) {
         continue;
@@ -101,12 +101,12 @@ class RowsQueryTest {
     for (AnswerBatch batch : query.answer(rows, TimeRange.ALL, ORIGIN, order)) {
       assertThat(batch.rows().columns().stream().map(c -> c.column()).toList())
           .isEqualTo(query.columns());
-      found.addAll(brief(OracleRow.of(batch)));
+      found.addAll(brief(ResultRow.of(batch)));
     }
     return found;
   }
 
-  private static List<Row> brief(List<OracleRow> rows) {
+  private static List<Row> brief(List<ResultRow> rows) {
     return rows.stream().map(row -> new Row(row.key(), row.cells())).toList();
   }
 }

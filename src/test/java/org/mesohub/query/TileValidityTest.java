@@ -80,7 +80,7 @@ class TileValidityTest {
     var rows = new ArrayList<Object>();
     Answer answer = engine.open(at, query);
     for (AnswerBatch batch; (batch = answer.next()) != null; ) {
-      List<OracleRow> own = OracleRow.of(batch);
+      List<ResultRow> own = ResultRow.of(batch);
       for (int row = 0; row < own.size(); row++) {
         rows.add(List.of(own.get(row), batch.sources().of(row)));
       }

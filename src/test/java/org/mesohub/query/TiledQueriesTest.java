@@ -70,14 +70,14 @@ class TiledQueriesTest {
         .hinting(world.random.nextBoolean() ? ScanHint.NONE : ScanHint.BY_STATION);
   }
 
-  private record Sourced(OracleRow row, List<AnswerSources.Source> sources) {}
+  private record Sourced(ResultRow row, List<AnswerSources.Source> sources) {}
 
   /** By station, a stable sort keeps all of the order that the hint promises. */
   private static List<Sourced> read(Answer answer, Query query) {
     var rows = new ArrayList<Sourced>();
     for (AnswerBatch batch; (batch = answer.next()) != null; ) {
       assertThat(batch.rows().stations()).isSorted().doesNotHaveDuplicates();
-      List<OracleRow> own = OracleRow.of(batch);
+      List<ResultRow> own = ResultRow.of(batch);
       for (int row = 0; row < own.size(); row++) {
         rows.add(new Sourced(own.get(row), batch.sources().of(row)));
       }
@@ -93,9 +93,9 @@ class TiledQueriesTest {
     List<Sourced> rows = read(answer, query);
     assertThat(answer.header()).as("seed %d: %s", seed, query).isEqualTo(expected.header());
     assertThat(rows).as("seed %d: %s", seed, query).isEqualTo(read(expected, query));
-    assertThat(rows.stream().map(Sourced::row).sorted(Comparator.comparing(OracleRow::key)))
+    assertThat(rows.stream().map(Sourced::row).sorted(Comparator.comparing(ResultRow::key)))
         .as("seed %d: %s", seed, query)
-        .isEqualTo(new Oracle(world, OWNED, (box, station) -> false).query(query));
+        .isEqualTo(new OracleAdapter(world, OWNED, (box, station) -> false).query(query));
   }
 
   private Answer openBuilt(QueryEngine engine, World world, Query query) throws IOException {

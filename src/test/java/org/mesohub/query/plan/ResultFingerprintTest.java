@@ -16,12 +16,12 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Condition;
 import org.mesohub.query.ListedStations;
-import org.mesohub.query.OracleRow;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.QueryEngineTest;
 import org.mesohub.query.RandomQueries;
+import org.mesohub.query.ResultRow;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
 import org.mesohub.query.VersionRead;
@@ -64,7 +64,7 @@ class ResultFingerprintTest {
     return new QueryEngine(world).fingerprint(world.state(), query, latest);
   }
 
-  private static List<OracleRow> rows(World world, Query query, boolean latest) {
+  private static List<ResultRow> rows(World world, Query query, boolean latest) {
     var engine = new QueryEngine(world);
     return QueryEngineTest.rows(
         latest ? engine.latest(world.state(), query) : engine.open(world.state(), query));

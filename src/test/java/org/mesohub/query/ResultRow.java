@@ -15,12 +15,12 @@ import org.mesohub.segment.RowKey;
  *
  * @param origin origin of a version, null for folded rows
  */
-public record OracleRow(RowKey key, Map<Column, Object> cells, int flags, Origin origin) {
-  static List<OracleRow> of(AnswerBatch batch) {
-    var rows = new ArrayList<OracleRow>();
+public record ResultRow(RowKey key, Map<Column, Object> cells, int flags, Origin origin) {
+  static List<ResultRow> of(AnswerBatch batch) {
+    var rows = new ArrayList<ResultRow>();
     for (int row = 0; row < batch.rows().rows(); row++) {
       rows.add(
-          new OracleRow(
+          new ResultRow(
               key(batch.rows(), row),
               cells(batch.rows(), row),
               batch.flags() == null ? 0 : batch.flags()[row],
@@ -30,7 +30,7 @@ public record OracleRow(RowKey key, Map<Column, Object> cells, int flags, Origin
   }
 
   /** A text cell of words whose order does not count. */
-  static String list(List<String> words) {
+  private static String list(List<String> words) {
     return "'" + String.join(" ", words.stream().sorted().toList());
   }
 
