@@ -10,15 +10,27 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
-import org.mesohub.observation.Day;
-import org.mesohub.proto.v1.Quality;
-import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.proto.v1.Selection;
 
 /**
  * What a federation must answer: all puts in their order, less those deleted where they were put.
  */
 public final class UnionOracle {
+  /**
+   * No networks or no stations stand for all.
+   *
+   * @param north the greatest latitude of a box; null without one
+   */
+  record Selection(
+      long from,
+      long to,
+      List<String> networks,
+      List<String> stations,
+      Double north,
+      List<Below> where) {}
+
+  /** The condition that a value is less than a limit. */
+  record Below(String label, double limit) {}
+
   private record Put(String cluster, int commit, Row row) {}
 
   private final List<Put> puts = new ArrayList<>();
@@ -43,23 +55,15 @@ public final class UnionOracle {
     rows.forEach(row -> puts.add(new Put(cluster, commit, row)));
   }
 
-  public void delete(String cluster, Selection selection) {
+  void delete(String cluster, Selection selection) {
     puts.removeIf(put -> put.cluster.equals(cluster) && covers(selection, put.row.key()));
   }
 
-  /** The rows of a default query at a cluster, in key order. */
-  public List<Row> rows(String at, Selection selection) {
-    return rows(at, QueryRequest.newBuilder().setSelection(selection).build());
-  }
-
-  /** The rows of a query that may be raw, or remove failed values. */
-  public List<Row> rows(String at, QueryRequest query) {
-    Selection selection =
-        query.getSelection().toBuilder()
-            .clearStations()
-            .addAllStations(
-                query.getSelection().getStationsList().stream().map(edits::current).toList())
-            .build();
+  /** The rows of a query at a cluster, in key order. */
+  List<Row> rows(String at, Selection asked, boolean isRaw, boolean removesFailed) {
+    List<String> stations = asked.stations.stream().map(edits::current).toList();
+    var selection =
+        new Selection(asked.from, asked.to, asked.networks, stations, asked.north, asked.where);
     Set<String> heldAsOwner =
         puts.stream()
             .filter(put -> put.cluster.equals(at) && isOwners(put))
@@ -84,13 +88,9 @@ public final class UnionOracle {
         .map(row -> new Row(row.getKey(), row.getValue()))
         .map(
             row ->
-                query.getRaw()
+                isRaw
                     ? row
-                    : edits.reviewed(
-                        at,
-                        row,
-                        humiditySources.get(row.key()),
-                        query.getQuality() == Quality.QUALITY_REMOVE))
+                    : edits.reviewed(at, row, humiditySources.get(row.key()), removesFailed))
         .filter(
             row ->
                 covers(selection, row.key())
@@ -114,26 +114,21 @@ public final class UnionOracle {
   }
 
   private static String networkDay(Put put) {
-    return put.row.key().network() + " " + Day.epochDayOf(put.row.key().time());
+    return put.row.key().network() + " " + Math.floorDiv(put.row.key().time(), OracleWorld.DAY);
   }
 
   private static boolean covers(Selection selection, Key key) {
-    return selection.getFromUs() <= key.time()
-        && key.time() < selection.getToUs()
-        && (selection.getNetworksCount() == 0
-            || selection.getNetworksList().contains(key.network()))
-        && (selection.getStationsCount() == 0
-            || selection.getStationsList().contains(key.station()));
+    return selection.from <= key.time()
+        && key.time() < selection.to
+        && (selection.networks.isEmpty() || selection.networks.contains(key.network()))
+        && (selection.stations.isEmpty() || selection.stations.contains(key.station()));
   }
 
-  /** Conditions are "less than", and a box limits the latitude from above. */
   private static boolean matches(Selection selection, Row row, boolean isPlaced) {
-    return (!selection.hasBbox()
+    return (selection.north == null
             || (isPlaced && !row.cells().containsKey("SLAT"))
-            || value(row, "SLAT") <= selection.getBbox().getNorth())
-        && selection.getWhereList().stream()
-            .allMatch(
-                where -> value(row, where.getVariable()) < Double.parseDouble(where.getValues(0)));
+            || value(row, "SLAT") <= selection.north)
+        && selection.where.stream().allMatch(where -> value(row, where.label) < where.limit);
   }
 
   private static double value(Row row, String label) {

@@ -19,16 +19,16 @@ class HistoryBuilderTest {
     for (int seed = 0; seed < 400; seed++) {
       var random = new Random(seed);
       var builder = new HistoryBuilder(RecordHistory.NONE);
-      PlainHistory plain = PlainHistory.NONE;
+      HistoryOracle plain = HistoryOracleAdapter.NONE;
       for (int i = 0; i < 20; i++) {
         var edit = new Edit(KEY, range(random), change(random), "");
-        PlainHistory next = plain.with(edit);
+        HistoryOracle next = HistoryOracleAdapter.apply(plain, edit);
         RecordHistory resumed = builder.build().with(edit);
 
         assertThat(builder.add(edit)).as("seed %d", seed).isEqualTo(!next.equals(plain));
         assertThat(builder.build())
             .as("seed %d", seed)
-            .isEqualTo(new RecordHistory(next.periods(), next.notes(), List.of()))
+            .isEqualTo(HistoryOracleAdapter.expected(next, KEY))
             .isEqualTo(resumed);
         plain = next;
       }

@@ -32,7 +32,7 @@ class RepeatedCellsTest {
     for (int i = from; i < to; i++) {
       rows.put(
           new RowKey(new StationKey("n", "S"), IngestWorld.NOON + time.applyAsLong(i)),
-          new TreeMap<>(Map.of(UndoOracle.CELSIUS, "" + i, UndoOracle.HUMIDITY, "50")));
+          new TreeMap<>(Map.of(UndoWorld.CELSIUS, "" + i, UndoWorld.HUMIDITY, "50")));
     }
     return rows;
   }
@@ -50,7 +50,7 @@ class RepeatedCellsTest {
     long kept = 0;
     for (int seed = 0; seed < Seeds.count(8, 40); seed++) {
       var random = new Random(seed);
-      var oracle = new UndoOracle();
+      var oracle = UndoWorld.newOracle();
       try (var world = new UndoWorld()) {
         for (int step = 0; step < 24; step++) {
           if (step < 3 || random.nextInt(5) < 3) {
@@ -58,15 +58,15 @@ class RepeatedCellsTest {
             var rows = file(from, from + 1 + random.nextInt(6));
             for (Map<Column, String> cells : rows.values()) {
               switch (random.nextInt(8)) {
-                case 0 -> cells.put(UndoOracle.HUMIDITY, "99");
-                case 1 -> cells.remove(UndoOracle.CELSIUS);
+                case 0 -> cells.put(UndoWorld.HUMIDITY, "99");
+                case 1 -> cells.remove(UndoWorld.CELSIUS);
                 default -> {}
               }
             }
             PutOutcome put = world.put("f" + step, List.of(rows)).get(0);
             oracle.put(put.commit(), put.putId(), "f" + step, rows);
           } else {
-            UndoOracle.Event event = oracle.events.get(random.nextInt(oracle.events.size()));
+            var event = oracle.events.get(random.nextInt(oracle.events.size()));
             long commit = random.nextBoolean() || event.source().isEmpty() ? event.commit() : 0;
             Commits.Reverted done = world.revert(revert(commit, commit > 0 ? "" : event.source()));
             if (!done.alreadyReverted()) {

@@ -59,7 +59,7 @@ class RevertSimulationTest {
     private final Random random;
     private final UndoWorld origin;
     private final UndoWorld copy;
-    private final UndoOracle oracle = new UndoOracle();
+    private final UndoOracle<RowKey, Column> oracle = UndoWorld.newOracle();
     private int value = 1_000;
 
     Run(Random random, UndoWorld origin, UndoWorld copy) {
@@ -141,16 +141,16 @@ class RevertSimulationTest {
     private Map<Column, String> cells() {
       Map<Column, String> cells = new TreeMap<>();
       switch (random.nextInt(3)) {
-        case 0 -> cells.put(UndoOracle.FAHRENHEIT, "" + value++);
-        case 1 -> cells.put(UndoOracle.CELSIUS, "-" + value++);
+        case 0 -> cells.put(UndoWorld.FAHRENHEIT, "" + value++);
+        case 1 -> cells.put(UndoWorld.CELSIUS, "-" + value++);
         default -> {}
       }
       if (random.nextBoolean()) {
-        cells.put(UndoOracle.FLAGS, "f" + value++);
+        cells.put(UndoWorld.FLAGS, "f" + value++);
       }
       if (random.nextBoolean()) {
         cells.put(
-            UndoOracle.HUMIDITY, List.of("1", "2", UndoOracle.MISSING).get(random.nextInt(3)));
+            UndoWorld.HUMIDITY, List.of("1", "2", UndoWorld.MISSING).get(random.nextInt(3)));
       }
       return cells;
     }
@@ -169,7 +169,7 @@ class RevertSimulationTest {
 
     private void revert() {
       int count = oracle.events.size();
-      Event chosen = oracle.events.get(count - 1 - random.nextInt(Math.min(count, 15)));
+      var chosen = oracle.events.get(count - 1 - random.nextInt(Math.min(count, 15)));
       switch (chosen.putId().isEmpty() ? 0 : random.nextInt(3)) {
         case 0 -> revert(chosen.commit(), "", "", event -> event.commit() == chosen.commit());
         case 1 -> revert(0, chosen.putId(), "", event -> event.putId().equals(chosen.putId()));
@@ -177,7 +177,8 @@ class RevertSimulationTest {
       }
     }
 
-    private void revert(long commit, String put, String source, Predicate<Event> which) {
+    private void revert(
+        long commit, String put, String source, Predicate<Event<RowKey, Column>> which) {
       long basis = origin.state().commit();
       long floor = origin.state().floor();
       Commits.Reverted planned;

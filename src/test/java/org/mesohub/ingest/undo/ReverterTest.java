@@ -33,7 +33,7 @@ class ReverterTest {
   private static Map<RowKey, Map<Column, String>> row(String network, int day, int value) {
     return Map.of(
         new RowKey(new StationKey(network, "A"), IngestWorld.NOON + day * Day.MICROS),
-        Map.of(UndoOracle.HUMIDITY, "" + value));
+        Map.of(UndoWorld.HUMIDITY, "" + value));
   }
 
   private void put(int value) {

@@ -7,43 +7,45 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.mesohub.observation.Column;
-import org.mesohub.observation.ValueKind;
-import org.mesohub.observation.VariableDictionary;
-import org.mesohub.segment.RowKey;
 
-/** A list of events, replayed without those that are reverted. */
-final class UndoOracle {
-  static final Column FAHRENHEIT = Column.decimal("air_temperature", 0, "[degF]");
-  static final Column CELSIUS = Column.decimal("air_temperature", 0, "Cel");
-  static final Column FLAGS =
-      new Column("air_temperature" + VariableDictionary.FLAGS, "", 0, 0, "", ValueKind.TEXT);
-  static final Column HUMIDITY = Column.decimal("relative_humidity", 0, "%");
-  static final String MISSING = "M";
+/**
+ * A list of events, replayed without those that are reverted. Keys {@code K} and columns {@code C}
+ * are opaque to it.
+ */
+final class UndoOracle<K, C> {
+  private final Set<C> temperatures;
+  private final C flags;
 
   /** A put with all its cells, a deletion of keys, or a revert of earlier events. */
-  record Event(
+  record Event<K, C>(
       long commit,
       String putId,
       String source,
-      Map<RowKey, Map<Column, String>> written,
-      Predicate<RowKey> deleted,
-      Predicate<Event> reverted) {}
+      Map<K, Map<C, String>> written,
+      Predicate<K> deleted,
+      Predicate<Event<K, C>> reverted) {}
 
-  final List<Event> events = new ArrayList<>();
+  final List<Event<K, C>> events = new ArrayList<>();
 
-  void put(long commit, String id, String source, Map<RowKey, Map<Column, String>> rows) {
-    assertThat(commit == 0).isEqualTo(isStored(rows));
-    var written = new HashMap<>(rows);
-    Set<RowKey> stored = rows().keySet();
-    written.entrySet().removeIf(row -> row.getValue().isEmpty() && stored.contains(row.getKey()));
-    events.add(new Event(commit, id, source, written, key -> false, event -> false));
+  /**
+   * @param temperatures one sensor in several units; each replaces the others and the flags
+   */
+  UndoOracle(Set<C> temperatures, C flags) {
+    this.temperatures = temperatures;
+    this.flags = flags;
   }
 
-  boolean isStored(Map<RowKey, Map<Column, String>> rows) {
-    Map<RowKey, Map<Column, String>> stored = rows();
+  void put(long commit, String id, String source, Map<K, Map<C, String>> rows) {
+    assertThat(commit == 0).isEqualTo(isStored(rows));
+    var written = new HashMap<>(rows);
+    Set<K> stored = rows().keySet();
+    written.entrySet().removeIf(row -> row.getValue().isEmpty() && stored.contains(row.getKey()));
+    events.add(new Event<>(commit, id, source, written, key -> false, event -> false));
+  }
+
+  boolean isStored(Map<K, Map<C, String>> rows) {
+    Map<K, Map<C, String>> stored = rows();
     return rows.entrySet().stream()
         .allMatch(
             row ->
@@ -51,18 +53,18 @@ final class UndoOracle {
                     && stored.get(row.getKey()).entrySet().containsAll(row.getValue().entrySet()));
   }
 
-  void delete(long commit, Predicate<RowKey> keys) {
-    events.add(new Event(commit, "", "", Map.of(), keys, event -> false));
+  void delete(long commit, Predicate<K> keys) {
+    events.add(new Event<>(commit, "", "", Map.of(), keys, event -> false));
   }
 
-  void revert(long commit, Predicate<Event> which) {
-    events.add(new Event(commit, "", "", Map.of(), key -> false, which));
+  void revert(long commit, Predicate<Event<K, C>> which) {
+    events.add(new Event<>(commit, "", "", Map.of(), key -> false, which));
   }
 
-  List<Event> inEffect() {
-    List<Event> kept = new ArrayList<>();
+  List<Event<K, C>> inEffect() {
+    List<Event<K, C>> kept = new ArrayList<>();
     for (int i = events.size() - 1; i >= 0; i--) {
-      Event event = events.get(i);
+      Event<K, C> event = events.get(i);
       if (kept.stream().noneMatch(later -> later.reverted.test(event))) {
         kept.add(0, event);
       }
@@ -70,15 +72,16 @@ final class UndoOracle {
     return kept;
   }
 
-  Map<RowKey, Map<Column, String>> rows() {
-    Map<RowKey, Map<Column, String>> rows = new TreeMap<>();
-    for (Event event : inEffect()) {
+  Map<K, Map<C, String>> rows() {
+    Map<K, Map<C, String>> rows = new HashMap<>();
+    for (Event<K, C> event : inEffect()) {
       rows.keySet().removeIf(event.deleted);
       event.written.forEach(
           (key, cells) -> {
-            Map<Column, String> row = rows.computeIfAbsent(key, added -> new TreeMap<>());
-            if (cells.containsKey(FAHRENHEIT) || cells.containsKey(CELSIUS)) {
-              row.keySet().removeAll(Set.of(FAHRENHEIT, CELSIUS, FLAGS));
+            Map<C, String> row = rows.computeIfAbsent(key, added -> new HashMap<>());
+            if (temperatures.stream().anyMatch(cells::containsKey)) {
+              row.keySet().removeAll(temperatures);
+              row.remove(flags);
             }
             row.putAll(cells);
           });

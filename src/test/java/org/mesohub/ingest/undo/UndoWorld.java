@@ -32,6 +32,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.internal.v1.DayInputs;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.RaiseFloor;
@@ -49,6 +50,13 @@ import org.mesohub.segment.VersionCursor;
 
 /** The write path in memory, with everything that can happen to rows before and after a revert. */
 final class UndoWorld implements AutoCloseable {
+  static final Column FAHRENHEIT = Column.decimal("air_temperature", 0, "[degF]");
+  static final Column CELSIUS = Column.decimal("air_temperature", 0, "Cel");
+  static final Column FLAGS =
+      new Column("air_temperature" + VariableDictionary.FLAGS, "", 0, 0, "", ValueKind.TEXT);
+  static final Column HUMIDITY = Column.decimal("relative_humidity", 0, "%");
+  static final String MISSING = "M";
+
   final IngestWorld world = new IngestWorld();
 
   /** Runs in each attempt of a revert that writes, between its snapshot and its commit. */
@@ -115,7 +123,7 @@ final class UndoWorld implements AutoCloseable {
           batch.addRow(batch.station(key.station()), key.timeMicros());
           cells.forEach(
               (column, value) -> {
-                if (value.equals(UndoOracle.MISSING)) {
+                if (value.equals(MISSING)) {
                   batch.missing(batch.column(column));
                 } else if (column.kind() == ValueKind.TEXT) {
                   batch.text(batch.column(column), value);
@@ -216,7 +224,7 @@ final class UndoWorld implements AutoCloseable {
     Map<Column, String> cells = new TreeMap<>();
     for (ColumnVector vector : rows.columns()) {
       if (vector.states()[row] == CellState.MISSING) {
-        cells.put(vector.column(), UndoOracle.MISSING);
+        cells.put(vector.column(), MISSING);
       } else if (vector.isPresent(row)) {
         cells.put(
             vector.column(),
@@ -231,5 +239,10 @@ final class UndoWorld implements AutoCloseable {
   @Override
   public void close() {
     world.close();
+  }
+
+  /** An oracle for the columns of this class. */
+  static UndoOracle<RowKey, Column> newOracle() {
+    return new UndoOracle<>(Set.of(FAHRENHEIT, CELSIUS), FLAGS);
   }
 }

@@ -33,6 +33,7 @@ import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
 import org.mesohub.node.StationCalls;
 import org.mesohub.node.UnionOracle;
+import org.mesohub.node.UnionOracleAdapter;
 import org.mesohub.proto.v1.BoundingBox;
 import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.DeleteRequest;
@@ -62,7 +63,7 @@ class FederationSimulationIT {
   private Random random;
   private List<String> names;
   private Federation federation;
-  private UnionOracle oracle;
+  private UnionOracleAdapter oracle;
   private boolean owned;
   private int selectionsPerCheck;
   private int serial;
@@ -92,7 +93,7 @@ class FederationSimulationIT {
     random = new Random(new SplittableRandom(seed).nextLong());
     names = List.of("a", "b", "c", "d", "e").subList(0, 2 + (int) (seed % 4));
     owned = random.nextBoolean();
-    oracle = new UnionOracle(owned ? Map.of(OWNED, OWNER) : Map.of());
+    oracle = new UnionOracleAdapter(owned ? Map.of(OWNED, OWNER) : Map.of());
     try (var clusters = new Federation(folder, names)) {
       federation = clusters;
       start(Topology.values()[(int) (seed / 4 % 4)]);
@@ -236,7 +237,7 @@ class FederationSimulationIT {
               "network: '%s' station: '%s' reason: 'test' %s"
                   .formatted(network, station, change(at, network, station)))
           .getEditsList()
-          .forEach(edit -> oracle.edits().add(at, edit));
+          .forEach(edit -> oracle.edit(at, edit));
     }
     federation.settle();
   }
