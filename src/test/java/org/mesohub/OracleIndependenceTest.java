@@ -6,6 +6,7 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.File;
 import java.io.IOException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,8 +65,11 @@ class OracleIndependenceTest {
   /** The imports count too, because the compiler inlines constants. */
   private static Set<String> forbiddenUses(String className) throws Exception {
     var used = new TreeSet<String>();
-    Class<?>[] nest = Class.forName(className).getNestMembers();
-    for (JavaClass member : new ClassFileImporter().importClasses(nest)) {
+    List<URL> nest =
+        Stream.of(Class.forName(className).getNestMembers())
+            .map(type -> type.getResource("/" + type.getName().replace('.', '/') + ".class"))
+            .toList();
+    for (JavaClass member : new ClassFileImporter().importUrls(nest)) {
       member.getDirectDependenciesFromSelf().stream()
           .map(dependency -> dependency.getTargetClass().getBaseComponentType().getName())
           .forEach(name -> used.add(name.replaceFirst("\\$.*", "")));

@@ -5,6 +5,7 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,7 +46,7 @@ public final class Startup {
    *
    * @param what completes "waiting for"
    */
-  public <T> Future<T> step(String what, Supplier<Future<T>> work) {
+  public <T extends @Nullable Object> Future<T> step(String what, Supplier<Future<T>> work) {
     long began = System.nanoTime();
     long timer =
         vertx.setPeriodic(
@@ -62,7 +63,8 @@ public final class Startup {
    * Runs idempotent work whose deadline cannot be suspended, and repeats it after each timeout
    * until the start ends. Any other failure is final.
    */
-  public <T> Future<T> retryTimeouts(Predicate<Throwable> isTimeout, Supplier<Future<T>> work) {
+  public <T extends @Nullable Object> Future<T> retryTimeouts(
+      Predicate<Throwable> isTimeout, Supplier<Future<T>> work) {
     return Futures.attempt(work)
         .recover(
             failure ->
