@@ -2,6 +2,7 @@
 
 import { stationLink } from "./alert-words.js";
 import { sentence } from "./ask.js";
+import { reserved } from "./late.js";
 import { UTC, localTime, namedZone } from "./time.js";
 import { note } from "./widgets.js";
 import { counted, h, number, unit } from "./words.js";
@@ -34,7 +35,7 @@ function outcome({ times = 0, firingStations, selectedStations = 0, testedStatio
 
 /** An element that follows the drafts given to `update`, one request at a time. Null is an incomplete draft. */
 export function replayView() {
-  const element = h("div", { className: "replay", role: "status" });
+  const element = reserved(6, h("div", { className: "replay", role: "status" }));
   let wanted = "";
   let timer = 0;
   let running = Promise.resolve();

@@ -4,6 +4,7 @@ import { alertDialog } from "./alert-form.js";
 import { conditionText, destinationText, placeText, stationLink } from "./alert-words.js";
 import { sentence } from "./ask.js";
 import { formDialog } from "./form.js";
+import { whileLate } from "./late.js";
 import { askOverview } from "./overview-request.js";
 import { may, signedIn } from "./session.js";
 import { stateBadge } from "./states.js";
@@ -39,7 +40,7 @@ async function edit(name) {
   try {
     const listing = await call("AlertService/List", {});
     const rule = listing.rules?.find((/** @type {Rule} */ one) => one.name === name && one.definition);
-    if ((name && !rule) || await alertDialog(listing, units, rule)) refresh();
+    if ((name && !rule) || await alertDialog(listing, units, rule)) whileLate(list, refresh());
   } catch (cause) {
     failure.textContent = sentence(/** @type {Error} */ (cause).message);
   }
@@ -48,7 +49,7 @@ async function edit(name) {
 /** @param {Rule} rule */
 async function remove(rule) {
   const fields = [h("p", {}, `${conditionText(rule)} ${placeText(rule)}: this will no longer be reported.`)];
-  if (await formDialog(`Remove ${rule.name}`, { fields, submit: "Remove", onSubmit: () => call("AlertService/Remove", { name: rule.name }) })) refresh();
+  if (await formDialog(`Remove ${rule.name}`, { fields, submit: "Remove", onSubmit: () => call("AlertService/Remove", { name: rule.name }) })) whileLate(list, refresh());
 }
 
 /** @type {(rule: Rule) => HTMLElement} */
@@ -112,7 +113,7 @@ export async function show(page, shown) {
   stationNames.clear();
   list.replaceChildren();
   page.replaceChildren(h("div", { className: "titled" }, h("h1", {}, "Alerts"), add), failure, list);
-  await refresh();
+  await whileLate(list, refresh());
 }
 
 export function hide() {

@@ -4,6 +4,7 @@ import { sentence } from "./ask.js";
 import { dismissDialog, flagDialog } from "./attention-forms.js";
 import { DORMANT_DAYS, attentionItems, keyOf, zoneOf } from "./attention-items.js";
 import { EQUIPMENT_CHECKS } from "./field.js";
+import { markArrived, markLate } from "./late.js";
 import { may, networks, partnerOf, signedIn } from "./session.js";
 import { STATES, stateBadge } from "./states.js";
 import { maintenanceDialog, retireDialog } from "./station-forms.js";
@@ -51,6 +52,7 @@ function actions(item) {
     try {
       if (!await dialog()) return;
       saved.textContent = `${row.name || row.station}: ${done}.`;
+      markLate(content);
       schedule(0);
     } catch (error) {
       failure.textContent = sentence(/** @type {Error} */ (error).message);
@@ -111,13 +113,17 @@ function schedule(delay) {
 
 async function refresh() {
   const { signal } = (requests = new AbortController());
-  const fail = (/** @type {string} */ message) => { failure.textContent = `${sentence(message)}${rendered && " The list may be outdated."}`; };
+  const fail = (/** @type {string} */ message) => {
+    failure.textContent = `${sentence(message)}${rendered && " The list may be outdated."}`;
+    markArrived(content);
+  };
   timer = window.setTimeout(() => fail("this node has not responded yet"), TIMEOUT_MS);
   try {
     const [result] = await Promise.all([attentionItems(view, signal), signedIn]);
     signal.throwIfAborted();
     failure.textContent = "";
     render(result);
+    markArrived(content);
     schedule(result.isChecking ? CHECKING_POLL_MS : POLL_MS);
   } catch (error) {
     if (signal.aborted) return;
@@ -138,7 +144,8 @@ export function show(page, shown) {
   if (!page.contains(content)) page.append(h("div", { className: "titled" }, h("h1", {}, "What needs attention"), field("Network ", network)), failure, content, saved);
   view = { network: shown.network, units: shown.units, limit: PAGE_ROWS };
   rendered = saved.textContent = "";
-  content.replaceChildren(h("p", { className: "empty" }, "Loading…"));
+  content.replaceChildren();
+  markLate(content);
   networks().catch(() => []).then(offerNetworks); // the list reports a node that does not respond
   isShown = true;
   schedule(0);

@@ -4,6 +4,7 @@ import { address } from "./begin.js";
 import { STATIONS_MAX, keysIn } from "./charts-address.js";
 import { colourAt, nameOf, swatch } from "./charts-lines.js";
 import { TOTALS, TOTAL_DAYS_MIN } from "./charts-totals.js";
+import { whileLate } from "./late.js";
 import { searchBox } from "./search.js";
 import { periodControls } from "./station-controls.js";
 import { isEnglish } from "./units.js";
@@ -32,6 +33,8 @@ function offer(select, options, value) {
 export function chartControls(go) {
   const keys = () => keysIn(/** @type {Record<string, string>} */ (address().shown).stations);
   let scale = "";
+  /** @type {string | undefined} The keys that have chips. */
+  let listed;
   const chips = h("span", { className: "chips" });
   const search = searchBox("chart-station", "Add a station…", ({ key }) => go({ stations: [...new Set([...keys(), key])].join() }));
   const nearby = h("button", { type: "button", hidden: true, onclick: () => go({ neighbours: NEIGHBOURS }) }, "Add neighbours");
@@ -42,11 +45,17 @@ export function chartControls(go) {
   const [sensorField, baseField] = [field("Sensor", sensors), field("Base", base)];
   sensorField.hidden = true;
   const period = periodControls(go);
-  const choices = h("div", { className: "choices", hidden: true }, field("Variable", variables), sensorField, baseField,
-    field("First day", period.from), field("Last day", period.to), period.ranges, period.zones);
+  const choices = h("div", { className: "choices", hidden: true }, field("Variable", variables), baseField,
+    field("First day", period.from), field("Last day", period.to), period.ranges, period.zones, sensorField);
 
   return {
     elements: [h("div", { className: "buttons" }, search, nearby, chips, full), choices],
+
+    /** @type {(state: Record<string, string>, loading: Promise<void>) => void} Shows at once what the address decides. */
+    prepare(state, loading) {
+      baseField.hidden = !TOTALS.get(state.variable)?.hasBase;
+      if (state.neighbours || keysIn(state.stations).join() !== listed) whileLate(chips, loading);
+    },
 
     /** @type {(stations: import("./search.js").Station[], omitted: string[]) => void} The keys that are not drawn can be removed too. */
     showStations(stations, omitted) {
@@ -55,6 +64,7 @@ export function chartControls(go) {
       const drawn = stations.map((station) => removable(nameOf(station, stations), station.key));
       drawn.forEach((button, i) => button.prepend(swatch(colourAt(i))));
       replaceContent(chips, [...drawn, ...omitted.map((key) => removable(key, key))]);
+      listed = [...stations.map(({ key }) => key), ...omitted].join();
       search.hidden = stations.length >= STATIONS_MAX;
       full.hidden = !search.hidden;
       nearby.hidden = search.hidden || !stations.length;
@@ -67,7 +77,6 @@ export function chartControls(go) {
       const total = TOTALS.get(state.variable);
       offer(variables, variableOptions(total ? ids : [...ids, state.variable]), state.variable);
       scale = isEnglish(units) ? "F" : "C";
-      baseField.hidden = !total?.hasBase;
       baseField.firstElementChild?.replaceChildren(`Base, °${scale}`);
       const isOffered = (/** @type {string} */ hours) => !total || Number(hours) >= TOTAL_DAYS_MIN * 24;
       period.update(context, state.from || !isOffered(state.hours) ? "" : state.hours, isOffered);

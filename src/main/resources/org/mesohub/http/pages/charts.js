@@ -9,6 +9,7 @@ import { neighbours } from "./charts-neighbours.js";
 import { rainView } from "./charts-rain.js";
 import { TOTALS, seasonRange, totalsView } from "./charts-totals.js";
 import { listEdits } from "./edits.js";
+import { whileLate } from "./late.js";
 import { formatTarget, parseTarget } from "./marks.js";
 import { dragHint } from "./meteogram.js";
 import { PeriodEditor } from "./period-form.js";
@@ -140,7 +141,12 @@ async function update(shown, signal) {
 }
 
 /** @param {State} shown */
-async function load(shown) {
+function load(shown) {
+  controls.prepare(shown, whileLate(content, draw(shown)));
+}
+
+/** @param {State} shown */
+async function draw(shown) {
   current = shown;
   pending.abort();
   const { signal } = (pending = new AbortController());

@@ -3,6 +3,7 @@
 import { ask, askPartial, showPartial } from "./ask.js";
 import { LiveView } from "./cluster-live.js";
 import { mapOfDay } from "./day-link.js";
+import { markArrived, markLate } from "./late.js";
 import { signedIn } from "./session.js";
 import { errorMessage, replaceContent } from "./widgets.js";
 import { bytes, count, counted, h, span, utc } from "./words.js";
@@ -23,9 +24,10 @@ export function hideCluster() {
 export async function showCluster(page) {
   if (visit) return;
   const mine = (visit = Symbol());
-  const parts = Object.fromEntries(["notice", "summary", "damage", "live", "members", "peers", "days", "networks", "stations", "rejects"].map((name) => [name, h("section", { id: `part-${name}` })]));
-  parts.stations.append(h("h2", {}, "Stations"), h("p", {}, "The ", h("a", { href: "#/stations" }, "Stations page"), " shows which stations are late, silent or suspect."));
+  const parts = Object.fromEntries(["notice", "summary", "stations", "damage", "live", "members", "peers", "days", "networks", "rejects"].map((name) => [name, h("section", { id: `part-${name}` })]));
+  parts.stations.append(h("p", {}, "The ", h("a", { href: "#/stations" }, "Stations page"), " shows which stations are late, silent or suspect."));
   page.replaceChildren(...Object.values(parts));
+  markLate(parts.summary);
   const live = new LiveView();
   let state, leader;
   const leads = () => !state.members || state.leader === state.node;
@@ -48,6 +50,7 @@ export async function showCluster(page) {
     live.showState(state);
     if (leads()) live.showRequests((leader = state));
     update(parts.summary, summary(state, await isLimited()));
+    markArrived(parts.summary);
     update(parts.damage, damage(state.damage));
     update(parts.members, members(state));
     update(parts.peers, peers(leader?.node === state.leader ? leader : state));
@@ -56,6 +59,7 @@ export async function showCluster(page) {
     live.markStale();
     const others = (state?.members ?? []).filter((member) => member.id !== state.node).map((member) => member.address);
     update(parts.notice, [errorMessage(others.length ? `${failure.message} Other members: ${others.join(", ")}.` : failure)]);
+    markArrived(parts.summary);
   });
   poll(async () => {
     if (state?.requests && !leads()) live.showRequests((leader = await ask("pages/leader")));

@@ -2,6 +2,7 @@
 
 import { refusal, unreachable, url } from "./ask.js";
 import { address } from "./begin.js";
+import { reserved } from "./late.js";
 import { DAY, localTime, parseTime } from "./time.js";
 import { displayUnits } from "./units.js";
 import { errorMessage, figures, quantity } from "./widgets.js";
@@ -61,7 +62,7 @@ async function report(info, commit, zone) {
  */
 export function firstReport(info, zone) {
   const waiting = h("p", {}, h("b", {}, "Waiting for the first report…"), " If none arrives within five minutes, check the settings and the firewall.");
-  const element = h("div", { role: "status" }, waiting);
+  const element = reserved(6, h("div", { role: "status" }, waiting));
   async function poll() {
     if (!element.isConnected) return;
     try {

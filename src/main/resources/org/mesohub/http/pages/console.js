@@ -3,6 +3,7 @@
 import { firstReport, lastCommit, timeText } from "./console-report.js";
 import { DEVICES, OPEN_A_PORT, settings, targetOf } from "./console-settings.js";
 import { formDialog } from "./form.js";
+import { whileLate } from "./late.js";
 import { errorMessage, note } from "./widgets.js";
 import { h } from "./words.js";
 import { call } from "./write.js";
@@ -14,11 +15,9 @@ const NO_PORT = `Consoles need an address without encryption, and this page has 
 /** @type {(text?: string) => HTMLElement | string} */
 const warning = (text) => (text ? h("p", { className: "warning" }, text) : "");
 
-/** @type {(info: ConsoleInfo, zone: import("./time.js").Zone, onRevoked: () => void) => HTMLElement} */
-function keyEntry(info, zone, onRevoked) {
-  const last = h("p");
-  lastCommit(info).then((commit) => last.append(commit ? `Last report ${timeText(Number(commit.timeUs) / 1e6, zone)}` : "No recent report found"),
-    (failure) => last.replaceWith(errorMessage(failure)));
+/** @type {(info: ConsoleInfo, zone: import("./time.js").Zone, onRevoked: () => void) => Promise<HTMLElement>} */
+async function keyEntry(info, zone, onRevoked) {
+  const last = await lastCommit(info).then((commit) => h("p", {}, commit ? `Last report ${timeText(Number(commit.timeUs) / 1e6, zone)}` : "No recent report found"), errorMessage);
   const revoke = () => formDialog(`Revoke the key of console ${info.id}`, {
     fields: [h("p", {}, "The console with this key can then no longer send. Its past reports stay.")],
     submit: "Revoke key",
@@ -35,7 +34,7 @@ function keyEntry(info, zone, onRevoked) {
  */
 export async function consoleDialog(key, { stations: [{ network, id }], zone }) {
   const station = { network, station: id };
-  const existing = h("div", {}, note("Loading this station's keys…"));
+  const existing = h("div");
   let revoked = false;
 
   async function list() {
@@ -44,10 +43,10 @@ export async function consoleDialog(key, { stations: [{ network, id }], zone }) 
       const target = targetOf(ports);
       /** @type {{consoles?: ConsoleInfo[]}} */
       const { consoles = [] } = await call("ConsoleService/List", station);
-      const entries = consoles.map((info) => keyEntry(info, zone, () => {
+      const entries = await Promise.all(consoles.map((info) => keyEntry(info, zone, () => {
         revoked = true;
-        list();
-      }));
+        whileLate(existing, list());
+      })));
       existing.replaceChildren(warning(target ? target.warning : NO_PORT), entries.length ? h("ul", { className: "entries" }, entries) : "",
         note(entries.length ? "The reports of all these consoles go to this one station." : "No key is stored for this station.",
           ports.listener && "Keys in the server's configuration file are not listed."));
@@ -56,7 +55,7 @@ export async function consoleDialog(key, { stations: [{ network, id }], zone }) 
     }
   }
 
-  list();
+  whileLate(existing, list());
   const created = await formDialog(`Connect a console to ${key}`, {
     fields: [{ name: "device", label: "Console", options: Object.entries(DEVICES).map(([id, { name }]) => [id, name]) }, existing],
     submit: "Create key",

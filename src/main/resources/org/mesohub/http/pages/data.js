@@ -3,7 +3,8 @@
 import { ask, fetched, showPartial } from "./ask.js";
 import { setClock } from "./clock.js";
 import { downloadForm } from "./download.js";
-import { emptyState, errorMessage } from "./widgets.js";
+import { whileLate } from "./late.js";
+import { errorMessage } from "./widgets.js";
 import { h } from "./words.js";
 import { workbookForm } from "./workbook.js";
 
@@ -14,9 +15,9 @@ export function showData(page, units) {
   const params = new URLSearchParams(location.hash.split("?")[1]);
   if (!params.has("units")) params.set("units", units);
   const reference = h("div");
-  const workbook = h("div", {}, emptyState("Loading networks…"));
+  const workbook = h("div");
   const networks = listNetworks();
-  networks.then((ids) => workbookForm(ids, params), errorMessage).then((content) => workbook.replaceChildren(content));
+  whileLate(workbook, networks.then((ids) => workbookForm(ids, params), errorMessage).then((content) => workbook.replaceChildren(content)));
   page.replaceChildren(
     h("section", {}, h("h1", {}, "Download data"), h("h2", {}, "Workbook to hand out"), workbook),
     downloadForm(params, networks.catch(() => [])),

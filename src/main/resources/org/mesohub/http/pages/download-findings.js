@@ -2,6 +2,7 @@
 
 import { ask } from "./ask.js";
 import { selectionParams } from "./download-url.js";
+import { whileLate } from "./late.js";
 import { everyday } from "./messages.js";
 import { isPrecipitation, records } from "./statistics.js";
 import { DAY, HOUR, UTC, addDays, iso, startOfDay, stationZone } from "./time.js";
@@ -58,9 +59,9 @@ export function findingsNotice() {
     }
     const wanted = new Set(variables.map(instrument));
     const status = h("div", { id: "download-findings", role: "status" }, note("Checking for faulty values…"));
-    last.events.then(
+    whileLate(status, last.events.then(
       (events) => status.replaceChildren(...warning(events.filter((one) => one.variables.split(/[ ,]/).some((id) => wanted.has(instrument(id)))))),
-      (failure) => status.replaceChildren(note("The values could not be checked, so the file may include faulty ones.", everyday(failure.message))));
+      (failure) => status.replaceChildren(note("The values could not be checked, so the file may include faulty ones.", everyday(failure.message)))));
     return status;
   };
 }

@@ -3,6 +3,7 @@
 import { askPartial } from "./ask.js";
 import { selectionParams, statisticsUrl, tableUrl } from "./download-url.js";
 import { findingsNotice } from "./download-findings.js";
+import { markArrived, markLate } from "./late.js";
 import { lookUp, searchBox } from "./search.js";
 import { codeBlock, downloadLink, snippets } from "./snippets.js";
 import { dailyExtremes, isPrecipitation, isSeriesOf, longInterval, records } from "./statistics.js";
@@ -100,7 +101,6 @@ function result({ stations, variables, namesakes }, chosen, options, findings) {
     downloadLink(`Download ${format}`, address, `mesohub.${format}`),
     h("details", {}, h("summary", {}, "Code for programmers"),
       Object.entries({ URL: address, pandas, R }).flatMap(([name, text]) => [h("h3", {}, name), codeBlock(text)])),
-    // The findings arrive later, and would move any control below them during a click.
     findings(stations, wanted.map(({ id }) => id), options),
     ...outside.map(({ key }) => errorMessage(`The record of ${key} is outside these dates.`)),
     ...(every ? [] : namesakes.map((key) => errorMessage(`The file also contains ${key}, which shares an id with a chosen station.`))),
@@ -163,6 +163,7 @@ export function downloadForm(params, networks) {
     if (keys.length) network.value = "";
     chips.replaceChildren(...keys.map((key) => chip(key, () => setStations(keys.filter((other) => other !== key)))));
     output.replaceChildren(emptyState("Loading variables…"));
+    markLate(boxes);
     form.onchange = null; // the selection is out of date
     try {
       const described = await describe(wanted, network.value);
@@ -175,6 +176,7 @@ export function downloadForm(params, networks) {
     } catch (failure) {
       if (keys === wanted) output.replaceChildren(errorMessage(failure));
     }
+    if (keys === wanted) markArrived(boxes);
   }
 
   const form = h("form", { className: "card", onsubmit: (/** @type {Event} */ event) => event.preventDefault() },

@@ -141,7 +141,8 @@ export function form({ fields, submit, check, onSubmit, actions = {}, onChange, 
     onCancel && h("button", { type: "button", onclick: onCancel }, "Cancel"));
   /** @type {HTMLFormElement} */
   const element = h("form", { className: "form", noValidate: true, autocomplete: "off", oninput: update },
-    parts.map((part) => (part instanceof HTMLElement ? part : part.element)), h("footer", {}, error, status, buttons));
+    h("div", { className: "form-fields" }, parts.map((part) => (part instanceof HTMLElement ? part : part.element))),
+    h("footer", {}, buttons, error, status));
   element.onsubmit = (event) => {
     event.preventDefault();
     run(save);
@@ -169,7 +170,7 @@ export function formDialog(title, spec) {
       submitted = true;
       if (result instanceof HTMLElement) {
         const done = h("button", { type: "button", className: "primary", onclick: close }, "Done");
-        body.replaceWith(h("div", { className: "form" }, result, h("footer", {}, done)));
+        body.replaceWith(h("div", { className: "form" }, h("div", { className: "form-fields" }, result), h("footer", {}, done)));
         done.focus();
       } else close();
     },

@@ -1,6 +1,7 @@
 /** The header: the links that the user may follow, who is signed in, and the menu of narrow screens. */
 
 import { checkToken, logIn } from "./ask.js";
+import { markArrived } from "./late.js";
 import { may, signedIn } from "./session.js";
 import { signOut, takeNotice, uploadToken } from "./token.js";
 import { h } from "./words.js";
@@ -8,7 +9,7 @@ import { h } from "./words.js";
 /** How often a page that makes no other request looks for a revocation. */
 const CHECK_MS = 60_000;
 
-const [header, menu, user] = ["body > header", "#menu", "#user"].map((selector) => /** @type {HTMLElement} */ (document.querySelector(selector)));
+const [header, menu, user, rights] = ["body > header", "#menu", "#user", "#rights"].map((selector) => /** @type {HTMLElement} */ (document.querySelector(selector)));
 
 /** @type {(link: Element) => boolean} A link with data-right="put curate" needs one of these rights. */
 const isAllowed = (link) => String(link.getAttribute("data-right")).split(" ").some((right) => may(right));
@@ -34,7 +35,7 @@ signedIn.then(({ principal, networks }) => {
   const isVisitor = !principal && networks.length > 0; // of single public networks, which disclose neither alerts nor the cluster
   for (const link of header.querySelectorAll('[href="#/attention"], [href="#/alerts"], [href="#/cluster"]')) link.toggleAttribute("hidden", isVisitor);
   for (const link of header.querySelectorAll("[data-right]")) link.toggleAttribute("hidden", !isAllowed(link));
-  header.classList.add("ready");
+  markArrived(rights);
   if (principal) {
     user.append(h("b", { title: `Signed in as ${principal}` }, principal), h("button", { type: "button", onclick: () => signOut() }, "Sign out"));
     setInterval(checkToken, CHECK_MS);

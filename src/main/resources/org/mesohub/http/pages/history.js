@@ -1,6 +1,7 @@
 /** The History page: past uploads, deletions and edits, newest first, each with Undo. */
 
 import { MICROS, messages, periodOf } from "./edits.js";
+import { whileLate } from "./late.js";
 import { may, signedIn } from "./session.js";
 import { summary } from "./station-history.js";
 import { UTC, localTime, namedZone, periodText } from "./time.js";
@@ -23,7 +24,7 @@ const TITLES = {
 };
 
 const zone = namedZone(Intl.DateTimeFormat().resolvedOptions().timeZone) ?? UTC;
-const withFeeds = h("input", { type: "checkbox", onchange: () => load() });
+const withFeeds = h("input", { type: "checkbox", onchange: () => whileLate(list, load()) });
 const list = h("ol", { className: "entries" });
 const end = h("div", { role: "status" });
 
@@ -95,7 +96,7 @@ function entry(change) {
     try {
       const outcome = await undoDialog(`${subject(change)}, ${origin(change)}`, { commit, putId });
       outcomes.set(id, outcome);
-      if (outcome) await load({ downTo: Number(commit) });
+      if (outcome) await whileLate(list, load({ downTo: Number(commit) }));
     } catch (failure) {
       status.replaceChildren(errorMessage(failure));
     }

@@ -2,6 +2,7 @@
 
 import { askPartial, sentence, url } from "./ask.js";
 import { firstSteps } from "./first-steps.js";
+import { markArrived, markLate, whileLate } from "./late.js";
 import { addStationDialog, timeZoneDialog } from "./network-forms.js";
 import { askOverview } from "./overview-request.js";
 import { COLUMNS, StationTable } from "./overview-table.js";
@@ -42,7 +43,7 @@ const networks = new Set();
 let descriptions = new Map();
 
 const table = new StationTable((column) => go({ sort: (view.sort || "state") === column ? `-${column}` : column }));
-/** These have a button only while a station is in them. */
+/** These get a button once a station is in them. */
 const RARE_STATES = ["maintenance", "unavailable"];
 const chips = ["", ...Object.keys(STATES)].map((state) => h("button", { type: "button", value: state, hidden: RARE_STATES.includes(state), title: state ? `A station that ${STATES[state].meaning}` : null, onclick: () => go({ state: view.state === state ? "" : state }) },
   h("b", {}, "–"), state ? stateBadge(state) : h("span", {}, "All")));
@@ -56,17 +57,18 @@ const updated = h("small");
 const failure = h("p", { id: "stations-failure", role: "alert" });
 const noticeText = h("span", { role: "status" });
 const setZone = h("button", { type: "button", onclick: () => openDialog(timeZoneDialog) }, "Set time zone");
-const notices = h("p", { id: "stations-notices", hidden: true }, noticeText, setZone);
+const notices = h("p", { id: "stations-notices", hidden: true }, noticeText);
 const add = h("button", { type: "button", className: "primary", hidden: true, onclick: () => openDialog(addStationDialog) }, "Add station");
 const toHistory = h("a", { href: "#/history", hidden: true }, "History");
 const dialogFailure = h("div");
-const heading = h("div", { className: "titled" }, h("h1", {}, "Stations ", updated), toHistory, add);
+const pageTitle = h("h1", {}, "Stations ", updated);
+const heading = h("div", { className: "titled" }, pageTitle, toHistory, add);
 const retired = retiredList();
 const empty = h("div", { className: "empty", hidden: true });
 const range = h("span", { role: "status" });
 const [previous, next] = [-1, 1].map((step) => h("button", { type: "button", onclick: () => turn(step) }, step < 0 ? "Previous" : "Next"));
 const results = h("div", { id: "stations-results", hidden: true }, h("div", { className: "card" }, table.element), h("div", { className: "pager" }, range, previous, next));
-const filters = h("div", { className: "filters" }, search, network, order, csv);
+const filters = h("div", { className: "filters" }, search, network, order, setZone, csv);
 const controls = h("div", {}, h("div", { id: "stations-states", role: "group", "aria-label": "State" }, chips), filters, about);
 
 /**
@@ -93,6 +95,7 @@ async function openDialog(dialog) {
   dialogFailure.replaceChildren();
   await dialog(view.network).catch((error) => dialogFailure.append(errorMessage(error)));
   hasDialog = false;
+  markLate(csv);
   schedule(0);
 }
 
@@ -111,6 +114,7 @@ function showView(delay = 0) {
   network.value = view.network;
   describeNetwork();
   csv.replaceChildren(downloadLink("Download CSV", url("overview.csv", { ...view, offset: "", units, scope: "all" }).href, "overview.csv"));
+  markLate(csv);
   schedule(delay);
 }
 
@@ -157,6 +161,11 @@ function schedule(delay) {
   if (isShown && !document.hidden) timer = window.setTimeout(refresh, delay);
 }
 
+function arrived() {
+  markArrived(updated);
+  markArrived(csv);
+}
+
 async function refresh() {
   const { signal } = (requests = new AbortController());
   const asked = JSON.stringify([view, units]);
@@ -164,6 +173,7 @@ async function refresh() {
   const fail = (message) => {
     if (rendered.view !== asked) results.hidden = empty.hidden = true;
     setText(failure, `${message}${results.hidden ? "" : ` The table shows the state of ${rendered.time}.`}`);
+    arrived();
   };
   timer = window.setTimeout(() => fail("This node has not responded yet."), TIMEOUT_MS);
   try {
@@ -176,6 +186,7 @@ async function refresh() {
     }
     rendered = { view: asked, time: `${overview.time.slice(0, 19).replace("T", " ")} UTC` };
     render(overview);
+    arrived();
     schedule(overview.unchecked ? UNCHECKED_POLL_MS : POLL_MS);
   } catch (error) {
     if (signal.aborted) return;
@@ -193,14 +204,14 @@ function render({ cluster, total, counts, notices: sentences, units: codes, stat
   setText(noticeText, sentences.map((text) => sentence(text.replace(ZONE_ADVICE, ""))).join(" "));
   notices.hidden = !sentences.length;
   // The notice counts only stations with reports of today.
-  const zoneHome = sentences.some((text) => ZONE_ADVICE.test(text)) ? notices : filters;
-  if (setZone.parentNode !== zoneHome) zoneHome.append(setZone);
-  setZone.hidden = !may("curate", view.network) || !(zoneHome === notices || stations.some((row) => row.zone === "UTC" && may("curate", row.network)));
+  const lacksZone = sentences.some((text) => ZONE_ADVICE.test(text));
+  if (lacksZone !== notices.contains(setZone)) (lacksZone ? noticeText : order).after(setZone);
+  setZone.hidden = !may("curate", view.network) || !(lacksZone || stations.some((row) => row.zone === "UTC" && may("curate", row.network)));
   retired.update(view, all);
   setText(updated, `as of ${rendered.time}`);
   for (const chip of chips) {
     setText(chip.firstChild, count(chip.value ? counts[chip.value] ?? 0 : all));
-    chip.hidden = RARE_STATES.includes(chip.value) && !counts[chip.value] && view.state !== chip.value;
+    chip.hidden &&= !counts[chip.value] && view.state !== chip.value;
   }
   offerNetworks(stations.map((row) => row.network));
   table.update(stations.map((row) => ({ ...row, peer: row.cluster === cluster ? "" : row.cluster })), codes, view.sort || "state");
@@ -214,7 +225,8 @@ function render({ cluster, total, counts, notices: sentences, units: codes, stat
   empty.hidden = total > 0;
   /** @param {HTMLElement} advice */
   const advise = (advice) => { if (empty.textContent !== advice.textContent) empty.replaceChildren(advice); };
-  if (isEmptyNode) firstSteps().then(advise);
+  if (isEmptyNode && !empty.firstChild) whileLate(empty, firstSteps().then(advise));
+  else if (isEmptyNode) firstSteps().then(advise);
   else advise(h("p", {}, "No station matches. ", h("a", { href: "#/stations" }, "Show all stations")));
 }
 
@@ -225,8 +237,11 @@ function render({ cluster, total, counts, notices: sentences, units: codes, stat
 export function show(page, shown) {
   document.title = "Stations · Mesohub";
   if (!page.contains(results)) page.append(heading, dialogFailure, controls, failure, notices, results, empty, retired.element);
-  if (!isShown) listNetworks().then(offerNetworks, () => {}); // else those of the rows seen so far are offered
-  if (!isShown) loadDescriptions().catch(() => {}); // the table reports a node that does not respond
+  if (!isShown) {
+    markLate(updated);
+    // After a failure, the networks of the rows are offered, and the table reports a node that does not respond.
+    whileLate(pageTitle, Promise.allSettled([listNetworks().then(offerNetworks), loadDescriptions(), signedIn]));
+  }
   isShown = true;
   const { state = "", search: text = "", network: id = "", sort = "", offset = "" } = shown;
   view = { state, search: text, network: id, sort, offset };

@@ -2,6 +2,7 @@
 
 import { fetched, showPartial } from "./ask.js";
 import { now, setClock } from "./clock.js";
+import { whileLate } from "./late.js";
 import { firstAdministrator, giveAccess, publish, revoke, roleOf } from "./people-access.js";
 import { acceptInvitation, changeSharing, grantsText, inviteNode, invitePartner, removePartner } from "./people-partners.js";
 import { may, partnerOf, refreshSession } from "./session.js";
@@ -107,16 +108,16 @@ async function sections() {
   ];
 }
 
-async function load() {
+function load() {
   const turn = ++loads;
-  const loaded = await sections().catch((failure) => [errorMessage(failure), h("button", { type: "button", onclick: load }, "Try again")]);
-  if (turn === loads) replaceContent(content, loaded);
+  const loading = sections().catch((failure) => [errorMessage(failure), h("button", { type: "button", onclick: load }, "Try again")]);
+  whileLate(content, loading.then((loaded) => turn === loads && replaceContent(content, loaded)));
 }
 
 /** @param {HTMLElement} page */
 export function show(page) {
   document.title = "People · Mesohub";
-  content.replaceChildren(note("Loading…"));
+  content.replaceChildren();
   page.replaceChildren(h("div", { className: "titled" }, h("h1", {}, "People")), content);
   load();
 }

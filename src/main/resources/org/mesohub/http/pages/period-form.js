@@ -1,6 +1,7 @@
 /** The form under a chart that zooms to a selected period, flags it or adjusts it. */
 
 import { MICROS } from "./edits.js";
+import { reserved } from "./late.js";
 import { covers, formatTarget, isGauge } from "./marks.js";
 import { PRECIPITATION, columnLabel, storedValues } from "./series.js";
 import { may } from "./session.js";
@@ -110,7 +111,7 @@ export function periodForm(selection, context, onClose) {
   const nameOf = (/** @type {Measurand} */ { station, label }) => (context.stations.length > 1 ? `${station.key} ${label}` : label);
   const names = measurands.map((one) => `${nameOf(one)}${one.hidden ? " (not drawn)" : ""}`);
   const variable = h("select", { name: "variable", onchange: () => recount() }, optionList(Object.fromEntries(names.entries())));
-  const extent = h("p", { className: "extent", role: "status" });
+  const extent = reserved(2, h("p", { className: "extent", role: "status" }));
   const grade = h("select", { name: "grade" }, optionList(GRADES));
   const everything = h("input", { name: "all", type: "checkbox", onchange: () => recount() });
   const operation = h("select", { name: "operation" });

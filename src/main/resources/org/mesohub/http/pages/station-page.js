@@ -123,11 +123,9 @@ function layOut(element, key) {
     if (context) actions.update(context);
     onMap.hidden = station?.latitude == null;
     if (station) onMap.href = stationAddress("map", { ...state, station: station.key });
-    for (const { element: section, update } of cards) {
-      section.hidden = !context || (section.id === "reports" && station.first === null);
-      if (context) update(context);
-    }
-  });
+    for (const { element: section } of cards) section.hidden = !context || (section.id === "reports" && station.first === null);
+    return Promise.all(context ? cards.map(({ update }) => update(context)) : []);
+  }, actions.element);
   view.body.classList.add("card");
   element.replaceChildren(h("header", {}, heading, subtitle, onMap), actions.element, view.body, ...cards.map((one) => one.element));
   element.scrollTop = 0;

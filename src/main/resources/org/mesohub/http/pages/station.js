@@ -4,6 +4,7 @@ import { Refused, askPartial, logIn, showPartial } from "./ask.js";
 import { availability } from "./availability.js";
 import { climate } from "./climate.js";
 import { listEdits, networkOf } from "./edits.js";
+import { whileLate } from "./late.js";
 import { aggregation } from "./meteogram.js";
 import { PeriodEditor } from "./period-form.js";
 import { precipitation } from "./precipitation.js";
@@ -81,9 +82,10 @@ function rangeOf({ wholeRecord, daysMin }, state, stations, zone) {
 /**
  * @param {"station" | "station-page"} id of the element that holds the body
  * @param {Navigate} go
- * @param {(context: Context | null, mayExist?: boolean) => void} onUpdate receives null if there is no such station, or none for this reader
+ * @param {(context: Context | null, mayExist?: boolean) => Promise<unknown>} onUpdate receives null if there is no such station, or none for this reader
+ * @param {HTMLElement} [above] what `onUpdate` fills above the body
  */
-export function stationView(id, go, onUpdate) {
+export function stationView(id, go, onUpdate, above) {
   const summary = h("div", { className: "summary" });
   const site = h("div", { className: "site" });
   const controls = stationControls(VIEWS.map((view) => [view.id, view.label]), go);
@@ -93,6 +95,7 @@ export function stationView(id, go, onUpdate) {
   /** @type {Record<string, string>} */
   let state = {};
   let [requested, rendered, loading] = ["", "", false];
+  let isOutdated = true; // whether the summary is missing, or an edit has changed it
   let denied = false; // the node audits each refusal, so it is not polled
   let pending = new AbortController();
   /** @type {((health: import("./station-summary.js").Health | null) => void) | undefined} */
@@ -104,7 +107,7 @@ export function stationView(id, go, onUpdate) {
     /** @type {(stations: Station[]) => Context} */
     const contextOf = (stations) => {
       const zone = chosenZone(state.zone, sitedAt(stations[0], rangeOf(view, state, stations, stationZone(stations[0])).to));
-      return { state, stations, zone, range: rangeOf(view, state, stations, zone), units: state.units, peers: [], signal, go, edits: [], reload: load };
+      return { state, stations, zone, range: rangeOf(view, state, stations, zone), units: state.units, peers: [], signal, go, edits: [], reload };
     };
     const hasReports = async (/** @type {Station} */ station) => {
       const context = contextOf([station]);
@@ -118,8 +121,11 @@ export function stationView(id, go, onUpdate) {
     return { context, view };
   }
 
-  /** @param {AbortSignal} signal */
-  async function update(signal) {
+  /**
+   * Shows all but the content.
+   * @param {AbortSignal} signal
+   */
+  async function updateSummary(signal) {
     const { context, view } = await resolve(signal);
     const { stations, zone, units } = context;
     const [station] = stations;
@@ -137,14 +143,19 @@ export function stationView(id, go, onUpdate) {
       statusLine(station, row, zone), findings(row), "failure" in latest ? errorMessage(latest.failure) : latestValues(latest, row, zone), zoneNote(station, row, context));
     showSummary(health);
     site.replaceChildren(metadata(station, context));
-    onUpdate(context);
+    const completed = onUpdate(context).then(() => { isOutdated &&= signal.aborted; });
+    return { context, view, completed, version: JSON.stringify([requested, context.range, stations, edits, latest.columns]) };
+  }
 
-    // A refresh leaves the content alone, with its scroll positions, unless the data changed and no period is being selected.
-    const version = JSON.stringify([requested, context.range, stations, edits, latest.columns]);
+  /**
+   * A refresh leaves the content alone, with its scroll positions, unless the data changed and no period is being selected.
+   * @param {{context: Context, view: View, version: string}} summarized
+   */
+  async function updateContent({ context, view, version }) {
     const isInUse = () => !body.ariaBusy && content.querySelector(".selection:not([hidden]), form");
     if (version === rendered || isInUse()) return;
     const elements = await view.render(context);
-    signal.throwIfAborted();
+    context.signal.throwIfAborted();
     if (isInUse()) return;
     content.style.minHeight = `${content.offsetHeight}px`; // charts get their height later
     const { scrollTop } = body;
@@ -179,14 +190,24 @@ export function stationView(id, go, onUpdate) {
     pending.abort();
     const { signal } = (pending = new AbortController());
     [loading, denied] = [true, false];
+    const summarized = updateSummary(signal);
+    const completed = summarized.then((result) => result.completed);
+    if (isOutdated) whileLate(above ?? summary, completed);
     try {
-      await update(signal);
+      await Promise.all([summarized.then(updateContent), completed]);
     } catch (failure) {
       if (signal.aborted) return;
+      isOutdated = false;
       fail(failure);
     }
+    if (signal.aborted) return;
     loading = false;
     body.ariaBusy = null;
+  }
+
+  function reload() {
+    isOutdated = true;
+    whileLate(content, load());
   }
 
   return {
@@ -200,12 +221,13 @@ export function stationView(id, go, onUpdate) {
     show(shown, refresh) {
       const wanted = JSON.stringify([...PARAMETERS, "units"].map((name) => shown[name]));
       if (wanted === requested && (!refresh || loading || denied)) return;
-      if (wanted !== requested) {
+      const isNew = wanted !== requested;
+      [state, requested] = [shown, wanted];
+      if (isNew) {
         body.ariaBusy = "true";
         editor.close();
-      }
-      [state, requested] = [shown, wanted];
-      load();
+        whileLate(content, load());
+      } else load();
     },
   };
 }
@@ -226,12 +248,14 @@ export function showStation(element, state, go, refresh) {
     panel?.view.stop();
     const subtitle = h("p");
     const credit = h("p", { className: "credit" });
-    const link = h("a", { className: "to-page" }, "Station page");
-    const view = stationView("station", go, (context) => {
+    const link = h("a", { className: "to-page", hidden: true }, "Station page");
+    const view = stationView("station", go, async (context) => {
       const [station] = context?.stations ?? [];
       subtitle.textContent = station ? [station.name, station.networkName || `Network ${station.network}`].filter(Boolean).join(", ") : "";
-      if (station) networkOf(station).then(({ institution, licence }) => { credit.textContent = [institution, licence].filter(Boolean).join(" · "); });
       link.hidden = !context;
+      if (!station) return;
+      const { institution, licence } = await networkOf(station);
+      credit.textContent = [institution, licence].filter(Boolean).join(" · ");
     });
     const close = h("button", { className: "close", type: "button", ariaLabel: "Close", onclick: () => go({ station: "" }) }, "×");
     view.body.querySelector(".site").after(credit);

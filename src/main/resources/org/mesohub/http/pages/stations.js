@@ -4,6 +4,7 @@ import { askPartial, showPartial } from "./ask.js";
 import { TODAY, TOTAL_DAYS, USUAL, address, isTotal } from "./begin.js";
 import { now } from "./clock.js";
 import { inNetwork, loadField, stationKey, withOverview } from "./field.js";
+import { whileLate } from "./late.js";
 import { hint, legend } from "./legend.js";
 import { StationMap } from "./map.js";
 import { Markers } from "./markers.js";
@@ -73,7 +74,7 @@ export function showMap(shown) {
   if (view) fitted = true;
   else if (!field || before.view || before.network !== state.network || (!state.time && (before.time || before.variable !== state.variable))) fitted = false;
   document.body.classList.toggle("open", Boolean(state.station));
-  if (!field || ["variable", "network", "time", "units"].some((name) => before[name] !== state[name])) load(false);
+  if (!field || ["variable", "network", "time", "units"].some((name) => before[name] !== state[name])) whileLate($("legend"), load(false));
   else {
     fit(field);
     mark(field);

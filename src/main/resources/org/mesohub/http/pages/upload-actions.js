@@ -1,6 +1,7 @@
 /** The bar with the progress of an upload, and its buttons Store and Replace. */
 
 import { Refused, sentence } from "./ask.js";
+import { markArrived, markLate } from "./late.js";
 import { mayUndo, revert } from "./undo.js";
 import { otherReading, replaceDialog } from "./upload-replace.js";
 import { send } from "./upload-request.js";
@@ -43,7 +44,7 @@ export class Actions {
   retry = h("button", { type: "button", id: "upload-retry", hidden: true, onclick: () => this.subject.preview() }, "Try again");
   replace = this.button("Replace…", { hidden: true }, (ready) => this.confirmReplacement(ready));
   store = this.button("Store", { id: "upload-store", className: "primary" }, (ready) => this.send(ready));
-  element = h("div", { className: "card actions" }, this.status, this.progress, this.cancel, this.retry, this.replace, this.store);
+  element = h("div", { className: "card actions floating" }, this.status, this.progress, this.cancel, this.retry, this.replace, this.store);
 
   /** @param {Subject} subject */
   constructor(subject) {
@@ -111,6 +112,7 @@ export class Actions {
     this.retry.hidden = true;
     this.progress.hidden = this.cancel.hidden = false;
     this.subject.result.ariaBusy = "true";
+    markLate(this.subject.result);
     /** @param {number} share */
     const onProgress = (share) => (share < 1 ? this.progress.setAttribute("value", share) : this.progress.removeAttribute("value"));
     try {
@@ -121,6 +123,7 @@ export class Actions {
     if (requests !== this.requests) return;
     this.progress.hidden = this.cancel.hidden = true;
     this.subject.result.ariaBusy = null;
+    markArrived(this.subject.result);
   }
 
   /** @param {Ready} ready */

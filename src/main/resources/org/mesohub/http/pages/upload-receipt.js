@@ -1,5 +1,6 @@
 /** The receipt of a stored file: its stations, what they lack, and Undo. */
 
+import { whileLate } from "./late.js";
 import { may } from "./session.js";
 import { mayUndo, undoDialog } from "./undo.js";
 import { storeDetails } from "./upload-names.js";
@@ -55,8 +56,8 @@ export function receipt(name, report, previewed, zoning, nextTime) {
     lacking.append(h("p", {}, "The stations' names and time zone may not be stored. Upload the file again to add the names."), errorMessage(failure));
     return [];
   });
-  namePuts.then(() => omissions(previewed, zoning.zone))
-    .then((lines) => lacking.append(...lines), () => lacking.append("The stations' positions and time zones could not be checked."));
+  whileLate(naming, namePuts.then(() => omissions(previewed, zoning.zone))
+    .then((lines) => lacking.append(...lines), () => lacking.append("The stations' positions and time zones could not be checked.")));
   const stored = h("div", {}, counts(report), h("p", { className: "links" }, links, more), naming, lacking,
     warningList(report.warnings.filter((text) => !previewed.warnings.includes(text) && !NOT_REMEMBERED.test(text))), nextTime);
   async function undo() {

@@ -1,5 +1,6 @@
 /** The Upload page. Each change is followed by a preview, which is a dry run of the whole file, and Store repeats the last one. */
 
+import { whileLate } from "./late.js";
 import { may, signedIn } from "./session.js";
 import { codeBlock } from "./snippets.js";
 import { Actions } from "./upload-actions.js";
@@ -87,7 +88,7 @@ class Upload {
   constructor(file, onStored) {
     this.file = file;
     this.onStored = onStored;
-    this.inputs = h("div", {},
+    this.inputs = h("div", { className: "upload-inputs" },
       h("section", { className: "card" }, h("h2", {}, file.name, " ", h("small", {}, bytes(file.size))), this.problems, this.form.asked, this.units, this.proposals.element, this.form.remember, this.form.more),
       this.columns, this.result, this.nextTime);
     /** @type {Actions} */
@@ -359,6 +360,7 @@ function choose(files) {
   });
   work.replaceChildren(current.element);
   current.preview();
+  whileLate(current.form.asked, current.previewing);
 }
 
 /**

@@ -3,6 +3,7 @@
 import { url } from "./ask.js";
 import { now } from "./clock.js";
 import { FieldError, form } from "./form.js";
+import { reserved } from "./late.js";
 import { searchBox } from "./search.js";
 import { saveFile } from "./snippets.js";
 import { UTC, addDays, localDate } from "./time.js";
@@ -25,7 +26,7 @@ export function workbookForm(networks, params) {
   /** Names by key. */
   const stations = new Map(params.getAll("station").map((key) => [key, key]));
   const chips = h("div", { className: "row" });
-  const status = h("p", { role: "status" });
+  const status = reserved(1, h("p", { role: "status" }));
   const picker = h("div", { className: "picker" }, searchBox("workbook-station", "Add a station", ({ key, name }) => {
     stations.set(key, name || key);
     showStations();
