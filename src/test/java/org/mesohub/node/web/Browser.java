@@ -42,26 +42,33 @@ final class Browser implements AutoCloseable {
       """;
 
   /**
-   * Defines {@code missed()}: whether the next press missed an element, or, if lenient, its click
-   * did. Such a click is suppressed.
+   * Yields the element that a function finds, and defines {@code missed()}: what the next press or
+   * its click hit instead, or nothing. The page may redraw the element in its place before the
+   * press. A mouse clicks as it is released, but a tap's click comes later.
    */
   private static final String AIM =
       """
-      ((element, lenient) => {
+      ((find, touch) => {
+        const element = find();
         window.aim?.abort();
         const options = { capture: true, once: true, signal: (window.aim = new AbortController()).signal };
-        const misses = ({ target }) => !(element.closest('label') ?? element).contains(target);
-        let missed = false;
-        addEventListener('pointerdown', (event) => { missed = misses(event); }, options);
-        const clicked = new Promise((resolve) => addEventListener('click', (event) => {
-          missed ||= lenient && misses(event);
-          if (missed) { event.preventDefault(); event.stopPropagation(); }
-          resolve(missed);
-        }, options));
-        const noClick = () => new Promise((resolve) => setTimeout(resolve, 5000, true));
-        window.missed = () => (lenient ? Promise.race([clicked, noClick()]) : missed);
+        const describe = (target) => `${target.cloneNode().outerHTML} "${target.textContent.slice(0, 60)}"`;
+        let aimed = element;
+        let missed = '';
+        const check = ({ target }) => {
+          if (!(aimed?.closest('label') ?? aimed)?.contains(target)) missed ||= describe(target);
+        };
+        addEventListener('pointerdown', (event) => {
+          try { if (!element.isConnected) aimed = find(); } catch { aimed = null; }
+          check(event);
+        }, options);
+        const ended = new Promise((resolve) => {
+          addEventListener(touch ? 'click' : 'pointerup', (event) => resolve(check(event)), options);
+        });
+        const lost = () => new Promise((resolve) => setTimeout(resolve, %d, 'nothing'));
+        window.missed = () => (touch ? Promise.race([ended.then(() => missed), lost()]) : missed);
         return element;
-      })(%s, %s)
+      })(() => (%s), %s)
       """;
 
   /** One line for each element with a serious or critical violation. */
@@ -126,6 +133,12 @@ final class Browser implements AutoCloseable {
 
   private JsonObject call(String method, JsonObject params) throws Exception {
     return chromium.call(session, method, params);
+  }
+
+  /** Runs a script in each new document, before the document's own. */
+  void inject(String script) throws Exception {
+    call("Page.enable", new JsonObject());
+    call("Page.addScriptToEvaluateOnNewDocument", JsonObject.of("source", script));
   }
 
   /** Navigates, and waits until the document has loaded. */
@@ -233,7 +246,7 @@ final class Browser implements AutoCloseable {
 
   /** Clicks or taps the centre of an element. */
   void click(String selector) throws Exception {
-    clickElement(element(selector), false);
+    clickElement(element(selector));
   }
 
   /** Follows a link of the header, through the menu if there is one. */
@@ -245,20 +258,19 @@ final class Browser implements AutoCloseable {
   }
 
   /**
-   * Clicks or taps the element that an expression yields. If it moves before the press, that is
-   * repeated.
-   *
-   * @param lenient also repeat it if the page moves or replaces the element during the press
+   * Clicks or taps the element that an expression yields, once. Fails if the page moves it away
+   * between the aim and the click.
    */
-  void clickElement(String expression, boolean lenient) throws Exception {
-    eventually(
-        () -> {
-          double[] at = centre(AIM.formatted(expression, lenient));
-          stroke(at[1], at[0]);
-          return assertThat(eventually(() -> value("window.missed?.()")))
-              .as("missed %s", summary(expression))
-              .isNotEqualTo("true");
-        });
+  void clickElement(String expression) throws Exception {
+    double[] at = centre(AIM.formatted(WAIT_S * 1_000 / 2, expression, touch));
+    stroke(at[1], at[0]);
+    // A click that loads another document leaves none to ask for a moment, and then no aim.
+    String hit = eventually(() -> value("window.missed?.() ?? ''"));
+    if (!hit.isEmpty()) {
+      throw new AssertionError(
+          "The page displaced %s, so the click hit %s. See late.js.\nThe page shows: %s"
+              .formatted(summary(expression), hit, value("document.body.innerText")));
+    }
   }
 
   /**

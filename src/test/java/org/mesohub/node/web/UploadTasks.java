@@ -27,7 +27,7 @@ record UploadTasks(ManagedNode node, User user) {
 
     user.chooseFile(PICKER, node.inmetFile()).sees("26 stations", READY);
     user.fill("Network", "inmet")
-        .pressOnce("Store")
+        .press("Store")
         .sees("Stored inmet.zip", "inmet/A6", "Named 26 stations");
   }
 

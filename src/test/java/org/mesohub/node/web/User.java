@@ -59,13 +59,7 @@ record User(Browser browser, String device, List<String> region) implements Auto
 
   /** Presses a button or link, or toggles a checkbox. */
   User press(String label) throws Exception {
-    browser.clickElement(script("button(%1$s) ?? control(%1$s)", label), true);
-    return this;
-  }
-
-  /** Presses a button that must stay in place and respond to its first click. */
-  User pressOnce(String label) throws Exception {
-    browser.clickElement(script("button(%s)", label), false);
+    browser.clickElement(script("button(%1$s) ?? control(%1$s)", label));
     return this;
   }
 
@@ -80,7 +74,7 @@ record User(Browser browser, String device, List<String> region) implements Auto
     if (text.isEmpty() || await("control(%s).type", label).matches("date.*|month|time")) {
       await("set(control(%s), %s)", label, text);
     } else {
-      browser.clickElement(script("control(%s)", label), true);
+      browser.clickElement(script("control(%s)", label));
       await("control(%s).select()", label);
       browser.type(text);
     }
