@@ -69,11 +69,17 @@ final class ManagedNode implements AutoCloseable {
   private final AtomicReference<Instant> now = new AtomicReference<>(START);
 
   ManagedNode(Chromium chromium, Path folder) throws Exception {
+    this(chromium, folder, "");
+  }
+
+  /** With further lines of configuration. */
+  ManagedNode(Chromium chromium, Path folder, String config) throws Exception {
     this.chromium = chromium;
     this.folder = folder;
     node =
         new NodeFixture(
-            ConfigFile.parse("manager", CONFIG + "data: " + folder.resolve("data"), folder),
+            ConfigFile.parse(
+                "manager", CONFIG + config + "data: " + folder.resolve("data"), folder),
             () -> now().toEpochMilli() * 1_000);
     http = new HttpProbe(node.port());
   }
