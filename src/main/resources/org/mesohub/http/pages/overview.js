@@ -179,6 +179,8 @@ async function refresh() {
   try {
     /** @type {Overview} */
     const overview = await askOverview({ ...view, units, limit: PAGE_ROWS, wait: 0 }, signal);
+    await signedIn;
+    signal.throwIfAborted();
     if (overview.total > 0 && !overview.stations.length) {
       view.offset = ""; // the list has shrunk
       go({}, 1);
@@ -240,7 +242,7 @@ export function show(page, shown) {
   if (!isShown) {
     markLate(updated);
     // After a failure, the networks of the rows are offered, and the table reports a node that does not respond.
-    whileLate(pageTitle, Promise.allSettled([listNetworks().then(offerNetworks), loadDescriptions(), signedIn]));
+    whileLate(pageTitle, Promise.allSettled([listNetworks().then(offerNetworks), loadDescriptions()]));
   }
   isShown = true;
   const { state = "", search: text = "", network: id = "", sort = "", offset = "" } = shown;

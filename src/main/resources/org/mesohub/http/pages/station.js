@@ -12,6 +12,7 @@ import { latestReport, periodOfRecord, requestedRange, resolution, wholeDays } f
 import { windRose } from "./rose.js";
 import { sitedAt } from "./search.js";
 import { reports, withDays } from "./series.js";
+import { signedIn } from "./session.js";
 import { stationControls } from "./station-controls.js";
 import { exportSection } from "./station-export.js";
 import { NotFound, Unavailable, findStation, notFound } from "./station-find.js";
@@ -134,6 +135,7 @@ export function stationView(id, go, onUpdate, above) {
       reports(station, { ...context, range: { from: last - DAY, to: last } }).catch((failure) => ({ failure, columns: [] })),
       healthOf(station, units, (path, params) => askPartial(path, params, signal)),
       listEdits(stations, signal).catch(() => null),
+      signedIn,
     ]);
     signal.throwIfAborted();
     context.edits = edits;
