@@ -393,7 +393,7 @@ final class Browser implements AutoCloseable {
 
   /** Saves what the page shows as a PNG file. */
   void screenshot(Path file) throws Exception {
-    JsonObject result = call("Page.captureScreenshot", new JsonObject());
+    JsonObject result = call("Page.captureScreenshot", JsonObject.of("optimizeForSpeed", true));
     Files.createDirectories(file.getParent());
     Files.write(file, Base64.getDecoder().decode(result.getString("data")));
   }

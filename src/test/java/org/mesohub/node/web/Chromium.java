@@ -69,6 +69,10 @@ final class Chromium implements AfterAllCallback {
                 "--disable-background-networking",
                 "--disable-component-update",
                 "--disable-sync",
+                "--disable-extensions",
+                // Each window would otherwise start processes for its toolbar, and a spare one.
+                "--disable-features=InitialWebUI,WebUIReloadButton,WebUIOmniboxPopup,"
+                    + "WebUIOmniboxAimPopup,PreloadTopChromeWebUI,SpareRendererForSitePerProcess",
                 // Some services ignore the flags above. The rule also applies to IP literals.
                 "--host-resolver-rules=MAP * ~NOTFOUND, EXCLUDE 127.0.0.1",
                 "--no-proxy-server",
