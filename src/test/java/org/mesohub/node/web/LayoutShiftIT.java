@@ -1,6 +1,7 @@
 package org.mesohub.node.web;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -20,7 +22,8 @@ class LayoutShiftIT {
   private static final String DESCRIPTION =
       """
       networks:
-        descriptions: [{network: farm, title: The orchards, institution: Hill Farm, licence: CC0-1.0}]
+        descriptions:
+          - {network: farm, title: The orchards, institution: Hill Farm, licence: CC0-1.0}
       """;
   private static final String STATIONS =
       """
@@ -60,7 +63,6 @@ class LayoutShiftIT {
     node.call(
         "AlertService/Set",
         JsonObject.of("name", "frost", "when", "air_temperature < 0 Cel", "noMessages", true));
-    node.get("/overview.json?wait=100");
   }
 
   @AfterAll
@@ -71,6 +73,7 @@ class LayoutShiftIT {
   @ParameterizedTest
   @CsvSource({"desktop, true", "phone, false"})
   void responsesMoveNoControl(String device, boolean newestFirst) throws Exception {
+    node.get("/overview.json?wait=100"); // until all stations are checked, polls bring news
     try (Browser browser = CHROMIUM.newBrowser()) {
       if (device.equals("phone")) {
         browser.emulatePhone();
@@ -87,6 +90,14 @@ class LayoutShiftIT {
       alerts();
       otherPages();
       responses.assertNothingMoved();
+    }
+  }
+
+  @Test
+  void aDisplacedClickFails() throws Exception {
+    try (Browser browser = CHROMIUM.newBrowser()) {
+      browser.open("data:text/html,<button onpointermove='style.marginTop=`99px`'>Flees</button>");
+      assertThatThrownBy(() -> browser.click("button")).hasMessageContaining("The page displaced");
     }
   }
 

@@ -26,9 +26,8 @@ record UploadTasks(ManagedNode node, User user) {
     replaceTheAmounts(file, rows);
 
     user.chooseFile(PICKER, node.inmetFile()).sees("26 stations", READY);
-    user.fill("Network", "inmet")
-        .press("Store")
-        .sees("Stored inmet.zip", "inmet/A6", "Named 26 stations");
+    user.fill("Network", "inmet").press("Store");
+    user.sees("Stored inmet.zip", "inmet/A6", "Named 26 stations");
   }
 
   private void storeTheRainCounterAsAmounts(Path file, String rows) throws Exception {
