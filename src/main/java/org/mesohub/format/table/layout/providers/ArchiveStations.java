@@ -36,9 +36,11 @@ final class ArchiveStations {
     }
     for (String id : table.values(index)) {
       if (ROUNDED.matcher(id).matches()) {
-        throw new FormatException(
-            "the station id '%s' was rounded by a spreadsheet; nothing was stored: put the original file, or remove the column and pass --station"
-                .formatted(id));
+        String reason = "the station id '%s' was rounded by a spreadsheet".formatted(id);
+        throw FormatException.asking(
+            reason
+                + "; nothing was stored: put the original file, or remove the column and pass --station",
+            Question.of(ReadOption.STATION, reason));
       }
     }
     return KeyField.station(table.context(), row -> padded(row.cell(index), digits));
