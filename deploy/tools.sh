@@ -197,3 +197,18 @@ install_js_clients() {
 install_windninja() {
   install_forged windninja bin/WindNinja_cli MESOHUB_WINDNINJA windninja=3.13
 }
+
+# The jar of an earlier release, built from its commit.   install_release VERSION
+install_release() {
+  local -A commits=([0.3.0]=dbb968f0 [0.4.0]=5ebc9370)
+  local jar="$PWD/target/tools/releases/mesohub-$1.jar" source="$PWD/target/tools/releases/source"
+  [ ! -f "$jar" ] || return 0
+  echo "$(basename "$0"): building release $1 in target/tools" >&2
+  rm -rf "$source"
+  mkdir -p "$source"
+  (git archive "${commits[$1]}" | tar -x -C "$source" && cd "$source" &&
+    MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:+UseSerialGC" mvn -B -ntp -q -Pfast package -Dmaven.test.skip=true &&
+    mv target/mesohub.jar "$jar") >&2 ||
+    echo "$(basename "$0"): could not build release $1 from commit ${commits[$1]}; tests that need it are skipped: fetch the whole git history" >&2
+  rm -rf "$source"
+}
