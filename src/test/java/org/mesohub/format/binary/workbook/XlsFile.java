@@ -9,7 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /** Writes .xls files from their records. */
-final class XlsFile {
+public final class XlsFile {
   static final int DATE = 1;
   static final int DATE_TIME = 2;
   static final int TIME = 3;
@@ -101,6 +101,10 @@ final class XlsFile {
       body = bytes(body, bof(version, 0x10), sheet.records, EOF);
     }
     return bytes(head, EOF, body);
+  }
+
+  public static byte[] oneObservation(String station) {
+    return of(new byte[0], sheet("Data", station));
   }
 
   static byte[] of(byte[] globals, Sheet... sheets) {

@@ -2,6 +2,7 @@ package org.mesohub.format.source.bufr;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.mesohub.format.source.bufr.Encoder.temperature;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
@@ -25,10 +26,6 @@ public class BufrReaderTest {
         operators().bytes(),
         compressed().bytes(),
         joined("ISMD01 ABCD 151200 CCA\r\r\n", temperature(-1), "\3", temperature(28_345)));
-  }
-
-  private static byte[] temperature(int centikelvin) {
-    return Encoder.report().element(12101, 16, centikelvin).bytes();
   }
 
   private static byte[] joined(Object... parts) {

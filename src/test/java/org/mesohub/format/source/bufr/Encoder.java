@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Builds a message from descriptors and raw bits, without the reader's tables. */
-final class Encoder {
+public final class Encoder {
   private final List<Integer> descriptors = new ArrayList<>();
   private final StringBuilder bits = new StringBuilder();
   int edition = 4;
@@ -18,6 +18,11 @@ final class Encoder {
   /** Begins with station 11001 at 12 UTC on 15 January 2024. */
   static Encoder report() {
     return new Encoder().describe(301001).bits(7, 11).bits(10, 1).time();
+  }
+
+  /** A whole message with one air temperature. */
+  public static byte[] temperature(int centikelvin) {
+    return report().element(12101, 16, centikelvin).bytes();
   }
 
   Encoder time() {
