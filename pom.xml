@@ -26,14 +26,17 @@
     <fat.jar>${project.build.directory}/mesohub.jar</fat.jar>
     <cyclonedx.skip>false</cyclonedx.skip>
 
-    <!-- Which tagged tests run; -Dgroups= and -DexcludedGroups= override. See the profiles `long`, `all` and `slow`. -->
+    <!-- Which tests run: by default the untagged unit tests, and the integration tests tagged `smoke`.
+         See the profiles `long`, `all` and `slow`. -->
     <groups/>
+    <it.groups>smoke</it.groups>
     <excludedGroups>slow | long</excludedGroups>
     <test.tmpdir>${java.io.tmpdir}</test.tmpdir>
     <!-- Most code runs only a few times in a test, and the optimizing compiler would take a third of the CPU.
          Without it the code cache defaults to 48 MB. Each growth of the metaspace costs a full collection.
+         Vert.x passes each TLS key through a key store in memory, whose encryption takes 10,000 rounds by default.
          MVStore's compaction has an assertion that does not hold: see ExtentMoveTest. -->
-    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+UseSerialGC -da:org.h2.mvstore.RandomAccessStore -Djava.io.tmpdir=${test.tmpdir} ${test.timeout.option}</test.jvm.options>
+    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+UseSerialGC -Dkeystore.pkcs12.keyPbeIterationCount=1 -da:org.h2.mvstore.RandomAccessStore -Djava.io.tmpdir=${test.tmpdir} ${test.timeout.option}</test.jvm.options>
     <!-- Overrides junit-platform.properties. -->
     <test.timeout.option/>
     <test.jvm.heap.max>1g</test.jvm.heap.max>
@@ -88,6 +91,7 @@
     <uplot.version>1.6.30</uplot.version>
     <junit.version>5.14.4</junit.version>
     <assertj.version>3.27.7</assertj.version>
+    <awaitility.version>4.4.0</awaitility.version>
     <duckdb.version>1.4.1.0</duckdb.version>
     <archunit.version>1.5.0</archunit.version>
     <jmh.version>1.37</jmh.version>
@@ -579,6 +583,12 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
+      <version>${awaitility.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.duckdb</groupId>
       <artifactId>duckdb_jdbc</artifactId>
       <version>${duckdb.version}</version>
@@ -713,9 +723,26 @@
           </annotationProcessorPaths>
         </configuration>
         <executions>
+          <!-- There is more generated code than written code. It is compiled only when a proto changes, and without the checks. -->
+          <execution>
+            <id>generated</id>
+            <phase>process-sources</phase>
+            <goals>
+              <goal>compile</goal>
+            </goals>
+            <configuration>
+              <compileSourceRoots>
+                <compileSourceRoot>${project.build.directory}/generated-sources/protobuf</compileSourceRoot>
+              </compileSourceRoots>
+              <proc>none</proc>
+            </configuration>
+          </execution>
           <execution>
             <id>default-compile</id>
             <configuration>
+              <compileSourceRoots>
+                <compileSourceRoot>${project.build.sourceDirectory}</compileSourceRoot>
+              </compileSourceRoots>
               <compilerArgs>
                 <arg>-XDcompilePolicy=simple</arg>
                 <arg>--should-stop=ifError=FLOW</arg>
@@ -958,6 +985,7 @@
           <includes>
             <include>**/*IT.java</include>
           </includes>
+          <groups>${it.groups}</groups>
           <!-- One more than two cores, because these tests often wait. -->
           <forkCount>3</forkCount>
           <reuseForks>true</reuseForks>
@@ -1220,11 +1248,25 @@
         <test.jvm.heap.max>${it.jvm.heap.max}</test.jvm.heap.max>
       </properties>
     </profile>
-    <!-- mvn verify -Plong: only the tests tagged `long`, as in deploy/test-extended.sh. -->
+    <!-- With -Dit.test=NAME: runs the test in whichever tier it is, unless it is tagged `slow`. -->
+    <profile>
+      <id>one-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
+      <properties>
+        <it.groups/>
+        <excludedGroups>slow</excludedGroups>
+      </properties>
+    </profile>
+    <!-- mvn verify -Plong: the tests of deploy/test-extended.sh, which are all that deploy/test.sh leaves out but the slow ones. -->
     <profile>
       <id>long</id>
       <properties>
         <groups>long</groups>
+        <it.groups>long | !smoke</it.groups>
         <excludedGroups>slow</excludedGroups>
       </properties>
     </profile>
@@ -1232,6 +1274,7 @@
     <profile>
       <id>all</id>
       <properties>
+        <it.groups/>
         <excludedGroups>slow</excludedGroups>
       </properties>
     </profile>
@@ -1241,6 +1284,7 @@
       <properties>
         <test.timeout.option>-Djunit.jupiter.execution.timeout.default=2h</test.timeout.option>
         <groups>slow</groups>
+        <it.groups>slow</it.groups>
         <excludedGroups/>
       </properties>
     </profile>

@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# The checks of CI that deploy/test.sh leaves out: Error Prone and NullAway, deploy/lint.sh, the packages, the compilation of fuzz
-# targets and benchmarks, and the tests tagged `long` (browsers, third-party clients, a real MongoDB, long scenarios).
+# The checks of CI that deploy/test.sh leaves out: Error Prone, NullAway, the format, deploy/lint.sh, the packages, the compilation of
+# fuzz targets and benchmarks, and all other tests but the slow ones (browsers, third-party clients, a real MongoDB, earlier releases).
 # Installs what is missing: h2load, lintian, nginx, Chromium, Prometheus, mosquitto, rtl_433, the InfluxDB client, aiosmtpd, the JavaScript
 # clients and the linters; with micromamba also MongoDB, the Python clients, the Parquet readers, k6 and grpcurl. Arguments go to Maven.
 set -euo pipefail
@@ -25,10 +25,12 @@ install_and_lint() {
   install_forged grpcurl bin/grpcurl MESOHUB_GRPCURL grpcurl=1.9
   install_prometheus
   deploy/lint.sh --install
+  maven -q spotless:check "$@"
 }
 
-# They are run by hand.
-compile_fuzz_targets_and_benchmarks() {
+# The fuzz targets and benchmarks are run by hand.
+compile_others() {
+  install_release 0.3.0
   maven -q -Pfuzz compiler:testCompile@fuzz-targets
   maven -q -f bench/pom.xml dependency:copy-dependencies -DincludeArtifactIds=postgresql -DoutputDirectory="$scratch/bench"
   javac -J-XX:TieredStopAtLevel=1 -nowarn -proc:none -cp "target/mesohub.jar:$scratch/bench/*" -d "$scratch/bench" \
@@ -36,14 +38,14 @@ compile_fuzz_targets_and_benchmarks() {
 }
 
 phase "installation" install_test_tools
-start install_and_lint
-# Error Prone sees only what is recompiled.
-rm -rf target/{classes,test-classes,maven-status}
+start install_and_lint "$@"
+# Error Prone sees only what is recompiled. If one class is missing, Maven recompiles all written code, but not the generated.
+rm -f target/classes/org/mesohub/Mesohub.class target/test-classes/org/mesohub/TestReport.class
 # This build runs long enough for the optimizing compiler.
 MAVEN_OPTS="-XX:TieredStopAtLevel=4 ${MAVEN_OPTS:-}" phase "Error Prone, NullAway and the packages" maven package -Prelease -DskipTests -Dspotless.check.skip "$@"
 phase "clients and lint, after the build" finish
 # The package test leaves a core idle.
-start compile_fuzz_targets_and_benchmarks
+start compile_others
 phase "package test" deploy/test-package.sh
-phase "fuzz targets and benchmarks, after the package test" finish
+phase "release 0.3.0, fuzz targets and benchmarks, after the package test" finish
 java_tests -Plong "$@"

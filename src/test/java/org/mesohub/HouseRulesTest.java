@@ -17,7 +17,8 @@ class HouseRulesTest {
   private static final Path MAIN = Path.of("src/main/java");
   private static final Path TESTS = Path.of("src/test/java");
   private static final Pattern HEAP_MEASUREMENT =
-      Pattern.compile("(\\.|::)((total|free)Memory|getMemory(Pool)?MXBeans?|getHeapMemoryUsage)\\b");
+      Pattern.compile(
+          "(\\.|::)((total|free)Memory|getMemory(Pool)?MXBeans?|getHeapMemoryUsage)\\b");
   private static final Pattern TEST_METHOD = Pattern.compile("@\\w*Test\\w*\\b");
   private static final Pattern UNFINISHED = Pattern.compile("\\b(TODO|FIXME|XXX)\\b");
   private static final Pattern LISTENER = Pattern.compile("\\.onSuccess\\(");

@@ -11,6 +11,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.Eventually;
 import org.mesohub.FreePorts;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.placement.Member;
@@ -179,11 +181,10 @@ class IdentityProbeIT {
   }
 
   private static void awaitUp(Node node, String peer) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    while (!node.watchdog.peer(peer).up()) {
-      assertThat(System.nanoTime()).as("%s answers in time", peer).isLessThan(deadline);
-      Thread.sleep(20);
-    }
+    Eventually.until(
+        peer + " answers",
+        Duration.ofSeconds(PATIENCE_SECONDS),
+        () -> node.watchdog.peer(peer).up());
   }
 
   private static <T> T await(Future<T> future) throws Exception {

@@ -17,6 +17,7 @@ import org.mesohub.proto.internal.v1.Snapshot;
 import org.mesohub.proto.internal.v1.Token;
 import org.mesohub.proto.internal.v1.TokenRecord;
 
+@Tag("long")
 class TokenWindowTest {
   private static final long HOUR = 3_600_000_000L;
   private static final int SEEDS = Seeds.count(8, 20);

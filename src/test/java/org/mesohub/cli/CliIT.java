@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
@@ -29,6 +30,7 @@ import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Reject;
 
 /** Whole command lines against a node that answers what the test wants. */
+@Tag("smoke")
 class CliIT {
   @TempDir Path folder;
   private final FakeNode node = new FakeNode();

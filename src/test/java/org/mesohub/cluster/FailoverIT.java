@@ -7,18 +7,19 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.Eventually;
 import org.mesohub.FreePorts;
 
 /** Three real processes: the leader is killed, another goes on, and the killed one comes back. */
@@ -99,11 +100,7 @@ class FailoverIT {
 
   private static void await(String what, java.util.function.BooleanSupplier condition)
       throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as("%s in time", what).isLessThan(deadline);
-      Thread.sleep(1);
-    }
+    Eventually.until(what, Duration.ofSeconds(PATIENCE_SECONDS), condition::getAsBoolean);
   }
 
   /** A process of {@link LogNode} and what it has printed. */

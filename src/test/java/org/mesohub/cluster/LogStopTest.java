@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.ChildJvm;
 import org.mesohub.cluster.LogStop.Kind;
 
+@Tag("long")
 class LogStopTest {
   @Test
   void aDiskWithoutRoomMayHaveSomeLater() {

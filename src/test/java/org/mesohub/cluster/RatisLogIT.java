@@ -21,6 +21,7 @@ import java.util.stream.IntStream;
 import org.apache.ratis.util.MD5FileUtil;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.Eventually;
 import org.mesohub.cluster.LedgerMachine.Line;
 import org.mesohub.cluster.LogException.Reason;
 
@@ -488,11 +489,7 @@ class RatisLogIT {
   }
 
   private static void await(String what, Callable<Boolean> condition) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-    while (!condition.call()) {
-      assertThat(System.nanoTime()).as("%s in time", what).isLessThan(deadline);
-      Thread.sleep(10);
-    }
+    Eventually.until(what, Duration.ofMinutes(1), condition);
   }
 
   private static void closeQuietly(RatisLog log) {

@@ -25,6 +25,8 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.conf.Parameters;
+import org.awaitility.core.ConditionTimeoutException;
+import org.mesohub.Eventually;
 import org.mesohub.FreePorts;
 import org.mesohub.RatisPolling;
 import org.mesohub.VertxTimers;
@@ -380,10 +382,10 @@ public final class Trio implements AutoCloseable {
   }
 
   void await(String what, BooleanSupplier condition) throws Exception {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS);
-    while (!condition.getAsBoolean()) {
-      assertThat(System.nanoTime()).as(() -> what + " in time: " + states()).isLessThan(deadline);
-      Thread.sleep(10);
+    try {
+      Eventually.until(what, Duration.ofSeconds(PATIENCE_SECONDS), condition::getAsBoolean);
+    } catch (ConditionTimeoutException e) {
+      throw new AssertionError(what + " in time: " + states(), e);
     }
   }
 

@@ -17,6 +17,7 @@ import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.ServiceMethod;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -24,6 +25,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Eventually;
 import org.mesohub.VertxTimers;
 import org.mesohub.admission.RelayTurns;
 import org.mesohub.api.ClusterApi;
@@ -202,13 +204,7 @@ public final class PublicPort implements AutoCloseable {
 
   public static void eventually(String what, BooleanSupplier condition)
       throws InterruptedException {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(20);
-    while (!condition.getAsBoolean()) {
-      if (System.nanoTime() > end) {
-        throw new AssertionError("did not happen: " + what);
-      }
-      Thread.sleep(5);
-    }
+    Eventually.until(what, Duration.ofSeconds(20), condition::getAsBoolean);
   }
 
   /**

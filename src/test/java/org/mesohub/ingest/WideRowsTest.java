@@ -49,6 +49,7 @@ import org.mesohub.retrieval.Pins;
 import org.mesohub.segment.RowKey;
 
 /** Wide rows from the put to the answer, against a map: exact, and in batches of bounded size. */
+@Tag("long")
 class WideRowsTest {
   @TempDir Path spill;
   private final IngestWorld world = new IngestWorld();
@@ -84,7 +85,6 @@ class WideRowsTest {
   }
 
   @Test
-  @Tag("long")
   void dense_sparse_and_scattered_puts_that_correct_each_other_are_read_back_exactly() {
     var random = new Random(1);
     put(rows(1_500, row -> key(row % 30, row / 30), row -> IntStream.range(0, 300), random));

@@ -42,6 +42,7 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore;
 
 /** Three whole nodes in this process: one store, whichever node is asked. */
+@Tag("smoke")
 class ClusterIT {
   private static final long TEN_OCLOCK = 1_521_194_400_000_000L;
   private static final long MINUTE = 60_000_000L;

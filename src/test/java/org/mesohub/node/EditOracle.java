@@ -122,9 +122,7 @@ public final class EditOracle {
   private static boolean correctsSource(Join join, long time) {
     long lead = join.targetTo - join.sourceTo;
     boolean targetSucceeds =
-        Math.abs(lead) < OracleWorld.DAY
-            ? join.targetFrom >= join.sourceFrom
-            : lead > 0;
+        Math.abs(lead) < OracleWorld.DAY ? join.targetFrom >= join.sourceFrom : lead > 0;
     return join.sourceFrom <= time
         && join.targetFrom < join.targetTo
         && time < join.sourceTo

@@ -35,6 +35,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import org.mesohub.Eventually;
 import org.mesohub.FreePorts;
 import org.mesohub.RatisPolling;
 import org.mesohub.cluster.RaftConfig;
@@ -292,17 +293,7 @@ public final class NodeFixture implements AutoCloseable {
 
   public static <T> T eventually(String what, long seconds, Supplier<T> attempt)
       throws InterruptedException {
-    long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-    while (true) {
-      try {
-        return attempt.get();
-      } catch (Refused | AssertionError e) {
-        if (System.nanoTime() > deadline) {
-          throw new AssertionError(what + ": " + e.getMessage(), e);
-        }
-        Thread.sleep(50);
-      }
-    }
+    return Eventually.get(what, Duration.ofSeconds(seconds), Refused.class, attempt);
   }
 
   public void stop() {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.cache.Memcached;
@@ -39,6 +40,7 @@ import org.mesohub.proto.v1.Selection;
 /**
  * The same few questions again and again, while their rows change and memcached does not do well.
  */
+@Tag("smoke")
 class ResultCacheIT {
   private static final long MINUTE = 60_000_000L;
   private static final long MIDNIGHT = 1_521_158_400_000_000L;

@@ -32,6 +32,7 @@ import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionRank;
 
 /** Reads of keys with many versions, of which they skip most, against the row-by-row oracle. */
+@Tag("long")
 class CorrectedKeysTest {
   private static final Set<String> OWNED = Set.of("8\tthere", "1\tthere", "10\t");
   private static final RowKey KEY =

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
@@ -25,6 +26,7 @@ import org.mesohub.segment.Manifest;
 import org.mesohub.segment.RowKey;
 
 /** Searches for latest rows that plan days backwards. */
+@Tag("long")
 class LatestKeySearchTest {
   private static StationSelector selector(StationKey station) {
     return new StationSelector(station.network(), station.station());

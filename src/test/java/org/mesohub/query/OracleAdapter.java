@@ -63,7 +63,10 @@ final class OracleAdapter {
             .map(
                 e ->
                     new Edit(
-                        e.stamp().commit(), plain(e.station()), plain(e.period()), plain(e.change())))
+                        e.stamp().commit(),
+                        plain(e.station()),
+                        plain(e.period()),
+                        plain(e.change())))
             .toList();
     this.oracle = new QueryOracle(versions, deletions, edits, owned);
     this.listed = listed;
@@ -221,8 +224,7 @@ final class OracleAdapter {
 
   private static Channel plain(Column c) {
     var kind = Channel.Kind.valueOf(c.kind().name());
-    return new Channel(
-        c.variable(), c.level(), c.sensor(), c.intervalSeconds(), c.unit(), kind);
+    return new Channel(c.variable(), c.level(), c.sensor(), c.intervalSeconds(), c.unit(), kind);
   }
 
   private static Digits plain(Decimal decimal) {
@@ -238,8 +240,7 @@ final class OracleAdapter {
     return cells;
   }
 
-  private static Map<Column, Object> productCells(
-      Map<Channel, Object> row) {
+  private static Map<Column, Object> productCells(Map<Channel, Object> row) {
     var cells = new TreeMap<Column, Object>();
     row.forEach(
         (column, cell) -> cells.put(product(column), cell instanceof Digits d ? product(d) : cell));

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -30,6 +31,7 @@ import org.mesohub.segment.VersionRank;
 import org.mesohub.web.erddap.TableRequest;
 
 /** Tables that are made of partial sums, against the same tables made of single rows. */
+@Tag("long")
 class PartialSumsTest {
   private static final Column CELSIUS = Column.decimal("air_temperature", 0, "Cel");
   private static final Column FAHRENHEIT = Column.decimal("air_temperature", 0, "[degF]");

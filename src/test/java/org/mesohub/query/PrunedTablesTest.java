@@ -15,6 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
@@ -43,6 +44,7 @@ import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableColumns;
 
 /** Tables whose scans filter, rank or deduplicate rows, against the same tables of all rows. */
+@Tag("long")
 class PrunedTablesTest {
   private static final Column FAHRENHEIT = Column.decimal("air_temperature", 0, "[degF]");
   private static final Column RAIN = Column.decimal(PlainNames.PRECIPITATION, 3_600, "[in_i]");

@@ -35,6 +35,7 @@ import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionRank;
 
 /** Random queries on random catalogues against an oracle that goes through a list row by row. */
+@Tag("long")
 public class QueryEngineTest {
   private static final ExecutorService WORKERS = Executors.newFixedThreadPool(2);
   private static final Set<String> OWNED = Set.of("8\tthere", "1\t");
@@ -54,7 +55,6 @@ public class QueryEngineTest {
 
   /** Many blocks per chunk. */
   @Test
-  @Tag("long")
   void largeCatalogues() {
     check(0, new World(1_000_000, 4, 20_000, World.MINUTE), 12);
   }
@@ -96,7 +96,6 @@ public class QueryEngineTest {
   }
 
   @Test
-  @Tag("long")
   void renamesFlagsAndAdjustmentsInManyBlocks() {
     checkCurated(0, new World(1_000_000, 4, 20_000, World.MINUTE).curated(9, 30), 12);
     checkCurated(1, World.deep(0, 4_000, 3).curated(9, 30), 12);
@@ -283,7 +282,8 @@ public class QueryEngineTest {
     return rows;
   }
 
-  private static void checkStored(QueryEngine engine, World world, OracleAdapter oracle, String what) {
+  private static void checkStored(
+      QueryEngine engine, World world, OracleAdapter oracle, String what) {
     var wanted = new TreeMap<RowKey, Version>();
     for (Version v : oracle.versions()) {
       if (world.random.nextInt(5) == 0) {

@@ -19,6 +19,7 @@ import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
@@ -42,6 +43,7 @@ import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
 
 /** The station list of a catalogue with more chunks than segments, while it changes. */
+@Tag("long")
 class StoredStationsTest {
   private static final StationKey STATION = World.STATIONS.get(0);
 

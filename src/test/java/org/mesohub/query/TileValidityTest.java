@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
@@ -37,6 +38,7 @@ import org.pcollections.TreePMap;
 import org.pcollections.TreePVector;
 
 /** Which changes outdate tile files, and how much of them is rebuilt. */
+@Tag("long")
 class TileValidityTest {
   private static final int FIRST_DAY = 18_000;
   private static final StationKey STATION = new StationKey("1", "A");

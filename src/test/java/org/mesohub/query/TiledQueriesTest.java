@@ -31,6 +31,7 @@ import org.mesohub.segment.VersionRank;
 import org.mesohub.station.Change;
 
 /** Queries answered from tiles, against the row-by-row oracle and against the scan of chunks. */
+@Tag("long")
 class TiledQueriesTest {
   private static final long LATER = 20_000 * Day.MICROS;
   private static final Column FAHRENHEIT = Column.decimal("air_temperature", 0, "[degF]");
@@ -165,7 +166,6 @@ class TiledQueriesTest {
   }
 
   @Test
-  @Tag("long")
   void longSeriesAndDeepHistories() throws IOException {
     for (World world :
         List.of(new World(1_000_000, 4, 20_000, World.MINUTE), World.deep(0, 1_000, 9))) {

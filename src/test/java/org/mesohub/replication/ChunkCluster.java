@@ -24,6 +24,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Eventually;
 import org.mesohub.FreePorts;
 import org.mesohub.VertxTimers;
 import org.mesohub.catalog.CatalogueState;
@@ -297,13 +298,7 @@ final class ChunkCluster implements AutoCloseable {
   /** Waits for what happens in the background. */
   static void eventually(String what, java.util.concurrent.Callable<Boolean> condition)
       throws Exception {
-    long deadline = System.nanoTime() + EVENTUALLY_MS * 1_000_000;
-    while (!condition.call()) {
-      if (System.nanoTime() > deadline) {
-        throw new AssertionError(what + " did not happen");
-      }
-      Thread.sleep(5);
-    }
+    Eventually.until(what, Duration.ofMillis(EVENTUALLY_MS), condition);
   }
 
   @Override

@@ -16,6 +16,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -29,6 +30,7 @@ import org.mesohub.statistics.index.IndexColumn;
 import org.mesohub.statistics.index.IndexRequest;
 import org.mesohub.statistics.time.Micros;
 
+@Tag("long")
 class IndicesTest {
   private static final String TX = "air_temperature_maximum[Cel]/86400s";
   private static final String TN = "air_temperature_minimum[Cel]/86400s";

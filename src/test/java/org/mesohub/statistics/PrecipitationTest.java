@@ -21,6 +21,7 @@ import org.mesohub.observation.Timestamps;
 import org.mesohub.statistics.time.Micros;
 
 /** Each kind of report is simulated from known rain, which the totals must recover. */
+@Tag("long")
 class PrecipitationTest {
   private static final String AMOUNT = "lwe_thickness_of_precipitation_amount[mm]";
   private static final String HOURLY = "lwe_thickness_of_precipitation_amount[[in_i]]/3600s";
@@ -305,7 +306,6 @@ class PrecipitationTest {
    */
   @ParameterizedTest
   @MethodSource("seeds")
-  @Tag("long")
   void consolesOfAnUnknownZone(int seed) {
     Random random = rain(seed);
     for (int reset : new int[] {0, 420, 600, 840, 1_110, 1_380}) {

@@ -17,11 +17,13 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.mesohub.observation.StationKey;
 
 /** Every statistic of irregular series against a computation from lists. */
+@Tag("long")
 class StatisticsOracleTest {
   private static final List<String> ZONES =
       List.of(

@@ -39,6 +39,7 @@ import org.mesohub.Seeds;
 import org.mesohub.format.Collected;
 import org.mesohub.format.SourceHints;
 
+@Tag("long")
 class FollowerTest {
   private static final String HEADING = "network,station,time,air_temperature[Cel]\n";
   private static final String OTHER_HEADING = "network,station,time,relative_humidity[%]\n";
@@ -491,7 +492,6 @@ class FollowerTest {
   }
 
   @Test
-  @Tag("long")
   void aBacklogGoesInPiecesBetweenWhichOtherFilesHaveTheirTurn() throws IOException {
     append(file, HEADING + rows(0, 250_000));
     append(data.resolve("yard.dat"), HEADING + row(-1, 1));

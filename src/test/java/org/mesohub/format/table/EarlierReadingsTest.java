@@ -96,7 +96,8 @@ class EarlierReadingsTest {
   void a_detected_reading_that_rejects_most_rows_stores_nothing() {
     TextInput input = withReadableMinutes(11);
     assertThat(input.refusal())
-        .contains("nothing was stored", "13 of 24 rows", "line 13", "'time = date + hour + minute'");
+        .contains(
+            "nothing was stored", "13 of 24 rows", "line 13", "'time = date + hour + minute'");
     assertThat(input.accept().refusal()).contains("13 of 24 rows");
     assertThat(input.questions()).extracting(Question::proposal).containsExactly("");
     assertThat(withReadableMinutes(12).read().rowCount()).isEqualTo(12);
@@ -203,7 +204,8 @@ class EarlierReadingsTest {
 
   @Test
   void the_answer_for_another_table_does_not_replace_a_stated_unit() {
-    TextInput input = TextInput.of("time,Temp", ",C", "2024-05-01 10:00,9").zone("UTC").station("A");
+    TextInput input =
+        TextInput.of("time,Temp", ",C", "2024-05-01 10:00,9").zone("UTC").station("A");
     Recall recall =
         new Recall() {
           @Override
@@ -263,7 +265,8 @@ class EarlierReadingsTest {
   @Test
   void a_series_that_has_moved_to_its_variable_stays_there() {
     TextInput input = every(1, 1, "temp_c,sunshine_minutes", i -> "9,35");
-    assertThat(storedAt("A", input, "sunshine_minutes[]", "duration_of_sunshine[min]").rows().get(0))
+    assertThat(
+            storedAt("A", input, "sunshine_minutes[]", "duration_of_sunshine[min]").rows().get(0))
         .contains("duration_of_sunshine[min]=35");
   }
 

@@ -22,6 +22,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.Seeds;
@@ -60,6 +61,7 @@ import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.Withdrawals;
 
 /** Puts that are compared beside the committing thread count as if each had been alone. */
+@Tag("long")
 class PutQueueTest {
   private static final Origin ORIGIN = Origin.local("s", "");
   private static final int SEEDS = Seeds.count(8, 20);

@@ -57,6 +57,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.segment.Origin;
 
 /** Puts that take back stored cells: corrected reports, moved columns and replaced sources. */
+@Tag("long")
 class WithdrawalTest {
   private static final Object MISSING = new Object();
   private static final long DATE = Timestamps.parse("2024-01-15");
@@ -115,7 +116,6 @@ class WithdrawalTest {
   /** Alone in a group, sorted in memory, and spilled. */
   @ParameterizedTest
   @ValueSource(ints = {1, 2_100, 6_000})
-  @Tag("long")
   void a_correction_replaces_its_report_wholly_and_stays(int stations) throws Exception {
     put("alone", reports(stations, CORRECTION));
     Map<String, Map<Column, String>> expected = values(0);

@@ -149,8 +149,7 @@ class RevertSimulationTest {
         cells.put(UndoWorld.FLAGS, "f" + value++);
       }
       if (random.nextBoolean()) {
-        cells.put(
-            UndoWorld.HUMIDITY, List.of("1", "2", UndoWorld.MISSING).get(random.nextInt(3)));
+        cells.put(UndoWorld.HUMIDITY, List.of("1", "2", UndoWorld.MISSING).get(random.nextInt(3)));
       }
       return cells;
     }

@@ -13,11 +13,13 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -25,6 +27,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.Eventually;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
@@ -204,16 +207,8 @@ class BadInputIT {
     eventually("the files of the put are gone", () -> spilled() == 0);
   }
 
-  private interface Check {
-    boolean holds() throws Exception;
-  }
-
-  private static void eventually(String what, Check check) throws Exception {
-    long end = System.nanoTime() + 60_000_000_000L;
-    while (!check.holds()) {
-      assertThat(System.nanoTime()).as(what).isLessThan(end);
-      Thread.sleep(20);
-    }
+  private static void eventually(String what, Callable<Boolean> check) {
+    Eventually.until(what, Duration.ofMinutes(1), check);
   }
 
   private static long spilled() throws Exception {

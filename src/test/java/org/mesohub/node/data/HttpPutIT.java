@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.cli.Cli;
@@ -41,6 +42,7 @@ import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StatusResponse;
 
 /** Files sent by curl and Java's HTTP client to a follower of three whole nodes. */
+@Tag("smoke")
 class HttpPutIT {
   private static final String HEADING = "network,station,time,air_temperature[Cel]\n";
 

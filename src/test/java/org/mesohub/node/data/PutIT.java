@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.config.NodeConfig;
@@ -37,6 +38,7 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Station;
 
 /** What a whole node promises about puts: tokens, wholeness, rejects, bad input. */
+@Tag("smoke")
 class PutIT {
   private static final long TEN_OCLOCK = 1_521_194_400_000_000L;
   private static final long MINUTE = 60_000_000L;

@@ -26,6 +26,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
@@ -59,6 +60,7 @@ import org.mesohub.proto.v1.Ticket;
 import org.mesohub.routing.PeerView;
 
 /** Clusters that ask each other, each a node in this process. */
+@Tag("smoke")
 public class FederationIT {
   private static final long DAY = 86_400_000_000L;
   static final long MONDAY = 17_600 * DAY;

@@ -14,6 +14,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -26,6 +27,7 @@ import org.mesohub.station.Change.Grade;
 import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
 
+@Tag("long")
 class CheckSuiteTest {
   private static final Column DEW_POINT = Column.decimal("dew_point_temperature", 0, "Cel");
   private static final Column HUMIDITY = Column.decimal("relative_humidity", 0, "%");

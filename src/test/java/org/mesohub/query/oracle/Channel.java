@@ -2,7 +2,9 @@ package org.mesohub.query.oracle;
 
 import java.util.Comparator;
 
-/** A column. Its cells are {@link Digits}, floats, texts with a leading quote, or "-" if missing. */
+/**
+ * A column. Its cells are {@link Digits}, floats, texts with a leading quote, or "-" if missing.
+ */
 public record Channel(
     String variable, String level, int sensor, int seconds, String unit, Kind kind) {
   public enum Kind {

@@ -32,7 +32,8 @@ public final class Dictionary {
           Map.entry("DRCT", Channel.decimal("wind_from_direction", "deg")),
           Map.entry("RELH", Channel.decimal("relative_humidity", "%")),
           Map.entry("WTHR", Channel.decimal("present_weather", "")),
-          Map.entry("P24I", new Channel(PRECIPITATION, "", 0, 86_400, "[in_i]", Channel.Kind.DECIMAL)),
+          Map.entry(
+              "P24I", new Channel(PRECIPITATION, "", 0, 86_400, "[in_i]", Channel.Kind.DECIMAL)),
           Map.entry("latitude", LATITUDE),
           Map.entry(TEMPERATURE, Channel.decimal(TEMPERATURE, "Cel")),
           Map.entry("air_temp", Channel.decimal(TEMPERATURE, "Cel")),
@@ -88,7 +89,8 @@ public final class Dictionary {
     List<Channel> first = MESOWEST.stream().map(NAMES::get).toList();
     return columns.stream()
         .sorted(
-            Comparator.<Channel>comparingInt(c -> first.contains(c) ? first.indexOf(c) : first.size())
+            Comparator.<Channel>comparingInt(
+                    c -> first.contains(c) ? first.indexOf(c) : first.size())
                 .thenComparing(Channel.ORDER))
         .toList();
   }

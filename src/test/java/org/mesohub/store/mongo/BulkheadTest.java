@@ -127,7 +127,8 @@ class BulkheadTest {
   }
 
   private static Bulkhead starting(Vertx vertx, Startup startup, TopologyMonitor monitor) {
-    return new Bulkhead(vertx, new MongoOptions("mongodb://x", "d", 60_000, 1, 1), monitor, startup);
+    return new Bulkhead(
+        vertx, new MongoOptions("mongodb://x", "d", 60_000, 1, 1), monitor, startup);
   }
 
   @Test

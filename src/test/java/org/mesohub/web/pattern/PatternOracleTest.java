@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 
 /** Each engine, and the choice between them, against {@link Pattern}. */
+@Tag("long")
 class PatternOracleTest {
   private static final List<String> ATOMS =
       words(

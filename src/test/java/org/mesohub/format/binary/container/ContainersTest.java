@@ -52,6 +52,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.tukaani.xz.LZMA2Options;
 import org.tukaani.xz.XZOutputStream;
 
+@Tag("long")
 class ContainersTest {
   private static final List<UnaryOperator<byte[]>> COMPRESSORS =
       List.of(BadInputTest::gzip, Archives::bzip2, Archives::xz, Archives::zstd);
@@ -363,7 +364,6 @@ class ContainersTest {
   }
 
   @Test
-  @Tag("long")
   void an_archive_has_at_most_a_million_entries() {
     assertEntriesLeft(FormatReaders.detect(new Collected()), Layer.ENTRIES_MAX);
   }
