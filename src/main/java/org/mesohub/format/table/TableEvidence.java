@@ -153,7 +153,8 @@ public final class TableEvidence {
   /** Throws {@link FormatException} if the rows contradict a detected reading. */
   void finish(TablePlan plan, RejectedRows rejected) {
     Predicate<Column> isStored =
-        column -> plan.series.stream().anyMatch(one -> isStored(plan.network, one.station(), column));
+        column ->
+            plan.series.stream().anyMatch(one -> isStored(plan.network, one.station(), column));
     if (isGuessed(plan)) {
       judgeRows(rejected.finding());
     }

@@ -107,7 +107,7 @@ public final class Bulkhead {
         : startup.retryTimeouts(this::isSlowToConnect, operation);
   }
 
-  /** The driver has sent nothing: it waited in vain for a connection, although none has failed. */
+  /** The driver has sent nothing: its wait for a connection timed out, but none has failed. */
   private boolean isSlowToConnect(Throwable failure) {
     return failure instanceof MongoTimeoutException && !monitor.hasFailedConnection();
   }
