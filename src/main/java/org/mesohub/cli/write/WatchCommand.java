@@ -355,7 +355,9 @@ public final class WatchCommand extends ClientCommand {
         return "";
       }
       if (as == As.any && e.status().equals("INVALID_ARGUMENT") && isUnknown(client, file, at)) {
-        return putObject(client, file, at, grown);
+        String noted = putObject(client, file, at, grown);
+        console.message(file.path() + " is stored as an object, without rows: " + e.getMessage());
+        return noted;
       }
       throw e;
     }
