@@ -31,7 +31,7 @@ public record Answers(
     DEFAULT,
     /** The input is refused with the questions. */
     ASK,
-    /** A reader acts as by default; the input is then read again with the proposals as answers. */
+    /** The input is read on trial, and then again with the proposals as answers. */
     ACCEPT
   }
 

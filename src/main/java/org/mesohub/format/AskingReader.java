@@ -23,8 +23,7 @@ final class AskingReader extends ForwardingSink implements FormatReader {
                   current = List.copyOf(headings);
                   return options.answers().lines(network, headings);
                 });
-    reader =
-        FormatReaders.readOnce(options.withAnswers(watched.withMode(Answers.Mode.DEFAULT)), this);
+    reader = FormatReaders.readOnce(options.withAnswers(watched), this);
   }
 
   @Override

@@ -305,15 +305,18 @@ public final class TableEvidence {
   }
 
   /**
-   * Whether a finding would refuse a column that the station has, in favour of one that it lacks.
-   * Stored values do not show by what they were scaled, and dry rows fit every kind of rain.
+   * Whether a finding would refuse a column that the station has, in favour of one that it lacks or
+   * of another scale. A put that accepts proposals may have scaled the stored values too, so it
+   * keeps its proposal. Dry rows fit every kind of rain, so stored ones establish none.
    */
-  private static boolean isEstablished(Column read, Finding finding, Predicate<Column> isStored) {
+  private boolean isEstablished(Column read, Finding finding, Predicate<Column> isStored) {
     Column instead = finding.instead();
-    return finding.isDecisive()
-        && instead != null
-        && isStored.test(read)
-        && !isStored.test(instead);
+    if (!finding.isDecisive() || instead == null || !isStored.test(read)) {
+      return false;
+    }
+    return instead.equals(read)
+        ? table.context().options().answers().mode() != Answers.Mode.ACCEPT
+        : !isStored.test(instead);
   }
 
   private static Column bare(Column column) {

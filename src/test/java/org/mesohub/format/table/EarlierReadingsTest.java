@@ -77,6 +77,17 @@ class EarlierReadingsTest {
     }
   }
 
+  @Test
+  void one_full_hour_or_a_stored_series_shows_that_minutes_are_a_count() {
+    String headings = "date,hour,minutes,temp_c";
+    assertThat(lines(headings, 9, i -> "2024-05-01,%d,%d,9".formatted(i, i == 4 ? 60 : 45)).rows())
+        .hasSize(9)
+        .allMatch(row -> row.contains(":00:00Z"));
+    TextInput next = lines(headings, 1, i -> "2024-05-02,3,45,9");
+    assertThat(storedAt("A", next, "minutes[]").rows().get(0)).contains("T03:00", "minutes[]=45");
+    assertThat(storedAt("B", next, "minutes[]").rows().get(0)).contains("T03:45");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"hour,minutes", "hour,obs_minute", "obs_hour,obs_minutes"})
   void the_minute_of_a_clock_is_a_part_of_the_time(String headings) {
@@ -157,8 +168,12 @@ class EarlierReadingsTest {
   }
 
   @Test
-  void stored_directions_do_not_show_that_they_were_not_scaled() {
+  void stored_directions_are_continued_unless_the_put_accepts_a_scale() {
     TextInput input = every(1, 100, "wind_dir", i -> 5 + i % 29);
+    Collected read = storedAt("A", input, "wind_from_direction[deg]").read();
+    assertThat(read.rows().get(0)).endsWith("=5");
+    assertThat(read.questions).extracting(Question::proposal).containsExactly("");
+    assertThat(storedAt("B", input, "wind_from_direction[deg]").refusal()).contains("tens");
     assertThat(storedAt("A", input, "wind_from_direction[deg]").accept().rows().get(0))
         .endsWith("=50");
   }
@@ -230,6 +245,7 @@ class EarlierReadingsTest {
     TextInput running = storedAt("A", input, own);
     assertThat(running.rows()).allMatch(row -> row.contains(own + "=" + cell));
     assertThat(running.read().warnings).anyMatch(text -> text.contains("already has it as " + own));
+    assertThat(running.read().questions).extracting(Question::proposal).containsOnly("");
     assertThat(storedAt("B", input, own).rows()).allMatch(row -> row.contains(current));
     assertThat(running.accept().rows()).allMatch(row -> row.contains(current));
   }

@@ -12,7 +12,8 @@ import org.mesohub.observation.Column;
  *
  * @param isDecisive whether the reading is contradicted, and not merely doubtful
  * @param proposes whether the evidence points to the first of the other readings
- * @param instead the column of the first other reading; null if it has no column of its own
+ * @param instead the column of the first other reading, which is the same one for another scale;
+ *     null if stored columns cannot tell the readings apart
  */
 public record Finding(
     String reason,

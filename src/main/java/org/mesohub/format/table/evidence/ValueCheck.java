@@ -188,7 +188,8 @@ public final class ValueCheck {
         "hardly any value exceeds %.0f, as in %s".formatted(Math.ceil(top), other.label()),
         isClear,
         isClear,
-        List.of(new Choice(other.value() + missing, other.label())));
+        List.of(new Choice(other.value() + missing, other.label())),
+        column);
   }
 
   /** A vane that hardly moves does not show how many sectors it has. */

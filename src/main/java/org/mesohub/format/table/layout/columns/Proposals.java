@@ -63,7 +63,9 @@ public final class Proposals {
     Column running = running(meaning);
     if (running != null) {
       String reason = "but the network already has it as " + ColumnNames.describe(running);
-      add(question(reference, meaning.withFormer(running), period, reason));
+      Question move = question(reference, meaning.withFormer(running), period, reason);
+      // A form or a terminal would take a default, and split the series without a decision.
+      add(answers.mode() == Answers.Mode.ACCEPT ? move : move.withProposal(""));
       return false;
     }
     if (!meaning.reason().isEmpty()) {

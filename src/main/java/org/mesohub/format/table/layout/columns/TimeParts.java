@@ -10,6 +10,7 @@ import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.HourCells;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.observation.Column;
 
 /** Finds a time whose year, month, day, hour and minute have a column each. */
 record TimeParts(Table table) {
@@ -164,7 +165,8 @@ record TimeParts(Table table) {
   /**
    * Whether a column counts minutes or seconds, instead of continuing the time. A plural does so if
    * it is away from the previous part, or has words that this lacks, as {@code obs_minutes} after
-   * {@code hour}. A plural or such words also do so if most values are too high for a clock.
+   * {@code hour}. A plural or such words also do so if a value is too high for a clock, or if the
+   * store already has the column's values.
    */
   private boolean isDuration(int index, String part, int previous) {
     List<String> words = table.heading(index).words();
@@ -176,9 +178,15 @@ record TimeParts(Table table) {
     if (isPlural && (isQualified || index != previous + 1)) {
       return true;
     }
-    List<String> cells = table.values(index);
     return (isPlural || isQualified)
-        && 2 * cells.stream().filter(cell -> isWithin(cell, 60, 9_999)).count() > cells.size();
+        && (table.values(index).stream().anyMatch(cell -> isWithin(cell, 60, 9_999))
+            || isStored(index));
+  }
+
+  private boolean isStored(int index) {
+    Column own = ColumnGuess.unknown(table.heading(index)).column();
+    var owner = SeriesOwner.of(table);
+    return table.context().options().answers().isStored(owner.network(), owner.station(), own);
   }
 
   /** HR is also the relative humidity, and a daily row may state its time of observation. */

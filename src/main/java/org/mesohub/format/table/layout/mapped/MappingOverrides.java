@@ -19,6 +19,7 @@ import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.layout.columns.ColumnUses;
 import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.layout.columns.SensorNumbers;
+import org.mesohub.format.table.layout.columns.SeriesOwner;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.table.mapping.MappingLine;
@@ -48,9 +49,14 @@ public final class MappingOverrides {
     this.table = table;
     this.given = given;
     TableContext context = table.context();
+    SeriesOwner owner = owner();
     this.proposals =
         new Proposals(
-            context.options().answers(), context.sink(), network(), station(), table.signature());
+            context.options().answers(),
+            context.sink(),
+            owner.network(),
+            owner.station(),
+            table.signature());
     String answered = proposals.answered();
     this.mapping = answered.isBlank() ? given : merged(answered);
     applySettings(mapping, context);
@@ -76,20 +82,10 @@ public final class MappingOverrides {
     mapping.filters().keySet().forEach(this::index);
   }
 
-  /** The given station, unless the rows may name others; else empty. */
-  private String station() {
-    return given.roles().containsKey(Role.STATION) || table.indexOfKey(KeyHeadings.STATION) >= 0
-        ? ""
-        : table.context().settings().station();
-  }
-
-  /** The network of the first row. */
-  private String network() {
+  private SeriesOwner owner() {
     List<String> stated = given.roles().get(Role.NETWORK);
     int index = stated == null ? table.indexOfKey(KeyHeadings.NETWORK) : index(stated.get(0));
-    String first = index < 0 || table.rows().isEmpty() ? "" : table.rows().get(0).cell(index);
-    String id = first.isEmpty() ? table.context().settings().network() : first;
-    return id.isEmpty() ? table.context().options().defaultNetwork() : id;
+    return SeriesOwner.of(table, index, given.roles().containsKey(Role.STATION));
   }
 
   /** An answer yields to the sender's line, or a later answer, for the same setting or column. */
