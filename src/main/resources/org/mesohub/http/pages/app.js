@@ -42,10 +42,9 @@ const elementOf = (name) => /** @type {HTMLElement} */ (document.getElementById(
 async function show() {
   const { page: name, shown } = address();
   const visit = ++visits;
-  for (const id of Object.keys(PAGES)) elementOf(id).hidden = id !== name;
+  for (const id of Object.keys(PAGES)) elementOf(id).hidden ||= id !== name;
   /** @type {HTMLElement} */ (units.parentElement).hidden = ["data", "upload", "history"].includes(name);
   /** @type {HTMLAnchorElement} */ (document.getElementById("help")).href = `help/guides/browser#${name}`;
-  updateBanner();
   for (const link of document.querySelectorAll("nav a")) {
     if (link.getAttribute("href") === `#/${name}`) link.setAttribute("aria-current", "page");
     else link.removeAttribute("aria-current");
@@ -58,6 +57,8 @@ async function show() {
     if (visit !== visits) return;
     current = { name, page };
   }
+  elementOf(name).hidden = false; // only now, since it has the controls of the last visit until it is drawn again
+  updateBanner();
   current.page.show(elementOf(name), { ...shown, units: units.value }); // another tab may have chosen other units
 }
 
