@@ -201,7 +201,13 @@ class FarBodiesIT {
 
   @Test
   void a_client_that_falls_behind_gets_the_same_body() throws Exception {
-    far.script = (reply, q) -> many(reply);
+    var first = new CompletableFuture<ScriptedPeer.Reply>();
+    far.script =
+        (reply, q) -> {
+          if (!first.complete(reply)) {
+            many(reply);
+          }
+        };
     HttpClientAgent slowly =
         vertx.createHttpClient(new HttpClientOptions().setReceiveBufferSize(4_096));
     long shared = node.status().getCache().getShared();
@@ -211,7 +217,13 @@ class FarBodiesIT {
             .request(HttpMethod.GET, node.port(), "127.0.0.1", TABLE)
             .compose(HttpClientRequest::send)
             .map(response -> (HttpClientResponse) response.pause());
-    String fast = body(TABLE);
+    CompletableFuture<HttpResponse<byte[]>> quickly = get(TABLE);
+    // A request shares a body only if it arrives before the body has begun.
+    eventually(
+        "both requests",
+        () -> assertThat(node.status().getCache().getShared()).isGreaterThan(shared));
+    many(first.get(120, SECONDS));
+    String fast = text(quickly);
     HttpClientResponse slow = await(begun);
     Future<Buffer> rest = slow.body();
     slow.resume();
