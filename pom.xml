@@ -42,6 +42,8 @@
     <test.jvm.heap.max>1g</test.jvm.heap.max>
     <!-- A process of the integration tests runs dozens of nodes. -->
     <it.jvm.heap.max>2g</it.jvm.heap.max>
+    <!-- More than two cores, because these tests often wait. -->
+    <it.forks>3</it.forks>
 
     <!-- Versions that work together. docs/development/design/016 says why those of Vert.x differ, and why H2 is not the newest. -->
     <vertx.version>5.0.12</vertx.version>
@@ -986,8 +988,9 @@
             <include>**/*IT.java</include>
           </includes>
           <groups>${it.groups}</groups>
-          <!-- One more than two cores, because these tests often wait. -->
-          <forkCount>3</forkCount>
+          <forkCount>${it.forks}</forkCount>
+          <!-- The longest classes are in the middle of this order, so none of them runs alone at the end. -->
+          <runOrder>alphabetical</runOrder>
           <reuseForks>true</reuseForks>
           <argLine>-Xmx${it.jvm.heap.max} ${test.jvm.options}</argLine>
           <trimStackTrace>false</trimStackTrace>
@@ -1267,6 +1270,8 @@
       <properties>
         <groups>long</groups>
         <it.groups>long | !smoke</it.groups>
+        <!-- Many of these wait for a timer or another program. -->
+        <it.forks>5</it.forks>
         <excludedGroups>slow</excludedGroups>
       </properties>
     </profile>

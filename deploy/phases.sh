@@ -55,8 +55,13 @@ finish() {
   return "$status"
 }
 
+maven_with() { MAVEN_OPTS="$1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m ${MAVEN_OPTS:-}" mvn -B -ntp "${@:2}"; } # jvm-options argument...
+
 # Maven's own code runs too briefly for the optimizing compiler to pay off on a few cores.
-maven() { MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+UseSerialGC ${MAVEN_OPTS:-}" mvn -B -ntp "$@"; }
+maven() { maven_with "-XX:TieredStopAtLevel=1 -XX:+UseSerialGC" "$@"; }
+
+# javac runs long enough for it, and leaves a core to it and to the collector.
+build() { maven_with "-XX:+UseParallelGC -Xms1g" package -DskipTests "$@"; }
 
 # Runs the unit and the integration tests of a finished build, then lists the slowest classes and the skips.
 java_tests() { # maven-argument...

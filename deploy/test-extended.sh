@@ -41,8 +41,7 @@ phase "installation" install_test_tools
 start install_and_lint "$@"
 # Error Prone sees only what is recompiled. If one class is missing, Maven recompiles all written code, but not the generated.
 rm -f target/classes/org/mesohub/Mesohub.class target/test-classes/org/mesohub/TestReport.class
-# This build runs long enough for the optimizing compiler.
-MAVEN_OPTS="-XX:TieredStopAtLevel=4 ${MAVEN_OPTS:-}" phase "Error Prone, NullAway and the packages" maven package -Prelease -DskipTests -Dspotless.check.skip "$@"
+phase "Error Prone, NullAway and the packages" build -Prelease -Dspotless.check.skip "$@"
 phase "clients and lint, after the build" finish
 # The package test leaves a core idle.
 start compile_others

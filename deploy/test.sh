@@ -7,5 +7,5 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . deploy/phases.sh
 
 phase "installation" install_test_tools
-phase "build" maven package -Pfast -DskipTests "$@"
+phase "build" build -Pfast "$@"
 java_tests -Pfast "$@"

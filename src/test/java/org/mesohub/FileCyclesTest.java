@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.grpc.GrpcServices;
@@ -19,6 +20,7 @@ import org.mesohub.ingest.Committer;
 import org.mesohub.ingest.Ingest;
 
 /** A class that assembles others is not used by them, directly or indirectly. */
+@Tag("long")
 class FileCyclesTest {
   /** The top-level classes that each one uses; a nested class counts as its file. */
   private static final Map<String, Set<String>> USES = new HashMap<>();

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.Test;
  * {@code oracle}, or one with {@code Oracle} in its name that is neither a test nor an adapter. Of
  * this project it may use only other oracles, so that no helper leads back to the product.
  */
+@Tag("long")
 class OracleIndependenceTest {
   private static final Path TESTS = Path.of("src/test/java");
   private static final Pattern ORACLE =

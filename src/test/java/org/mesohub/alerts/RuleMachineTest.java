@@ -15,6 +15,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.alerts.Readings.Reading;
 import org.mesohub.api.Alerts.Evaluation;
@@ -33,6 +34,7 @@ import org.mesohub.quality.check.Event;
 import org.mesohub.quality.check.Finding;
 import org.mesohub.query.ConditionProbe;
 
+@Tag("long")
 class RuleMachineTest {
   private static final long SECOND = 1_000_000;
   private static final long MINUTE = 60 * SECOND;

@@ -13,11 +13,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.Validator;
 
+@Tag("long")
 class ResultCacheTest {
   private static final AnswerName NAME = AnswerName.lasting("all numbers");
   private static final AnswerName MOMENT =

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.catalog.StoredObjects.Change;
@@ -17,6 +18,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ObjectContent;
 
+@Tag("long")
 class ObjectIndexTest {
   private static final ChunkId ANY = ChunkId.of(new byte[] {1});
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.mesohub.chaos.SimulatedStore.Fault;
 import org.mesohub.chaos.Violation.Rule;
 
+@Tag("long")
 class HistoryCheckerTest {
   private static final int SEEDS = 30;
   private static final int STEPS = 1_200;

@@ -8,10 +8,12 @@ import io.vertx.core.VertxOptions;
 import io.vertx.core.net.NetClient;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.NodeFixture;
 
+@Tag("long")
 class NameResolutionTest {
   @Test
   void aNewConnectionFollowsAChangedHostsFile(@TempDir Path folder) throws Exception {

@@ -11,11 +11,13 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.zip.GZIPOutputStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.format.source.influx.LineProtocolReaderTest;
 import org.mesohub.observation.Day;
 
+@Tag("long")
 public class BadInputTest {
   private static final byte[] FILE =
       new MesoWestGenerator(new MesoWestGenerator.Plan(7, 300, 20, new Day(17_606), 0))

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import org.mesohub.tls.Authority;
 import org.mesohub.tls.Certified;
 import org.mesohub.tls.PeerTls;
 
+@Tag("long")
 class PortProbeTest {
   @TempDir Path folder;
   private final Vertx vertx = Vertx.vertx();

@@ -10,10 +10,12 @@ import com.tngtech.archunit.core.importer.ImportOption;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
 /** The unchecked ways to read and respond, each with the only classes that may use it. */
+@Tag("long")
 class RouteRulesTest {
   private static final JavaClasses CLASSES =
       new ClassFileImporter()

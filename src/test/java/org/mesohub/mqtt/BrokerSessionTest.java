@@ -12,11 +12,13 @@ import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.config.MqttSettings;
 
 /** Sessions with a broker that the test controls. */
+@Tag("long")
 class BrokerSessionTest extends WithFakeNode {
   /** A connection whose subscription awaits its response. */
   private record Connection(MqttEndpoint endpoint, int subscription) {

@@ -12,6 +12,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.hash.Sha256;
@@ -19,6 +20,7 @@ import org.mesohub.node.CapturedLog;
 import org.slf4j.event.Level;
 
 /** The order of commits and acknowledgements, with puts that the test completes. */
+@Tag("long")
 class InboxTest extends WithFakeNode {
   /** The inbox of a node that has just become the leader. */
   private Inbox inbox() {

@@ -67,7 +67,7 @@ class SlowStartIT {
       assertThat(started.isComplete()).isFalse();
 
       failure = null;
-      await(await(started).close());
+      LeakCheck.close(await(started));
     }
   }
 

@@ -27,7 +27,6 @@ import org.mesohub.store.MongoOptions;
 import org.mesohub.store.MongoVerticle;
 
 /** Data that earlier releases wrote opens whole; {@code deploy/fixture.sh} makes the fixtures. */
-@Tag("smoke")
 class StoredFormatsIT {
   /** The commits that introduced a format. */
   static final List<String> RELEASES =

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.function.LongFunction;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -32,6 +33,7 @@ import org.mesohub.web.erddap.TableRequest;
 import org.mesohub.web.table.SeparatedWriter;
 
 /** Tables of the partial sums of several clusters, against those of one store's single rows. */
+@Tag("long")
 class GridMergeTest {
   private static final int CLUSTERS = 3;
   private static final String MEAN = "air_temperature&orderByMean(\"\")";

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.observation.Column;
@@ -21,6 +22,7 @@ import org.mesohub.segment.RowKey;
 import org.mesohub.segment.Sorter;
 
 /** Rows of random stores in any order, some twice, against the oracle of stored ones. */
+@Tag("long")
 class RowsQueryTest {
   private static final Origin ORIGIN = new Origin(1, "other", 1, 1, "other", "");
   private static final List<Column> COLUMNS = OracleAdapter.inPlanOrder(World.COLUMNS);

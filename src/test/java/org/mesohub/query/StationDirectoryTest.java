@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.api.NodeApi.StationInfo;
@@ -22,6 +23,7 @@ import org.mesohub.segment.Tombstone;
 import org.mesohub.station.Change;
 import org.mesohub.store.ChunkStore;
 
+@Tag("long")
 class StationDirectoryTest {
   /** No station list is stored, so that nothing is read there. */
   private static final ChunkStore EMPTY =

@@ -10,6 +10,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.observation.CellState;
@@ -18,6 +19,7 @@ import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 
+@Tag("long")
 class PutDiffTest {
   private static final Column TEMPERATURE = Column.decimal("air_temperature", 0, "Cel");
   private static final Origin OLD = new Origin(1, "", 1, 1, "old", "");

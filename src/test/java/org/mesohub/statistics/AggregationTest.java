@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -17,6 +18,7 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.statistics.time.Micros;
 
 /** Long runs on several threads, against single rows on one. */
+@Tag("long")
 class AggregationTest {
   private static final String RAIN = "lwe_thickness_of_precipitation_amount[mm]/3600s";
 

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.mesohub.Seeds;
 
 /** Compares each day alone with the same day in a long range, and with the rain that fell. */
+@Tag("long")
 class RainRangesTest {
   private static final String AMOUNT = "lwe_thickness_of_precipitation_amount[mm]";
   private static final String GAUGE = "precipitation_gauge_total[mm]";

@@ -21,12 +21,14 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.RecoveryRig;
 import org.mesohub.segment.ChunkId;
 
 /** Generations in a folder, without a node. The chunks of each commit follow from its number. */
+@Tag("long")
 class GenerationsTest {
   private static final int ALL = Integer.MAX_VALUE;
 

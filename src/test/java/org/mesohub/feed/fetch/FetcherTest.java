@@ -28,6 +28,7 @@ import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.tls.Authority;
 
+@Tag("long")
 class FetcherTest {
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
   private static final String LONG_AGO = "Wed, 01 May 2024 12:00:00 GMT";

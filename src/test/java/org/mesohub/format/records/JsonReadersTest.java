@@ -12,6 +12,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
@@ -27,6 +28,7 @@ import org.mesohub.format.source.synoptic.SynopticReaderTest;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
 
+@Tag("long")
 public class JsonReadersTest {
   public static final String OWN =
       """

@@ -11,6 +11,7 @@ import java.util.TreeSet;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.FederationApi.Reachable;
 import org.mesohub.api.FederationApi.Told;
@@ -20,6 +21,7 @@ import org.mesohub.routing.Digest;
 import org.mesohub.routing.FilterKeeper;
 import org.mesohub.routing.Sharing;
 
+@Tag("long")
 class DigestPublisherTest {
   private static final int PATIENCE_S = 60;
   private static final CatalogueState NOTHING = CatalogueState.empty("here");

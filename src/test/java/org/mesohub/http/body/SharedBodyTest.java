@@ -14,12 +14,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.cache.HeapParts;
 import org.mesohub.cache.ResultCache;
 
 /** Bodies that are shared and kept, cut differently every time that they are made. */
+@Tag("long")
 class SharedBodyTest {
   private static final long KEPT_MAX = 64 << 20;
   private static final AnswerName NAME = AnswerName.lasting("a body");

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.api.PutOutcome;
@@ -21,6 +22,7 @@ import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
 
 /** Small puts are compared by what is known of their days, and count as if everything was read. */
+@Tag("long")
 class KnownKeysTest {
   private static final Origin ORIGIN = Origin.local("s", "");
   private static final int SEEDS = Seeds.count(20, 60);

@@ -31,7 +31,6 @@ import org.mesohub.proto.v1.PutObjectHeader;
 import org.mesohub.proto.v1.PutObjectRequest;
 import org.mesohub.proto.v1.PutObjectResponse;
 
-@Tag("smoke")
 class ObjectIT {
   private static final int MIB = 1 << 20;
   private static final long DAY = 86_400_000_000L;

@@ -15,7 +15,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +25,6 @@ import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.PutResponse;
 
 /** What a node writes gives the same output in an empty node, and changes nothing in its own. */
-@Tag("smoke")
 class RoundTripIT {
   private static final String RICH =
       """

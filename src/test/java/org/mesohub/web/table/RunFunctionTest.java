@@ -16,6 +16,7 @@ import java.util.function.Function;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -24,6 +25,7 @@ import org.mesohub.web.table.Grouping.Key;
 import org.mesohub.web.table.TableColumn.Source;
 
 /** The functions that group rows, against an oracle that sorts single rows into lists. */
+@Tag("long")
 class RunFunctionTest {
   private static final long HOUR = 3_600_000_000L;
   private static final int TIME = 2;

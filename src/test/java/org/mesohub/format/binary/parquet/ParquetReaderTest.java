@@ -12,6 +12,7 @@ import java.time.ZoneId;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.Seeds;
@@ -26,6 +27,7 @@ import org.mesohub.format.binary.container.Exports;
 import org.mesohub.format.read.ForwardingSink;
 import org.mesohub.web.erddap.FileType;
 
+@Tag("long")
 class ParquetReaderTest {
   private static final String MANY =
       "select 'S' || i % 7 as station, 'id' || i as id, i * 3 as n,"

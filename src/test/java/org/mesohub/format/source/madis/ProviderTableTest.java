@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -26,6 +27,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.VariableDictionary;
 
+@Tag("long")
 class ProviderTableTest {
   private static final String RAIN = "lwe_thickness_of_precipitation_amount[mm]";
   private static final String GLOBAL = "surface_downwelling_shortwave_flux_in_air[W/m2]";
