@@ -989,8 +989,6 @@
           </includes>
           <groups>${it.groups}</groups>
           <forkCount>${it.forks}</forkCount>
-          <!-- The longest classes are in the middle of this order, so none of them runs alone at the end. -->
-          <runOrder>alphabetical</runOrder>
           <reuseForks>true</reuseForks>
           <argLine>-Xmx${it.jvm.heap.max} ${test.jvm.options}</argLine>
           <trimStackTrace>false</trimStackTrace>
@@ -1272,6 +1270,8 @@
         <it.groups>long | !smoke</it.groups>
         <!-- Many of these wait for a timer or another program. -->
         <it.forks>5</it.forks>
+        <!-- The longest classes are in the middle of this order, so none of them runs alone at the end. It orders methods too. -->
+        <failsafe.runOrder>alphabetical</failsafe.runOrder>
         <excludedGroups>slow</excludedGroups>
       </properties>
     </profile>

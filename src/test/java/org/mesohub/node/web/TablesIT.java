@@ -74,9 +74,11 @@ class TablesIT {
 
   @Test
   void variablesThatOnlyOneDayKnowsDisturbNoOther() {
+    // Another test may have added the column of flags.
     assertThat(table("observations.csvp?&station=%22KSLC%22&time%3C2018-03-17"))
         .startsWith("network,station,time (UTC),")
-        .contains(",BattV_Min (V),peak_wind_time\n1,KSLC,2018-03-16T23:50:00Z,");
+        .containsPattern(
+            ",BattV_Min \\(V\\),peak_wind_time(,relative_humidity_qc)?\n1,KSLC,2018-03-16T23:50:00Z,");
     assertThat(table("observations.csvp?time,BattV_Min,peak_wind_time&station=%22KSLC%22"))
         .isEqualTo(
             """
