@@ -35,6 +35,9 @@ class ArchitectureTest {
   private static final String ROOT = "org.mesohub.";
   private static final String GENERATED = "proto";
 
+  /** Every module above this one may use it. */
+  private static final String NOTICES = "notice";
+
   private record Layer(String name, Set<String> uses) {}
 
   /** From the bottom up: each module with those that it may use, all of which come before it. */
@@ -45,6 +48,7 @@ class ArchitectureTest {
       concurrent:;
       disk:;
       observation:;
+      notice: observation;
       station: observation;
       quality: observation station;
       format: heap observation station quality;
@@ -147,6 +151,7 @@ class ArchitectureTest {
     "org.mesohub.hash..",
     "org.mesohub.heap..",
     "org.mesohub.observation..",
+    "org.mesohub.notice..",
     "org.mesohub.station..",
     "org.mesohub.quality..",
     "org.mesohub.format..",
@@ -283,12 +288,20 @@ class ArchitectureTest {
       assertThat(allowed).as("package of %s is in the map", from.getName()).containsKey(own);
       for (Dependency dependency : from.getDirectDependenciesFromSelf()) {
         String target = packageOf(dependency.getTargetClass().getBaseComponentType());
-        if (!target.isEmpty() && !target.equals(own) && !allowed.get(own).contains(target)) {
+        if (!target.isEmpty()
+            && !target.equals(own)
+            && !allowed.get(own).contains(target)
+            && !(target.equals(NOTICES) && isAbove(own, NOTICES))) {
           wrong.add(dependency.getDescription());
         }
       }
     }
     assertThat(wrong).isEmpty();
+  }
+
+  private static boolean isAbove(String module, String other) {
+    List<String> names = LAYERS.stream().map(Layer::name).toList();
+    return names.indexOf(module) > names.indexOf(other);
   }
 
   @Test

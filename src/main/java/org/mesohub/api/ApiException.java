@@ -1,13 +1,16 @@
 package org.mesohub.api;
 
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.Noticed;
 
 /**
  * An expected failure, mapped by each adapter to its own status. The message is for the client and
  * says what to do next.
  */
-public final class ApiException extends RuntimeException {
+public final class ApiException extends RuntimeException implements Noticed {
   private static final long serialVersionUID = 1;
 
   /** The kind of failure, independent of the protocol. */
@@ -41,6 +44,7 @@ public final class ApiException extends RuntimeException {
   }
 
   private final Reason reason;
+  private final transient @Nullable Notice notice;
 
   public ApiException(Reason reason, String message) {
     this(reason, message, null);
@@ -49,6 +53,32 @@ public final class ApiException extends RuntimeException {
   public ApiException(Reason reason, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.reason = reason;
+    // A failure that is only passed on under its own message keeps its notice.
+    this.notice =
+        cause != null && Objects.equals(message, cause.getMessage()) ? Noticed.of(cause) : null;
+  }
+
+  @Internal(shared = true)
+  public ApiException(Reason reason, Notice notice) {
+    this(reason, notice, null);
+  }
+
+  @Internal(shared = true)
+  public ApiException(Reason reason, Notice notice, @Nullable Throwable cause) {
+    super(notice.text(), cause);
+    this.reason = reason;
+    this.notice = notice;
+  }
+
+  @Internal(shared = true)
+  public static ApiException invalid(Notice notice) {
+    return new ApiException(Reason.INVALID, notice);
+  }
+
+  @Internal(shared = true)
+  @Override
+  public @Nullable Notice notice() {
+    return notice;
   }
 
   @Internal(shared = true)

@@ -467,6 +467,12 @@ public interface NodeApi {
       return elevation();
     }
 
+    /** Every key that selects it; the current one comes first. */
+    @Internal(shared = true)
+    public Stream<StationKey> keys() {
+      return history.keys(key);
+    }
+
     @Internal(shared = true)
     public Listing listing() {
       return new Listing(

@@ -7,6 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Description.Field;
 
@@ -126,6 +127,12 @@ public record RecordHistory(List<Period> periods, List<Edit> notes, List<String>
     return periods.size() > 1
         && periods.stream()
             .anyMatch(other -> !Objects.equals(fact.apply(other), fact.apply(periods.get(0))));
+  }
+
+  /** The current key of the station, then those that it had before. */
+  public Stream<StationKey> keys(StationKey current) {
+    return Stream.concat(
+        Stream.of(current), formerIds.stream().map(id -> new StationKey(current.network(), id)));
   }
 
   public RecordHistory withFormerIds(List<String> ids) {

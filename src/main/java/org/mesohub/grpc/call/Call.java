@@ -23,6 +23,7 @@ import org.mesohub.Internal;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.Refusal;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.Principal;
@@ -413,6 +414,10 @@ public final class Call {
           && !(failure instanceof StatusException)
           && Refusal.of(failure).reason() == ApiException.Reason.TOO_LARGE) {
         response.trailers().set(TOO_LARGE, "true");
+      }
+      String notice = NoticeCodec.trailer(failure);
+      if (notice != null) {
+        response.trailers().set(NoticeCodec.TRAILER, notice);
       }
       StatusException sent = fitted(status.status(), text(failure, status));
       outflow.end(() -> response.fail(sent), false, stalls);

@@ -1,0 +1,111 @@
+package org.mesohub.notice;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
+
+/**
+ * A typed value in a {@link Notice}. A reader that knows the type can show it in its own units,
+ * zone, labels and names of networks; any other uses its {@link #text}.
+ */
+@Internal(shared = true)
+public sealed interface Argument {
+  /** The value as a sentence of the command line has it. */
+  String text();
+
+  /** Returns a copy with other names for its networks. */
+  default Argument mapNetworks(UnaryOperator<String> names) {
+    return this;
+  }
+
+  /** Converts a station key, a whole number or a collection; anything else becomes its text. */
+  static Argument of(Object value) {
+    if (value instanceof Argument argument) {
+      return argument;
+    }
+    if (value instanceof StationKey key) {
+      return new Station(key);
+    }
+    if (value instanceof Integer || value instanceof Long) {
+      return new Count(((Number) value).longValue());
+    }
+    if (value instanceof Collection<?> items) {
+      return new Many(items.stream().map(Argument::of).toList());
+    }
+    return new Text(value.toString());
+  }
+
+  /** Text that is shown as it is, such as a name that the user has typed. */
+  @Internal(shared = true)
+  record Text(String text) implements Argument {}
+
+  /** A whole number without a unit. */
+  @Internal(shared = true)
+  record Count(long value) implements Argument {
+    @Override
+    public String text() {
+      return Long.toString(value);
+    }
+  }
+
+  @Internal(shared = true)
+  record Station(StationKey key) implements Argument {
+    @Override
+    public String text() {
+      return key.toString();
+    }
+
+    @Override
+    public Argument mapNetworks(UnaryOperator<String> names) {
+      return new Station(new StationKey(names.apply(key.network()), key.station()));
+    }
+  }
+
+  @Internal(shared = true)
+  record Network(String text) implements Argument {
+    @Override
+    public Argument mapNetworks(UnaryOperator<String> names) {
+      return new Network(names.apply(text));
+    }
+  }
+
+  /** A dictionary id, or the label of a column, such as {@code air_temperature[Cel]#1}. */
+  @Internal(shared = true)
+  record Variable(String text) implements Argument {}
+
+  /** A UCUM code. */
+  @Internal(shared = true)
+  record Unit(String text) implements Argument {}
+
+  /**
+   * A measured value.
+   *
+   * @param unit a UCUM code
+   * @param variable the dictionary id, which decides the unit that a reader prefers
+   * @param isDifference whether it converts without the offset of a temperature scale
+   */
+  @Internal(shared = true)
+  record Quantity(double value, String unit, String variable, boolean isDifference, String text)
+      implements Argument {}
+
+  /** An instant, in microseconds since 1970. */
+  @Internal(shared = true)
+  record Time(long micros, String text) implements Argument {}
+
+  /** A list, which is written with commas. */
+  @Internal(shared = true)
+  record Many(List<Argument> items) implements Argument {
+    @Override
+    public String text() {
+      return items.stream().map(Argument::text).collect(Collectors.joining(", "));
+    }
+
+    @Override
+    public Argument mapNetworks(UnaryOperator<String> names) {
+      return new Many(items.stream().map(item -> item.mapNetworks(names)).toList());
+    }
+  }
+}

@@ -1,0 +1,71 @@
+package org.mesohub.notice;
+
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.UnaryOperator;
+import org.mesohub.Internal;
+
+/**
+ * A message as data. Programs act on its code and arguments, never on its text. Create one with
+ * {@link Code#of}.
+ *
+ * @param field the option or field of the request that it concerns; empty for none
+ * @param arguments by the names in the code's {@link Template}, in that order
+ */
+@Internal(shared = true)
+public record Notice(Code code, Severity severity, String field, Map<String, Argument> arguments) {
+  public Notice {
+    arguments = Collections.unmodifiableMap(new LinkedHashMap<>(arguments));
+  }
+
+  /** A sentence that has no code of its own. */
+  public static Notice plain(Severity severity, String text) {
+    return ReadCode.TEXT.of(text).as(severity);
+  }
+
+  public Notice as(Severity other) {
+    return new Notice(code, other, field, arguments);
+  }
+
+  /** Returns a copy that concerns a field of the request. */
+  public Notice at(String other) {
+    return new Notice(code, severity, other, arguments);
+  }
+
+  /** Returns a copy with other names for the networks of its arguments. */
+  public Notice mapNetworks(UnaryOperator<String> names) {
+    var mapped = new LinkedHashMap<>(arguments);
+    mapped.replaceAll((name, argument) -> argument.mapNetworks(names));
+    return new Notice(code, severity, field, mapped);
+  }
+
+  /** The object and the cause, without the field and the remedy. */
+  public String statement() {
+    return Template.fill(code.template().pattern(), arguments);
+  }
+
+  /** The next step; empty for none. */
+  public String remedy(Audience audience) {
+    return Template.fill(code.template().remedy().wording(audience), arguments);
+  }
+
+  /** The field, the statement and the remedy as one sentence. */
+  public String text(Audience audience) {
+    String remedy = remedy(audience);
+    return (field.isEmpty() ? "" : field + ": ")
+        + statement()
+        + (remedy.isEmpty() ? "" : "; " + remedy);
+  }
+
+  /** The sentence for the command line and the log. */
+  public String text() {
+    return text(Audience.COMMAND);
+  }
+
+  public static List<String> texts(Collection<Notice> notices) {
+    return notices.stream().map(Notice::text).toList();
+  }
+}

@@ -1,0 +1,14 @@
+package org.mesohub.notice;
+
+import org.mesohub.Internal;
+
+/** How much a notice matters to its reader. */
+@Internal(shared = true)
+public enum Severity {
+  /** An assumption or a hint. The result is what the request asked for. */
+  NOTE,
+  /** The result may not be what the reader wanted, so every interface shows it. */
+  WARNING,
+  /** The request was refused. */
+  ERROR
+}
