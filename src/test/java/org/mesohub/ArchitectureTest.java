@@ -5,6 +5,7 @@ import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.sli
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.core.domain.Dependency;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.domain.properties.HasAnnotations;
@@ -71,8 +72,9 @@ class ArchitectureTest {
       settings: concurrent hash proto observation station format catalog routing tls cluster api;
       admission: heap api;
       access: hash observation station segment catalog query overview routing store api;
-      analysis: heap concurrent admission overview hash observation station quality format query statistics api report access;
-      monitor: heap segment routing concurrent observation station quality catalog query statistics overview api analysis;
+      read: concurrent observation station catalog query overview routing api access;
+      analysis: read routing heap concurrent admission overview hash observation station quality format query statistics api report access;
+      monitor: read heap segment routing concurrent observation station quality catalog query statistics overview api analysis;
       config: heap proto hash disk catalog cluster observation station format query statistics placement tls api;
       retrieval: concurrent heap observation station quality segment catalog query statistics store cluster api admission;
       cache: heap concurrent hash observation query routing api;
@@ -87,10 +89,10 @@ class ArchitectureTest {
       backup: proto settings concurrent segment catalog query routing store cluster api retrieval
           ingest upkeep disk config;
       feed: disk proto segment config;
-      alerts: settings proto routing hash concurrent observation station catalog query statistics overview cluster api analysis config;
+      alerts: read settings proto routing hash concurrent observation station catalog query statistics overview cluster api analysis config;
       mqtt: heap hash concurrent observation format store api config;
-      http: heap concurrent hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache report;
-      grpc: heap retrieval settings concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report web;
+      http: read heap concurrent hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache report;
+      grpc: read heap retrieval settings concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report web;
       senders: settings hash observation format api admission access config grpc;
       forward: disk config feed settings heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
           grpc;
@@ -371,6 +373,22 @@ class ArchitectureTest {
   private static boolean holds(JavaClass type, JavaClass port) {
     return Stream.of(type.reflect().getDeclaredFields())
         .anyMatch(field -> field.getType() == port.reflect());
+  }
+
+  /** Above the context, no read can miss the snapshot or overlook a failed peer. */
+  @Test
+  void readsGoThroughAContext() {
+    noClasses()
+        .that()
+        .resideInAnyPackage(
+            "org.mesohub.analysis..",
+            "org.mesohub.alerts..",
+            "org.mesohub.monitor..",
+            "org.mesohub.http..")
+        .should()
+        .accessTargetWhere(
+            JavaAccess.Predicates.targetOwner(JavaClass.Predicates.equivalentTo(NodeApi.class)))
+        .check(classes);
   }
 
   @Test

@@ -435,4 +435,10 @@ public final class ScopedNode implements NodeApi {
   public void checkAccess(Selection selection) {
     view().resolve(selection, node::canonical);
   }
+
+  @Internal(shared = true)
+  @Override
+  public Future<List<StationInfo>> knownStations(Selection selection) {
+    return listed(selection).compose(node::knownStations).map(all -> view().stations(all));
+  }
 }

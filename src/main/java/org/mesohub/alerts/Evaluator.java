@@ -28,6 +28,8 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.overview.FederationHealth;
 import org.mesohub.overview.Health;
 import org.mesohub.query.Selection;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.station.Renames;
 
 /** Gathers the facts for each rule's machine, and steps it. Blocks; not thread-safe. */
@@ -51,7 +53,10 @@ final class Evaluator {
   private record Read(List<?> key, ValueReader values) {}
 
   private final NodeCalls calls;
-  private final NodeApi node;
+
+  /** For names, versions and lists of this cluster, which have no notices. */
+  private final ReadContext local;
+
   private final AlertService.Parts parts;
   private final String cluster;
 
@@ -66,7 +71,7 @@ final class Evaluator {
   Evaluator(Context context, AlertService.Parts parts) {
     this.parts = parts;
     this.calls = new NodeCalls(context);
-    this.node = parts.node();
+    this.local = ReadContext.of(parts.node(), Notices.acceptingFailures());
     this.cluster = parts.cluster().get();
   }
 
@@ -81,7 +86,7 @@ final class Evaluator {
   Round begin() {
     announced.clear();
     return new Round(
-        calls.await(node::version),
+        calls.await(local::version),
         calls.await(parts.health()),
         parts.untracked().get(),
         parts.catalogue().state().edits().ledger().renames());
@@ -162,7 +167,7 @@ final class Evaluator {
   private StationKey withCurrentNetwork(StationKey key) {
     Selection named = named(List.of(key));
     try {
-      return new StationKey(node.canonical(named).stations().get(0).network(), key.station());
+      return new StationKey(local.canonical(named).stations().get(0).network(), key.station());
     } catch (ApiException ambiguous) {
       return key; // a deleted network whose name several partners have
     }
@@ -212,7 +217,7 @@ final class Evaluator {
         .filter(key -> round.untracked().contains(key.network()))
         .forEach(key -> causes.put(key, UNTRACKED));
     gone.removeAll(causes.keySet());
-    causes.putAll(calls.isolate(gone, some -> node.stations(named(some))));
+    causes.putAll(calls.isolate(gone, some -> local.ownStations(named(some))));
     return causes;
   }
 
@@ -259,7 +264,7 @@ final class Evaluator {
    */
   private Stream<String> meanings(String name) {
     try {
-      return node
+      return local
           .canonical(new Selection(TimeRange.ALL, List.of(), Set.of(name), null, List.of()))
           .networks()
           .stream();
@@ -288,13 +293,13 @@ final class Evaluator {
       return null;
     }
     boolean own = covered.stream().allMatch(one -> one.cluster().isEmpty());
-    String versions = own ? "" : calls.await(() -> node.peerVersions(false));
+    String versions = own ? "" : calls.await(() -> local.peerVersions(false));
 
     List<?> key =
         List.of(rule, version, versions, covered, starts, position.firing(), now / REREAD_MICROS);
     Read read = reads.get(rule.name());
     if (read == null || !read.key().equals(key)) {
-      var values = new ValueReader(calls, node, position, covered, down);
+      var values = new ValueReader(calls, parts.node(), position, covered, down);
       values.readLatest(read == null ? null : read.values());
       values.findWithdrawn(starts);
       read = new Read(key, values);

@@ -22,6 +22,8 @@ import org.mesohub.overview.Health;
 import org.mesohub.overview.State;
 import org.mesohub.proto.v1.AlertCase;
 import org.mesohub.proto.v1.AlertReplay;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.station.Maintenance;
 import org.mesohub.station.RecordHistory;
 
@@ -119,7 +121,13 @@ final class Replay {
         cost += cost(stations.get(next));
       }
       var named = Evaluator.named(List.copyOf(group.keySet()));
-      for (var info : calls.await(() -> parts.node().readableStations(named)).stations()) {
+      for (var info :
+          calls
+              .await(
+                  () ->
+                      ReadContext.of(parts.node(), Notices.acceptingFailures())
+                          .readableStations(named))
+              .stations()) {
         if (Maintenance.endMicros(info.history(), to) > from && group.containsKey(info.key())) {
           read(List.of(group.remove(info.key())), info.history());
         }

@@ -28,6 +28,7 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.Reach;
 import org.mesohub.api.ResultDrain;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.config.AlertSettings;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.observation.Column;
@@ -48,6 +49,8 @@ import org.mesohub.query.Selection;
 import org.mesohub.query.Unadjustable;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derived;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.routing.Scope;
 import org.mesohub.statistics.WindowTotals;
 
@@ -240,10 +243,29 @@ final class ValueReader {
             : stations.keySet().stream()
                 .map(key -> new StationSelector(key.network(), key.station()))
                 .toList();
+    boolean own = stations.values().iterator().next().cluster().isEmpty();
+    Notices notices = Notices.acceptingFailures();
+    ReadContext source =
+        ReadContext.of(node, notices)
+            .reaching(own ? Reach.LOCAL : new Reach(Scope.AUTO, System.nanoTime() + PEER_NANOS));
+    Runnable release = source.hold();
+    return Futures.attempt(() -> read(source, range, named, stations, latest))
+        .andThen(
+            read -> {
+              release.run();
+              if (notices.failures().stream().anyMatch(peer -> !down.contains(peer.cluster()))) {
+                stations.keySet().forEach(key -> failures.put(key, INCOMPLETE));
+              }
+            });
+  }
+
+  private Future<Void> read(
+      ReadContext source,
+      TimeRange range,
+      List<StationSelector> named,
+      Map<StationKey, Health> stations,
+      Map<StationKey, Reading> latest) {
     Health first = stations.values().iterator().next();
-    boolean own = first.cluster().isEmpty();
-    NodeApi source =
-        node.reaching(own ? Reach.LOCAL : new Reach(Scope.AUTO, System.nanoTime() + PEER_NANOS));
     Set<String> networks =
         stations.keySet().stream().map(StationKey::network).collect(Collectors.toSet());
     var rows = new Selection(range, named, networks, null, List.of());
@@ -285,7 +307,7 @@ final class ValueReader {
   }
 
   private Future<Void> totals(
-      NodeApi source,
+      ReadContext source,
       Condition asked,
       Selection ends,
       Map<StationKey, Health> stations,
@@ -356,13 +378,6 @@ final class ValueReader {
                         failures.put(station, Unadjustable.CAUSE);
                       }
                     });
-              })
-          .andThen(
-              read -> {
-                if (rows.peers().stream()
-                    .anyMatch(peer -> peer.isIncomplete() && !down.contains(peer.cluster()))) {
-                  stations.keySet().forEach(key -> failures.put(key, INCOMPLETE));
-                }
               })
           .mapEmpty();
     } catch (RuntimeException e) {

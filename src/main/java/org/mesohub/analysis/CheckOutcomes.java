@@ -7,6 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
+import org.mesohub.notice.Severity;
 import org.mesohub.observation.StationKey;
 import org.mesohub.quality.check.Check;
 import org.mesohub.quality.check.CheckSuite;
@@ -70,7 +73,7 @@ final class CheckOutcomes implements CheckSuite.Outcomes {
   }
 
   /** The count of rows is omitted if it is 0. */
-  List<String> summary(List<Event> events) {
+  List<Notice> summary(List<Event> events) {
     List<Finding> causes = events.stream().map(Event::cause).toList();
     long rows = tested.values().stream().mapToLong(Long::longValue).sum();
     var lines = new ArrayList<String>();
@@ -96,6 +99,8 @@ final class CheckOutcomes implements CheckSuite.Outcomes {
     if (!idle.isEmpty()) {
       lines.add("not checked: no selected values that have checks: " + names(idle));
     }
+    var notices = new ArrayList<Notice>();
+    lines.forEach(line -> notices.add(Notice.plain(Severity.NOTE, line)));
     var groups = new TreeMap<Check, Map<Unchecked.Reason, List<Unchecked>>>();
     for (Unchecked values : unchecked()) {
       groups
@@ -103,22 +108,22 @@ final class CheckOutcomes implements CheckSuite.Outcomes {
           .computeIfAbsent(values.reason(), absent -> new ArrayList<>())
           .add(values);
     }
-    groups.values().forEach(byReason -> byReason.values().forEach(group -> lines.add(line(group))));
-
-    return lines;
+    groups
+        .values()
+        .forEach(byReason -> byReason.values().forEach(group -> notices.add(notChecked(group))));
+    return notices;
   }
 
-  private static String line(List<Unchecked> group) {
+  private static Notice notChecked(List<Unchecked> group) {
     Unchecked first = group.get(0);
     List<StationKey> stations = group.stream().map(Unchecked::station).distinct().toList();
     String noun =
         first.check() == Check.DRY_GAUGE || first.check() == Check.WET_GAUGE ? "day" : "value";
-    return "not checked: %s, %s: %s of %s"
-        .formatted(
-            first.check(),
-            first.reason(),
-            count(group.stream().mapToLong(Unchecked::rows).sum(), noun),
-            names(stations));
+    return ReadCode.NOT_CHECKED.of(
+        first.check(),
+        first.reason(),
+        count(group.stream().mapToLong(Unchecked::rows).sum(), noun),
+        names(stations));
   }
 
   private static String names(List<StationKey> stations) {

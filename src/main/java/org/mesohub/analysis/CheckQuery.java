@@ -15,16 +15,18 @@ import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.admission.Turns;
 import org.mesohub.api.Caller;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.concurrent.Threads;
+import org.mesohub.notice.Notice;
 import org.mesohub.quality.check.CheckSuite;
 import org.mesohub.quality.check.Event;
 import org.mesohub.quality.check.Unchecked;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
 import org.mesohub.query.VariableNames;
+import org.mesohub.read.ReadContext;
 import org.mesohub.statistics.Workspace;
 
 /**
@@ -57,8 +59,8 @@ public record CheckQuery(Query rows, ZoneId zone, boolean brief, long nowMicros)
   public record Result(
       List<Event> events,
       List<Unchecked> unchecked,
-      List<String> notices,
-      List<String> warnings,
+      List<Notice> notices,
+      List<Notice> warnings,
       List<String> failures,
       AnswerSources sources,
       List<PeerOutcome> peers) {}
@@ -69,6 +71,10 @@ public record CheckQuery(Query rows, ZoneId zone, boolean brief, long nowMicros)
           "where: the checks compare consecutive rows, and a condition would remove some; omit it");
     }
     variables(rows.variables());
+  }
+
+  CheckQuery selecting(Selection other) {
+    return new CheckQuery(rows.selecting(other), zone, brief, nowMicros);
   }
 
   /** The dictionary ids of some names; all that have checks for none. */
@@ -97,14 +103,17 @@ public record CheckQuery(Query rows, ZoneId zone, boolean brief, long nowMicros)
    * @param done the caller must complete it; that cancels the check and releases its snapshot and
    *     memory
    */
-  public Future<Result> start(
-      NodeApi node, Caller caller, Supplier<Workspace> workspaces, CompletableFuture<?> done) {
+  Future<Result> start(
+      ReadContext reads, Supplier<Workspace> workspaces, CompletableFuture<?> done) {
     Context context = Vertx.currentContext();
+    Caller caller = reads.caller();
+    Runnable release = reads.hold();
+    done.whenComplete((value, failure) -> release.run());
     Turns threads = brief ? BRIEF : caller.scope().publicOnly() ? ANONYMOUS : THREADS;
     Executor thread = work -> Threads.daemon("mesohub-check", work).start();
     Supplier<Result> run =
         () -> {
-          try (var source = new CheckSource(context, node, workspaces, nowMicros, done)) {
+          try (var source = new CheckSource(context, reads, workspaces, nowMicros, done)) {
             return new CheckRun(this, source).run(caller.scope().publicOnly());
           } finally {
             threads.leave(caller);

@@ -13,12 +13,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Isolation;
-import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi.StationInfo;
-import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Refusal;
 import org.mesohub.api.StationEdits;
 import org.mesohub.heap.HeapPlan;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -35,6 +35,8 @@ import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.station.Edit;
 
 /**
@@ -48,8 +50,7 @@ final class CheckRun {
   private final CheckQuery request;
   private final Query query;
   private final CheckSource source;
-  private final List<String> notices = new ArrayList<>();
-  private final List<String> warnings = new ArrayList<>();
+  private final List<Notice> notices = new ArrayList<>();
   private final Set<String> failures = new LinkedHashSet<>();
 
   CheckRun(CheckQuery request, CheckSource source) {
@@ -62,32 +63,30 @@ final class CheckRun {
     var outcomes = new CheckOutcomes(source::holdOutcomes);
     List<Event> events = List.of();
     if (hasRows()) {
-      Set<String> needed = Set.copyOf(source.peers.keySet());
-      list(Selection.ALL).forEach(one -> source.stations.put(one.key(), one));
-      List<String> absent =
-          failedPeers().filter(one -> isNamed() && !needed.contains(one)).toList();
+      Set<StationKey> selected = listStations();
       List<Edit> flags = flags(anonymous);
-      outcomes = check(selected(), flags);
+      outcomes = check(selected, flags);
       events = events(outcomes.findings(), flags);
-      for (String peer : absent) {
-        source.peers.remove(peer);
-        warnings.add(
-            "warning: cluster %s did not respond, so its stations were not used as neighbours"
-                .formatted(peer));
-      }
     }
     notices.addAll(outcomes.summary(events));
-    warnings.addAll(source.unadjustable.notices());
+    Notices all = source.reads.notices();
+    List<Notice> warnings =
+        Stream.concat(
+                all.own().stream().filter(one -> one.code() == ReadCode.NO_NEIGHBOURS),
+                source.unadjustable.notices().stream())
+            .toList();
     source.failed.forEach(
         (station, e) ->
             failures.add(
                 station + " was neither checked nor used as a neighbour: " + Refusal.of(e).text()));
-    if (failures.isEmpty() && failedPeers().findAny().isEmpty()) {
+    if (failures.isEmpty() && all.isComplete()) {
       var keys = source.reporting.stream().map(StationKey::toString).collect(Collectors.toSet());
       var read = new ResultSummary(keys.size(), keys, source.variables, "");
       notices.addAll(
-          source.await(new MissingData(source.node, query, false, read, request.zone())::explain));
+          source.await(new MissingData(source.reads, query, false, read, request.zone())::explain));
     }
+    all.addAll(warnings);
+    all.addAll(notices);
     return new CheckQuery.Result(
         events,
         outcomes.unchecked(),
@@ -95,17 +94,26 @@ final class CheckRun {
         warnings,
         List.copyOf(failures),
         source.sources,
-        List.copyOf(source.peers.values()));
+        all.with(List.copyOf(source.peers.values())));
   }
 
-  private Stream<String> failedPeers() {
-    return source.peers.values().stream()
-        .filter(PeerOutcome::isIncomplete)
-        .map(PeerOutcome::cluster);
-  }
-
-  private boolean isNamed() {
-    return !query.selection().stations().isEmpty() || !query.selection().networks().isEmpty();
+  /** Lists the possible neighbours, and returns the stations to check. */
+  private Set<StationKey> listStations() {
+    Selection rows = query.selection();
+    boolean isNamed = !rows.stations().isEmpty() || !rows.networks().isEmpty();
+    List<StationInfo> named =
+        list(source.reads, rows.filteredBy(null, List.of()).withRange(TimeRange.ALL));
+    List<StationInfo> all =
+        isNamed ? list(source.reads.bestEffort(ReadCode.NO_NEIGHBOURS), Selection.ALL) : named;
+    Stream.concat(all.stream(), named.stream())
+        .forEach(one -> source.stations.putIfAbsent(one.key(), one));
+    // A box selects rows by their positions, and a listing only by the current one.
+    Set<StationKey> selected =
+        rows.bbox() != null
+            ? stationsOf(query)
+            : named.stream().map(StationInfo::key).collect(Collectors.toSet());
+    source.isRequired = key -> !isNamed || selected.contains(key);
+    return selected;
   }
 
   /** Whether the query may have a row. The node thereby validates it. */
@@ -125,34 +133,24 @@ final class CheckRun {
   private Set<StationKey> stationsOf(Query rows) {
     var keys = new HashSet<StationKey>();
     source.drain(
+        source.reads,
         rows,
         batch -> IntStream.range(0, batch.rows()).mapToObj(batch::stationAt).forEach(keys::add));
     return keys;
   }
 
-  private Set<StationKey> selected() {
-    // A box selects rows by their positions, and a listing only by the current one.
-    return query.selection().bbox() != null
-        ? stationsOf(query)
-        : list(query.selection().withRange(TimeRange.ALL)).stream()
-            .map(StationInfo::key)
-            .collect(Collectors.toSet());
-  }
-
-  private List<StationInfo> list(Selection named) {
+  private List<StationInfo> list(ReadContext from, Selection named) {
     if (query.asOfCommit() != 0) {
-      return source.await(() -> source.node.stationsAsOf(named, query.asOfCommit()));
+      return source.await(() -> from.stationsAsOf(named, query.asOfCommit()));
     }
     try {
-      Listed<StationInfo> listed = source.await(() -> source.node.listStations(named));
-      source.note(listed.peers());
-      return listed.items();
+      return source.await(() -> from.stations(named));
     } catch (ApiException e) {
       if (e.reason() != ApiException.Reason.CORRUPT) {
         throw e;
       }
       failures.add("only this cluster's stations with intact rows were checked: " + e.getMessage());
-      return source.await(() -> source.node.readableStations(named)).stations();
+      return source.await(() -> from.readableStations(named)).stations();
     }
   }
 
@@ -161,14 +159,13 @@ final class CheckRun {
       return List.of();
     }
     if (anonymous) {
-      notices.add(
-          "flags are ignored, because listing them needs a token; --qc remove leaves out bad values");
+      notices.add(ReadCode.FLAGS_IGNORED.of());
       return List.of();
     }
     var all =
         new StationEdits.Filter(
             Selection.ALL, Set.of("flag"), false, query.asOfCommit(), any -> true);
-    return source.await(() -> source.node.edits().list(all)).stream()
+    return source.await(() -> source.reads.edits(all)).stream()
         .map(StationEdits.Entry::edit)
         .toList();
   }
@@ -228,7 +225,7 @@ final class CheckRun {
       events.addAll(Event.summarize(open, context, any -> true));
     }
     if (dismissed) {
-      notices.add("dismissed findings are left out; --raw includes them");
+      notices.add(ReadCode.DISMISSED_FINDINGS.of());
     }
     return events;
   }

@@ -12,17 +12,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.heap.HeapPool;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -33,6 +34,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.Unadjustable;
 import org.mesohub.query.VariableNames;
+import org.mesohub.read.ReadContext;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Workspace;
@@ -46,12 +48,15 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
   /** For more stations than this, a read names none, unless it must avoid one that has failed. */
   private static final int NAMED_MAX = 2_000;
 
-  final NodeApi node;
+  final ReadContext reads;
   final Map<StationKey, StationInfo> stations = new TreeMap<>();
   final Map<StationKey, RuntimeException> failed = new TreeMap<>();
-  final Map<String, PeerOutcome> peers = new TreeMap<>();
+
+  /** Whether a station's rows are needed, and not only of use as a neighbour's. */
+  Predicate<StationKey> isRequired = any -> true;
 
   // Of the selected rows.
+  final Map<String, PeerOutcome> peers = new TreeMap<>();
   final AnswerSources sources = new AnswerSources();
   final Unadjustable unadjustable = new Unadjustable();
   final Set<StationKey> reporting = new HashSet<>();
@@ -66,7 +71,7 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
 
   CheckSource(
       Context context,
-      NodeApi live,
+      ReadContext reads,
       Supplier<Workspace> workspaces,
       long nowMicros,
       CompletableFuture<?> done) {
@@ -75,7 +80,7 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
     this.nowMicros = nowMicros;
     this.done = done;
     done.thenRun(outcomes::close);
-    this.node = await(() -> live.snapshot(done));
+    this.reads = reads;
   }
 
   <T> T await(Supplier<Future<T>> call) {
@@ -107,22 +112,31 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
   public void read(Query query, boolean selected, Consumer<ObservationBatch> rows) {
     hold(series, query.selection().stations().stream().mapToLong(one -> bytes(one, query)).sum());
     Query sent = query.of(forPeers(query.selection()), 0);
-    AnswerStream read = drain(sent, selected ? rows.andThen(this::survey) : rows);
+    AnswerStream read =
+        drain(readsOf(query.selection()), sent, selected ? rows.andThen(this::survey) : rows);
     if (selected) {
+      read.peers().forEach(peer -> peers.merge(peer.cluster(), peer, PeerOutcome::merge));
       sources.include(read.sources());
     }
   }
 
-  AnswerStream drain(Query query, Consumer<ObservationBatch> rows) {
-    AnswerStream read =
-        use(
-            () ->
-                DerivedReads.prepareNamed(node, query, false, false)
-                    .compose(one -> one.begin().andThen(begun -> one.close())),
-            open -> await(() -> ResultDrain.into(open, batch -> rows.accept(batch.rows()))),
-            AnswerStream::close);
-    note(read.peers());
-    return read;
+  /** A check can do without the neighbours at a peer that has failed. */
+  private ReadContext readsOf(Selection rows) {
+    boolean isNeeded =
+        rows.stations().isEmpty()
+            || rows.stations().stream()
+                .map(one -> new StationKey(one.network(), one.station()))
+                .anyMatch(isRequired);
+    return isNeeded ? reads : reads.bestEffort(ReadCode.NO_NEIGHBOURS);
+  }
+
+  AnswerStream drain(ReadContext from, Query query, Consumer<ObservationBatch> rows) {
+    return use(
+        () ->
+            DerivedReads.prepareNamed(from, query, false, false)
+                .compose(one -> one.begin().andThen(begun -> one.close())),
+        open -> await(() -> ResultDrain.into(open, batch -> rows.accept(batch.rows()))),
+        AnswerStream::close);
   }
 
   private void survey(ObservationBatch batch) {
@@ -135,24 +149,26 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
 
   @Override
   public void aggregate(StatisticsOptions options, Consumer<StatisticsRow> rows) {
+    ReadContext from = readsOf(options.selection);
     options.selection = forPeers(options.selection);
-    StatisticsQuery query = await(() -> StatisticsQuery.of(node, options, nowMicros));
-    Function<PreparedRead, List<PeerOutcome>> compute =
+    StatisticsQuery query = await(() -> StatisticsQuery.of(from, options, nowMicros));
+    Function<PreparedRead, StatisticsQuery.Result> compute =
         read ->
             use(
                 () -> Future.succeededFuture(query.open(context.owner(), read, workspaces)),
                 result -> pages(result, rows),
                 StatisticsQuery.Result::close);
-    note(use(query::prepare, compute, PreparedRead::close));
+    use(query::prepare, compute, PreparedRead::close);
   }
 
-  private List<PeerOutcome> pages(StatisticsQuery.Result result, Consumer<StatisticsRow> rows) {
+  private StatisticsQuery.Result pages(
+      StatisticsQuery.Result result, Consumer<StatisticsRow> rows) {
     List<StatisticsRow> page;
     do {
       page = await(() -> result.next(List::copyOf));
       page.forEach(rows);
     } while (!page.isEmpty());
-    return result.peers();
+    return result;
   }
 
   /** A request to a peer cannot name any number of stations, or a network with a slash. */
@@ -161,16 +177,6 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
         (rows.stations().size() <= NAMED_MAX || !failed.isEmpty())
             && rows.stations().stream().noneMatch(one -> one.network().contains("/"));
     return canName ? rows : rows.withStations(List.of());
-  }
-
-  /** A failure prevails over a success in another read. */
-  void note(List<PeerOutcome> more) {
-    more.forEach(
-        one ->
-            peers.merge(
-                one.cluster(),
-                one,
-                (a, b) -> a.isIncomplete() || (!b.isIncomplete() && !a.text().isEmpty()) ? a : b));
   }
 
   /** The heap of the hourly series that the checks make of a station's rows. */

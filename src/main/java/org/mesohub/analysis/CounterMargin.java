@@ -3,12 +3,12 @@ package org.mesohub.analysis;
 import io.vertx.core.Future;
 import java.util.function.Consumer;
 import org.mesohub.Internal;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
+import org.mesohub.read.ReadContext;
 import org.mesohub.statistics.precipitation.OutageSearch;
 import org.mesohub.statistics.precipitation.Reports;
 
@@ -23,7 +23,7 @@ public final class CounterMargin {
    * @param query with the margin that counters need
    * @param sufficient the range to read if the header of a result shows no counter
    */
-  public static Future<OutageSearch> fit(NodeApi node, Query query, TimeRange sufficient) {
+  public static Future<OutageSearch> fit(ReadContext context, Query query, TimeRange sufficient) {
     Query narrow = query.within(sufficient);
     var wide = new OutageSearch(query);
     if (!Reports.hasCounter(query.variables()) || (narrow.equals(query) && wide.isOpen())) {
@@ -35,12 +35,13 @@ public final class CounterMargin {
             .variables(Reports.COUNTERS)
             .limit(1)
             .build();
-    return node.query(counters)
+    return context
+        .query(counters)
         .map(result -> StoredNames.columnsOf(result).stream().map(Column::variable).toList())
         .compose(
             stored ->
                 OutageSearch.appliesTo(stored) && OutageSearch.appliesTo(query.variables())
-                    ? complete(node, wide)
+                    ? complete(context, wide)
                     : Future.succeededFuture(
                         Reports.hasCounter(stored) ? wide : new OutageSearch(narrow)),
             // The read of the rows reports a failure.
@@ -48,17 +49,18 @@ public final class CounterMargin {
   }
 
   /** Runs a search to its end. */
-  public static Future<OutageSearch> complete(NodeApi node, OutageSearch search) {
+  public static Future<OutageSearch> complete(ReadContext context, OutageSearch search) {
     Query next = search.next();
     if (next == null) {
       return Future.succeededFuture(search);
     }
-    return node.query(next)
+    return context
+        .query(next)
         .compose(
             result -> {
               Consumer<ObservationBatch> rows = search.rows(result.header().columns());
               return ResultDrain.into(result, batch -> rows.accept(batch.rows()));
             })
-        .compose(done -> complete(node, search));
+        .compose(done -> complete(context, search));
   }
 }

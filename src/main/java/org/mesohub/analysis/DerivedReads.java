@@ -10,7 +10,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
-import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
@@ -20,40 +19,55 @@ import org.mesohub.query.RuleMode;
 import org.mesohub.query.derived.Derivation;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.query.derived.Elevations;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 
 /** Reads with derived variables. These are computed after the rows of all clusters are merged. */
 public final class DerivedReads {
   private DerivedReads() {}
 
   /**
-   * As {@link NodeApi#prepare}, but it derives variables, and fails for a condition on an unknown
-   * name. Conditions on {@code derived} variables see their derived values. Call it on a Vert.x
-   * context.
+   * As {@link NodeApi#prepare}, but it derives variables. Call it on a Vert.x context.
+   *
+   * @deprecated the reads of the node itself go through a {@code ReadContext}
    */
+  @Deprecated
   public static Future<PreparedRead> prepare(
       NodeApi node, Query asked, boolean latest, List<Derived> derived) {
-    return StoredNames.resolveConditions(node, asked, derived)
-        .compose(query -> prepareResolved(node, query, latest, derived));
+    return prepare(ReadContext.of(node, Notices.acceptingFailures()), asked, latest, derived);
+  }
+
+  /**
+   * As {@link ReadContext#prepare}, but it derives variables, and fails for a condition on an
+   * unknown name. Conditions on {@code derived} variables see their derived values. Call it on a
+   * Vert.x context.
+   */
+  @Internal(shared = true)
+  public static Future<PreparedRead> prepare(
+      ReadContext context, Query asked, boolean latest, List<Derived> derived) {
+    return StoredNames.resolveConditions(context, asked, derived)
+        .compose(query -> prepareResolved(context, query, latest, derived));
   }
 
   /** As {@link #prepare}, for a query whose conditions are resolved. */
   static Future<PreparedRead> prepareResolved(
-      NodeApi node, Query query, boolean latest, List<Derived> derived) {
+      ReadContext context, Query query, boolean latest, List<Derived> derived) {
     if (derived.isEmpty()) {
-      return node.prepare(query, latest);
+      return context.prepare(query, latest);
     }
     List<Condition> later = Derivation.conditions(query, derived);
     if (later.isEmpty()) {
-      return derive(node, query, latest, derived, List.of());
+      return derive(context, query, latest, derived, List.of());
     }
-    Context context = Vertx.currentContext();
-    return derive(node, query, false, derived, List.of(later, latest, query.limit()))
-        .map(rows -> new FilteredRead(rows, latest, query.limit(), context));
+    Context eventLoop = Vertx.currentContext();
+    return derive(context, query, false, derived, List.of(later, latest, query.limit()))
+        .map(rows -> new FilteredRead(rows, latest, query.limit(), eventLoop));
   }
 
-  /** As {@link NodeApi#count}, with the conditions of {@link #prepare}. Ignores the limit. */
+  /** As {@link ReadContext#count}, with the conditions of {@link #prepare}. Ignores the limit. */
   @Internal(shared = true)
-  public static Future<NodeApi.Counted> count(NodeApi node, Query query, List<Derived> derived) {
+  public static Future<NodeApi.Counted> count(
+      ReadContext context, Query query, List<Derived> derived) {
     List<Derived> tested =
         Derivation.conditions(query, derived).stream()
             .flatMap(condition -> Derived.testedBy(condition).stream())
@@ -61,11 +75,11 @@ public final class DerivedReads {
             .toList();
     // A count applies the default rules, which matter only to conditions and boxes.
     if (tested.isEmpty() && (query.rules() == RuleMode.APPLY || !query.selection().hasFilter())) {
-      return StoredNames.resolveConditions(node, query, tested)
-          .compose(known -> node.count(known.selection(), query.asOfCommit(), query.quality()));
+      return StoredNames.resolveConditions(context, query, tested)
+          .compose(known -> context.count(known.selection(), query.asOfCommit(), query.quality()));
     }
     Query keys = query.toBuilder().variables(Query.KEYS_ONLY).limit(0).build();
-    return prepare(node, keys, false, tested)
+    return prepare(context, keys, false, tested)
         .compose(read -> read.begin().andThen(begun -> read.close()))
         .compose(DerivedReads::count);
   }
@@ -86,24 +100,24 @@ public final class DerivedReads {
    * @param applied what else is applied to the rows, for the cache key
    */
   private static Future<PreparedRead> derive(
-      NodeApi node, Query query, boolean latest, List<Derived> derived, List<?> applied) {
+      ReadContext context, Query query, boolean latest, List<Derived> derived, List<?> applied) {
     Query input = Derivation.inputQuery(query, derived);
-    Future<Listed<SelectedStations.Entry>> listed =
+    Future<List<SelectedStations.Entry>> listed =
         derived.stream().anyMatch(Derived::needsElevation)
-            ? SelectedStations.of(node, query.selection(), query.asOfCommit())
-            : Future.succeededFuture(Listed.own(List.of()));
+            ? SelectedStations.of(context, query.selection(), query.asOfCommit())
+            : Future.succeededFuture(List.of());
     return listed.compose(
         stations -> {
-          Elevations elevations = elevations(stations.items());
+          Elevations elevations = elevations(stations);
           String variant =
               DependentRead.hash(Stream.of(query.variables(), derived, elevations, applied));
-          return node.prepare(input, latest)
+          return context
+              .prepare(input, latest)
               .map(
                   rows ->
                       new DependentRead(
                           rows,
                           variant,
-                          stations.peers(),
                           header -> new Derivation(query, derived, header, elevations)));
         });
   }
@@ -119,9 +133,9 @@ public final class DerivedReads {
   /** Prepares a query whose variables are as a client named them, and derives them if requested. */
   @Internal(shared = true)
   public static Future<PreparedRead> prepareNamed(
-      NodeApi node, Query asked, boolean latest, boolean derive) {
-    return StoredNames.resolveVariables(node, asked)
-        .compose(query -> prepare(node, query, latest, derived(query, derive)));
+      ReadContext context, Query asked, boolean latest, boolean derive) {
+    return StoredNames.resolveVariables(context, asked)
+        .compose(query -> prepare(context, query, latest, derived(query, derive)));
   }
 
   /** The derivable variables that a query returns or tests. */

@@ -19,9 +19,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
-import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.StationEdits;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -32,6 +30,7 @@ import org.mesohub.quality.Target;
 import org.mesohub.query.RuleNames;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationPositions;
+import org.mesohub.read.ReadContext;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
@@ -47,7 +46,8 @@ public final class EditPlan {
   private static final Pattern DECIMAL =
       Pattern.compile("[-+]?(?=\\.?[0-9])[0-9]{0,18}(\\.[0-9]{0,18})?");
 
-  private final NodeApi node;
+  private final ReadContext context;
+  private final StationEdits store;
   private final StationEdits.Request request;
   private final Map<String, List<StationInfo>> byId = new HashMap<>();
   private final List<String> unlisted = new ArrayList<>();
@@ -57,20 +57,23 @@ public final class EditPlan {
   private final RenamePlan renames = new RenamePlan(warnings::add);
   private boolean hasPeers;
 
-  private EditPlan(NodeApi node, StationEdits.Request request) {
-    this.node = node;
+  private EditPlan(ReadContext context, StationEdits store, StationEdits.Request request) {
+    this.context = context;
+    this.store = store;
     this.request = request;
   }
 
   /**
    * Resolves and commits edits.
    *
-   * @param node acts for the caller, and reaches the peers whose stations may be meant
+   * @param context acts for the caller, reaches the peers whose stations may be meant, and accepts
+   *     their failures
+   * @param store commits for the same caller
    * @param oneSite whether edits of coordinates leave the other sites of their stations alone
    */
   public static Future<StationEdits.Outcome> commit(
-      NodeApi node, StationEdits.Request request, boolean oneSite) {
-    var plan = new EditPlan(node, request);
+      ReadContext context, StationEdits store, StationEdits.Request request, boolean oneSite) {
+    var plan = new EditPlan(context, store, request);
     return plan.listStations()
         .compose(listed -> plan.resolve(oneSite))
         .compose(done -> plan.commit());
@@ -91,11 +94,13 @@ public final class EditPlan {
     if (named.isEmpty()) {
       return Future.succeededFuture();
     }
-    return node.listStations(Selection.ALL.withStations(named))
+    return context
+        .listStations(Selection.ALL.withStations(named))
         .map(
             listed -> {
-              listed.peers().stream()
-                  .filter(PeerOutcome::isIncomplete)
+              context
+                  .notices()
+                  .failures()
                   .forEach(
                       peer ->
                           unlisted.add(
@@ -105,8 +110,9 @@ public final class EditPlan {
               warnings.addAll(unlisted);
               hasPeers = !listed.peers().isEmpty();
               for (StationInfo station : listed.items()) {
-                Stream.concat(
-                        Stream.of(station.key().station()), station.history().formerIds().stream())
+                station
+                    .keys()
+                    .map(StationKey::station)
                     .distinct()
                     .forEach(
                         id -> byId.computeIfAbsent(id, absent -> new ArrayList<>()).add(station));
@@ -150,7 +156,7 @@ public final class EditPlan {
     }
     int asked = rules.size();
     return compared
-        .compose(before -> new RuleComparison(node, rules, hasPeers, warnings).run())
+        .compose(before -> new RuleComparison(context, rules, hasPeers, warnings).run())
         .map(done -> resolved.addAll(rules.subList(asked, rules.size())));
   }
 
@@ -189,7 +195,8 @@ public final class EditPlan {
   private Future<?> requireLocalRows(StationKey id) {
     StationInfo anywhere = first(id);
     var named = List.of(new StationSelector(id.network(), id.station()));
-    return node.stations(Selection.ALL.withStations(named))
+    return context
+        .ownStations(Selection.ALL.withStations(named))
         .map(
             local -> {
               if (anywhere != null
@@ -229,7 +236,11 @@ public final class EditPlan {
   private List<StationInfo> matches(StationKey asked) {
     var selector = new StationSelector(asked.network(), asked.station());
     String network =
-        node.canonical(Selection.ALL.withStations(List.of(selector))).stations().get(0).network();
+        context
+            .canonical(Selection.ALL.withStations(List.of(selector)))
+            .stations()
+            .get(0)
+            .network();
     List<StationInfo> all = byId.getOrDefault(asked.station(), List.of());
     List<StationInfo> exact =
         all.stream().filter(one -> one.key().network().equals(network)).toList();
@@ -330,7 +341,7 @@ public final class EditPlan {
   }
 
   private Future<StationEdits.Outcome> commit() {
-    return node.edits()
+    return store
         .edit(
             new StationEdits.Request(
                 resolved, request.dryRun(), request.principal(), request.networks()))

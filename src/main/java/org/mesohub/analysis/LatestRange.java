@@ -2,11 +2,11 @@ package org.mesohub.analysis;
 
 import io.vertx.core.Future;
 import org.mesohub.Internal;
-import org.mesohub.api.NodeApi;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
+import org.mesohub.read.ReadContext;
 
 /** Applies the {@link Horizon} to reads of latest rows, before they are named or forwarded. */
 @Internal(shared = true)
@@ -21,22 +21,24 @@ public final class LatestRange {
    *     of other clusters or of an earlier commit
    */
   public static Future<TimeRange> of(
-      NodeApi node, boolean otherDays, TimeRange asked, long nowMicros) {
+      ReadContext context, boolean otherDays, TimeRange asked, long nowMicros) {
     TimeRange exact = Horizon.limit(asked, nowMicros);
     Day last = Day.of(Horizon.at(nowMicros));
     if (otherDays || exact.equals(asked) || asked.fromMicros() >= last.startMicros()) {
       return Future.succeededFuture(exact);
     }
-    return node.days(last.range())
+    return context
+        .days(last.range())
         .map(
             days -> days.isEmpty() ? new TimeRange(asked.fromMicros(), last.startMicros()) : exact);
   }
 
   /** The query with its range limited by {@link #of}. */
-  public static Future<Query> limit(NodeApi node, Query query, long nowMicros) {
-    return node.peerVersions(false)
-        .map(peers -> !peers.isEmpty() || query.asOfCommit() != 0)
-        .compose(otherDays -> of(node, otherDays, query.selection().range(), nowMicros))
+  public static Future<Query> limit(ReadContext context, Query query, long nowMicros) {
+    return context
+        .hasPeers()
+        .map(hasPeers -> hasPeers || query.asOfCommit() != 0)
+        .compose(otherDays -> of(context, otherDays, query.selection().range(), nowMicros))
         .map(query::within);
   }
 }

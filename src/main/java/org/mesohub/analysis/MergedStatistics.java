@@ -15,7 +15,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.SplitRead;
 import org.mesohub.api.StatisticsPart;
 import org.mesohub.api.StatisticsTask;
@@ -24,6 +23,7 @@ import org.mesohub.query.AnswerSources;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.VariableNames;
+import org.mesohub.read.ReadContext;
 import org.mesohub.station.Edit;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
@@ -42,7 +42,7 @@ public final class MergedStatistics {
   private static final int KEY_VALUES = 32;
 
   private final Vertx vertx;
-  private final NodeApi node;
+  private final ReadContext context;
   private final SplitRead split;
   private final StatisticsTask task;
   private final StatisticsRequest request;
@@ -74,17 +74,17 @@ public final class MergedStatistics {
   }
 
   /**
-   * @param node reads from this cluster alone
+   * @param context reads from this cluster alone
    * @param workspaces they are closed with this result
    */
   public MergedStatistics(
       Vertx vertx,
-      NodeApi node,
+      ReadContext context,
       SplitRead split,
       StatisticsTask task,
       Supplier<Workspace> workspaces) {
     this.vertx = vertx;
-    this.node = node;
+    this.context = context;
     this.split = split;
     this.task = task;
     this.request = new StatisticsRequest(task.options(), task.nowMicros(), task.untilNow());
@@ -97,6 +97,7 @@ public final class MergedStatistics {
   }
 
   private Future<Void> beginParts() {
+    closed.thenRun(context.hold());
     Future<List<StatisticsPart>> peers =
         split.statistics(task, request.columns().size(), this::workspace, closed::thenRun);
     Future<List<StatisticsPart>> own = beginLocal().andThen(done -> localDone = true);
@@ -139,13 +140,13 @@ public final class MergedStatistics {
           .map(this::checkStations)
           .map(List.of());
     }
-    Selection rows = StatisticsPlan.narrowed(request.selection(), own);
-    return StatisticsPlan.of(node, request, rows)
+    Selection rows = StatisticsReads.narrowed(request.selection(), own);
+    return StatisticsReads.of(context, request, rows)
         .compose(plan -> plan.resolve(rows).compose(query -> aggregate(plan, query)))
         .compose(stream -> split.edits().map(edits -> List.of(part(stream, edits))));
   }
 
-  private Future<StatisticsStream> aggregate(StatisticsPlan plan, Query query) {
+  private Future<StatisticsStream> aggregate(StatisticsReads plan, Query query) {
     if (!StatisticsHashes.ofRequest(request, query).equals(task.requestHash())) {
       throw SplitRead.declined("this cluster resolves the request in another way");
     }
@@ -163,7 +164,7 @@ public final class MergedStatistics {
             })
         .compose(
             read -> {
-              var stream = new StatisticsStream(vertx, plan, read, workspace());
+              var stream = new StatisticsStream(vertx, request, plan.stations(), read, workspace());
               closed.thenRun(stream::close);
               closed.thenRun(read::close);
               local = stream;

@@ -4,7 +4,6 @@ import static io.vertx.core.Future.succeededFuture;
 import static org.mesohub.analysis.StoredNames.inSequence;
 
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -12,22 +11,20 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
-import org.mesohub.api.Listed;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
-import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.format.RowStyle;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
+import org.mesohub.notice.Severity;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
@@ -35,37 +32,39 @@ import org.mesohub.query.Condition;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
-import org.mesohub.query.Suggestions;
 import org.mesohub.query.derived.Derived;
+import org.mesohub.read.ReadContext;
+import org.mesohub.read.UnknownNames;
 
 /**
  * Explains why a result is empty, or lacks a station, network or variable that its request names.
  * It lists stations and reads single rows, one read at a time, through the caller's view of the
  * node. That view resolves aliases, and hides the networks that the caller may not read.
  */
-@Internal(shared = true)
-public final class MissingData {
+final class MissingData {
   /** Names of each kind that are explained. */
   private static final int EXPLAINED_MAX = 5;
 
   /** Names listed in a line. */
   private static final int LISTED_MAX = 20;
 
-  private final NodeApi node;
+  private final ReadContext context;
   private final Query query;
   private final boolean derive;
   private final Selection selection;
   private final ResultSummary result;
   private final RowStyle style;
-  private final List<String> lines = new ArrayList<>();
+  private final UnknownNames unknown;
+  private final List<Notice> lines = new ArrayList<>();
   private final Map<Selection, Future<List<StationInfo>>> listings = new HashMap<>();
 
   /**
    * @param query with its variables as the client named them
    * @param zone of the times in the explanation
    */
-  public MissingData(NodeApi node, Query query, boolean derive, ResultSummary result, ZoneId zone) {
-    this.node = node;
+  MissingData(ReadContext context, Query query, boolean derive, ResultSummary result, ZoneId zone) {
+    this.context = context.aside();
+    this.unknown = new UnknownNames(context);
     this.query = query;
     this.derive = derive;
     this.selection = query.selection();
@@ -74,12 +73,12 @@ public final class MissingData {
   }
 
   /**
-   * Returns one line for each reason; call it once. A failed read or peer ends the search and is no
+   * Returns a notice for each reason; call it once. A failed read or peer ends the search and is no
    * error.
    */
-  public Future<List<String>> explain() {
+  Future<List<Notice>> explain() {
     List<String> networks = selection.networks().stream().sorted().toList();
-    List<String> stations = selection.stations().stream().map(MissingData::name).toList();
+    List<String> stations = selection.stations().stream().map(UnknownNames::spelling).toList();
     return inSequence(first("networks", result.absentNetworks(networks)), this::explainNetwork)
         .compose(
             done ->
@@ -91,8 +90,13 @@ public final class MissingData {
                 result.rows() > 0 || lines.isEmpty()
                     ? inSequence(result.absentVariables(query.variables()), this::explainVariable)
                     : succeededFuture())
-        .map(result.fallback().isEmpty() ? "no rows match all options together" : result.fallback())
-        .otherwise(ResultSummary.UNEXPLAINED)
+        .map(
+            Notice.plain(
+                Severity.NOTE,
+                result.fallback().isEmpty()
+                    ? "no rows match all options together"
+                    : result.fallback()))
+        .otherwise(ReadCode.NO_ROWS.of())
         .map(fallback -> isUnexplained() ? List.of(fallback) : lines);
   }
 
@@ -100,9 +104,8 @@ public final class MissingData {
     return result.rows() == 0 && lines.isEmpty();
   }
 
-  @SuppressWarnings("AnnotateFormatMethod")
-  private Future<Void> report(String format, Object... arguments) {
-    lines.add(format.formatted(arguments));
+  private Future<Void> report(Notice reason) {
+    lines.add(reason);
     return succeededFuture();
   }
 
@@ -110,14 +113,14 @@ public final class MissingData {
     if (absent.size() <= EXPLAINED_MAX) {
       return absent;
     }
-    lines.add("the result has no %s named %s".formatted(kind, listed(absent.stream())));
+    lines.add(ReadCode.MANY_ABSENT.of(kind, listed(absent.stream())));
     return absent.subList(0, EXPLAINED_MAX);
   }
 
   private Future<Void> explainSelection() {
     return stations(selection)
-        .compose(all -> whyNoRows(selection, all))
-        .compose(why -> why.isEmpty() ? succeededFuture() : report("no rows: %s", why));
+        .compose(all -> whyNoRows("", selection, all))
+        .compose(why -> why.map(this::report).orElseGet(Future::succeededFuture));
   }
 
   private Future<Void> explainNetwork(String name) {
@@ -128,7 +131,7 @@ public final class MissingData {
         .compose(
             known -> {
               if (known.isEmpty()) {
-                return unknown("network", name, StationKey::network);
+                return unknown.network(name).compose(this::report);
               }
               return selection.stations().isEmpty()
                   ? explainKey("network " + name, own, known)
@@ -148,106 +151,86 @@ public final class MissingData {
   }
 
   private Future<Void> explainUnselected(StationSelector station) {
-    Function<StationKey, String> spelling =
-        station.network().isEmpty() ? StationKey::station : StationKey::toString;
     return stations(Selection.ALL.withStations(List.of(station)))
         .compose(
             known ->
                 known.isEmpty()
-                    ? unknown("station", name(station), spelling)
-                    : report(
-                        "station %s is not in --network %s; it is stored as %s",
-                        name(station),
-                        String.join(",", new TreeSet<>(selection.networks())),
-                        listed(known.stream().map(one -> one.key().toString()))));
-  }
-
-  private Future<Void> unknown(String kind, String name, Function<StationKey, String> spelling) {
-
-    // The cost of a comparison grows with the name, and no stored NETWORK/ID is longer than this.
-    String compared = name.substring(0, Math.min(name.length(), 2 * StationKey.ID_BYTES_MAX + 1));
-    return stations(Selection.ALL)
-        .map(all -> all.stream().map(StationInfo::key).map(spelling).distinct())
-        .compose(
-            known ->
-                Vertx.currentContext()
-                    .executeBlocking(() -> Suggestions.nearest(compared, known.toList()), false))
-        .map(
-            nearest ->
-                nearest.isEmpty()
-                    ? "no stations are stored"
-                    : "the nearest names are " + String.join(", ", nearest))
-        .compose(hint -> report("%s %s%s%s", kind, name, ResultSummary.UNKNOWN_NAME, hint));
+                    ? unknown.station(station)
+                    : succeededFuture(
+                        UnknownNames.inOtherNetwork(
+                            station, selection.networks(), known.stream().map(StationInfo::key))))
+        .compose(this::report);
   }
 
   private Future<Void> explainKey(String subject, Selection own, List<StationInfo> stations) {
     if (stations.stream().anyMatch(one -> result.stations().contains(one.key().toString()))) {
       return succeededFuture();
     }
-    return whyNoRows(own, stations)
+    return whyNoRows(" of " + subject, own, stations)
         .compose(
             why -> {
-              if (!why.isEmpty()) {
-                return report("no rows of %s: %s", subject, why);
+              if (why.isPresent()) {
+                return report(why.get());
               }
               return result.rows() == 0
                   ? succeededFuture()
-                  : report(
-                      "%s has rows but no result; its variables are %s",
-                      subject, variables(stations));
+                  : report(ReadCode.ROWS_WITHOUT_RESULT.of(subject, variables(stations)));
             });
   }
 
-  /** Empty if the selection has rows. */
-  private Future<String> whyNoRows(Selection rows, List<StationInfo> listed) {
+  /**
+   * Empty if the selection has rows.
+   *
+   * @param of names the station or network in the notice
+   */
+  private Future<Optional<Notice>> whyNoRows(String of, Selection rows, List<StationInfo> listed) {
     List<StationInfo> stations = listed.stream().filter(one -> one.rows() > 0).toList();
     if (stations.isEmpty()) {
+      ReadCode withRecords =
+          query.asOfCommit() > 0 ? ReadCode.NONE_THEN_OR_NOW : ReadCode.ONLY_LISTED;
       return succeededFuture(
-          listed.isEmpty()
-              ? "nothing is stored; 'mesohub put' stores files"
-              : query.asOfCommit() > 0
-                  ? "none matched at that commit, and none is stored now"
-                  : "only a station list is stored; 'mesohub put' stores observations");
+          Optional.of((listed.isEmpty() ? ReadCode.NOTHING_STORED : withRecords).of(of)));
     }
     long first = stations.stream().mapToLong(StationInfo::firstMicros).min().orElseThrow();
     long last = stations.stream().mapToLong(StationInfo::lastMicros).max().orElseThrow();
-    String record = "the record runs from %s to %s".formatted(style.time(first), style.time(last));
     if (rows.range().toMicros() <= first || rows.range().fromMicros() > last) {
-      return succeededFuture(record + ", outside the requested times");
+      return succeededFuture(Optional.of(ReadCode.OUTSIDE_RECORD.of(of, time(first), time(last))));
     }
     // Options are removed one after the other; the one whose removal yields rows is the reason.
-    var reasons = new LinkedHashMap<Query, String>();
+    var reasons = new LinkedHashMap<Query, Optional<Notice>>();
     Query.Builder probe = probe(Query.KEYS_ONLY).selection(rows);
     boolean knownEmpty = result.fallback().isEmpty() && !rows.where().isEmpty();
     if (!knownEmpty) { // avoids a second full scan
-      reasons.put(probe.build(), "");
+      reasons.put(probe.build(), Optional.empty());
     }
     reasons.putIfAbsent(
-        probe.selection(rows.filteredBy(rows.bbox(), List.of())).build(), whyNoMatch(stations));
+        probe.selection(rows.filteredBy(rows.bbox(), List.of())).build(),
+        Optional.of(whyNoMatch(of, stations)));
     reasons.putIfAbsent(
         probe.selection(rows.filteredBy(null, List.of())).build(),
-        "no position is inside --bbox W,S,E,N; 'mesohub stations' shows the positions");
+        Optional.of(ReadCode.OUTSIDE_BOX.of(of)));
     reasons.putIfAbsent(
         probe.asOfCommit(0).build(),
-        "there were none at commit %d; 'mesohub commits' lists the puts"
-            .formatted(query.asOfCommit()));
+        Optional.of(ReadCode.NONE_AT_COMMIT.of(of, query.asOfCommit())));
+    String elsewhere =
+        query.history() ? ", or is at another cluster, which alone has its history" : "";
     return firstWithRows(
-        reasons.entrySet().iterator(),
-        record
-            + ", but the selected part is a gap or was deleted"
-            + (query.history() ? ", or is at another cluster, which alone has its history" : ""));
+        reasons.entrySet().iterator(), ReadCode.GAP.of(of, time(first), time(last), elsewhere));
   }
 
-  private Future<String> firstWithRows(
-      Iterator<Map.Entry<Query, String>> reasons, String otherwise) {
+  private Argument time(long micros) {
+    return new Argument.Time(micros, style.time(micros));
+  }
+
+  private Future<Optional<Notice>> firstWithRows(
+      Iterator<Map.Entry<Query, Optional<Notice>>> reasons, Notice otherwise) {
     if (!reasons.hasNext()) {
-      return succeededFuture(otherwise);
+      return succeededFuture(Optional.of(otherwise));
     }
-    Map.Entry<Query, String> reason = reasons.next();
+    Map.Entry<Query, Optional<Notice>> reason = reasons.next();
     var rows = new AtomicLong();
     return open(reason.getKey())
         .compose(read -> ResultDrain.into(read, batch -> rows.addAndGet(batch.rows().rows())))
-        .expecting(read -> isComplete(read.peers()))
         .compose(
             read ->
                 rows.get() > 0
@@ -255,7 +238,7 @@ public final class MissingData {
                     : firstWithRows(reasons, otherwise));
   }
 
-  private String whyNoMatch(List<StationInfo> stations) {
+  private Notice whyNoMatch(String of, List<StationInfo> stations) {
     return selection.where().stream()
         .map(Condition::variable)
         .filter(name -> Derived.named(name).isEmpty())
@@ -263,9 +246,8 @@ public final class MissingData {
         .findFirst()
         .map(
             name ->
-                "--where tests %s, and the stored variables are %s"
-                    .formatted(name, variables(stations)))
-        .orElse("none matches --where; check the values, and add their unit as in 'TMPF>25 C'");
+                ReadCode.TESTED_NOT_STORED.of(of, new Argument.Variable(name), variables(stations)))
+        .orElseGet(() -> ReadCode.NONE_MATCHES.of(of));
   }
 
   private Future<Void> explainVariable(String name) {
@@ -283,13 +265,12 @@ public final class MissingData {
   private Future<Void> explainVariable(String name, Set<String> ids, List<StationInfo> stations) {
     if (!hasAny(stations, ids)) {
       boolean derivable = !derive && !Derived.among(List.copyOf(ids)).isEmpty();
-      return report(
-          "no values of %s: the selected stations have %s%s",
-          name, variables(stations), derivable ? "; try --derive" : "");
+      ReadCode code = derivable ? ReadCode.VARIABLE_DERIVABLE : ReadCode.VARIABLE_NOT_STORED;
+      return report(code.of(new Argument.Variable(name), variables(stations)));
     }
     return result.rows() == 0
         ? succeededFuture()
-        : report("no values of %s in this result, although some are stored", name);
+        : report(ReadCode.VARIABLE_ELSEWHERE.of(new Argument.Variable(name)));
   }
 
   /** The variables that a query returns for a name; none for a name that only statistics know. */
@@ -312,7 +293,7 @@ public final class MissingData {
   }
 
   private Future<AnswerStream> open(Query probe) {
-    return DerivedReads.prepareNamed(node, probe, false, derive)
+    return DerivedReads.prepareNamed(context, probe, false, derive)
         .compose(read -> read.begin().andThen(begun -> read.close()));
   }
 
@@ -320,29 +301,23 @@ public final class MissingData {
   private Future<List<StationInfo>> stations(Selection keys) {
     return listings.computeIfAbsent(
         new Selection(TimeRange.ALL, keys.stations(), keys.networks(), null, List.of()),
-        named ->
-            node.listStations(named)
-                .expecting(listed -> isComplete(listed.peers()))
-                .map(Listed::items));
+        context::stations);
   }
 
-  private static boolean isComplete(List<PeerOutcome> peers) {
-    return peers.stream().noneMatch(PeerOutcome::isIncomplete);
-  }
-
-  private static String variables(List<StationInfo> stations) {
-    String names = listed(stations.stream().flatMap(one -> one.variables().stream()));
-    return names.isEmpty() ? "none" : names;
+  private static List<Argument> variables(List<StationInfo> stations) {
+    List<String> all =
+        stations.stream().flatMap(one -> one.variables().stream()).distinct().sorted().toList();
+    var listed = new ArrayList<Argument>();
+    all.stream().limit(LISTED_MAX).map(Argument.Variable::new).forEach(listed::add);
+    if (all.size() > LISTED_MAX) {
+      listed.add(new Argument.Text("and " + (all.size() - LISTED_MAX) + " more"));
+    }
+    return listed.isEmpty() ? List.of(new Argument.Text("none")) : listed;
   }
 
   private static String listed(Stream<String> names) {
     List<String> all = names.distinct().sorted().toList();
     return all.stream().limit(LISTED_MAX).collect(Collectors.joining(", "))
         + (all.size() > LISTED_MAX ? " and " + (all.size() - LISTED_MAX) + " more" : "");
-  }
-
-  private static String name(StationSelector station) {
-    boolean bare = station.network().isEmpty() && !station.station().contains("/");
-    return bare ? station.station() : station.network() + "/" + station.station();
   }
 }

@@ -17,17 +17,17 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.Caller;
-import org.mesohub.api.NodeApi;
-import org.mesohub.api.PeerOutcome;
-import org.mesohub.api.Reach;
 import org.mesohub.api.Refusal;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
+import org.mesohub.notice.Severity;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.check.Event;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.read.ReadContext;
 import org.mesohub.statistics.Workspace;
 
 /**
@@ -36,9 +36,10 @@ import org.mesohub.statistics.Workspace;
  *
  * @param notices why there may be others
  */
-record ReportFindings(List<String> events, List<String> notices) {
+record ReportFindings(List<String> events, List<Notice> notices) {
   private static final int EVENTS_MAX = 10;
   private static final long SECONDS_MAX = 15;
+  private static final String UNREAD = "some stations could not be read";
 
   /** Checks that are running or have succeeded, by all that they depend on. */
   private static final Map<String, CompletionStage<ReportFindings>> RECENT =
@@ -53,44 +54,46 @@ record ReportFindings(List<String> events, List<String> notices) {
    * @param variant the station's listing and the caller's view
    */
   static Future<ReportFindings> of(
-      NodeApi node, Selection rows, String variant, Caller caller, Supplier<Workspace> workspaces) {
-    Context context = Vertx.currentContext();
-    NodeApi local = node.reaching(Reach.LOCAL);
+      ReadContext context, Selection rows, String variant, Supplier<Workspace> workspaces) {
+    Context eventLoop = Vertx.currentContext();
+    ReadContext local = context.aside().local();
     Function<String, Future<ReportFindings>> shared =
         key -> {
           var check =
               RECENT.computeIfAbsent(
-                  key, absent -> check(local, rows, caller, workspaces).toCompletionStage());
-          return Future.fromCompletionStage(check, context)
+                  key, absent -> check(local, rows, workspaces).toCompletionStage());
+          return Future.fromCompletionStage(check, eventLoop)
               .onFailure(e -> RECENT.remove(key, check));
         };
-    return node.asksPeers(rows)
+    return context
+        .asksPeers(rows)
         .compose(
             remote ->
                 remote
-                    ? check(node, rows, caller, workspaces)
+                    ? check(context, rows, workspaces)
                     : key(local, rows, variant).compose(shared))
         .otherwise(e -> new ReportFindings(List.of(), List.of(unchecked(e))));
   }
 
-  static String unchecked(Throwable cause) {
-    return "The values were not checked for faults of sensors (%s); check them before use."
-        .formatted(Refusal.of(cause).text());
+  static Notice unchecked(Throwable cause) {
+    return ReadCode.CHECKS_FAILED.of(Refusal.of(cause).text());
   }
 
   /**
    * Covers the rows and rules of all possible neighbours, and the records with their dismissals.
    */
-  private static Future<String> key(NodeApi node, Selection rows, String variant) {
+  private static Future<String> key(ReadContext context, Selection rows, String variant) {
     long margin = (CheckRun.BRIEF_DAYS + 4) * Day.MICROS;
     var read = new TimeRange(rows.range().fromMicros() - margin, rows.range().toMicros() + margin);
     Query all = Query.of(Selection.ALL.withRange(read.intersect(TimeRange.ALL)));
-    return node.prepare(all, false)
+    return context
+        .prepare(all, false)
         .compose(
             prepared -> {
               Object name = Objects.requireNonNullElseGet(prepared.name(), UUID::randomUUID);
               prepared.close();
-              return node.version()
+              return context
+                  .version()
                   .map(
                       version ->
                           DependentRead.hash(Stream.of(name, version.lists(), rows, variant)));
@@ -98,23 +101,21 @@ record ReportFindings(List<String> events, List<String> notices) {
   }
 
   private static Future<ReportFindings> check(
-      NodeApi node, Selection rows, Caller caller, Supplier<Workspace> workspaces) {
+      ReadContext context, Selection rows, Supplier<Workspace> workspaces) {
     var done = new CompletableFuture<Void>().completeOnTimeout(null, SECONDS_MAX, TimeUnit.SECONDS);
-    return events(node, Query.builder(rows), caller, workspaces, done)
-        .map(ReportFindings::summarize);
+    return events(context, Query.builder(rows), workspaces, done).map(ReportFindings::summarize);
   }
 
   /** All unreviewed events. Fails if some may be missing, or if {@code done} completes first. */
   static Future<List<Event>> events(
-      NodeApi node,
+      ReadContext context,
       Query.Builder rows,
-      Caller caller,
       Supplier<Workspace> workspaces,
       CompletableFuture<Void> done) {
     // Like the report, it leaves out bad values, also for a reader who cannot list flags.
     Query values = rows.units("dictionary").quality(Quality.REMOVE).build();
     return new CheckQuery(values, ZoneOffset.UTC, true, System.currentTimeMillis() * 1_000)
-        .start(node, caller, workspaces, done)
+        .start(context.aside(cluster -> Notice.plain(Severity.ERROR, UNREAD)), workspaces, done)
         .recover(
             e ->
                 Future.failedFuture(
@@ -124,9 +125,8 @@ record ReportFindings(List<String> events, List<String> notices) {
   }
 
   private static List<Event> complete(CheckQuery.Result result) {
-    if (!result.failures().isEmpty()
-        || result.peers().stream().anyMatch(PeerOutcome::isIncomplete)) {
-      throw ApiException.unavailable("some stations could not be read");
+    if (!result.failures().isEmpty()) {
+      throw ApiException.unavailable(UNREAD);
     }
     return result.events();
   }

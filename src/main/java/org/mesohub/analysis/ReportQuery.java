@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.ZoneId;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -15,17 +14,17 @@ import org.mesohub.Internal;
 import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.access.NetworkView;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.Caller;
-import org.mesohub.api.Listed;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.StationEdits;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationTimeline;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.report.Report;
 import org.mesohub.report.ReportRequest;
 import org.mesohub.report.ReportStation;
@@ -42,10 +41,10 @@ public final class ReportQuery {
   /** The heap of a row of statistics, with its share of the figures that are made of it. */
   private static final long ROW_BYTES = 400;
 
-  private final NodeApi node;
+  private final ReadContext context;
   private final Subject subject;
   private final StatisticsQuery daily;
-  private final List<PeerOutcome> listPeers;
+
   private volatile List<PeerOutcome> readPeers = List.of();
 
   /** Everything besides rows and rules that a report depends on; part of its cache key. */
@@ -56,29 +55,25 @@ public final class ReportQuery {
       boolean listsRules,
       ReportFindings findings) {}
 
-  private ReportQuery(
-      NodeApi node, Subject subject, StatisticsQuery daily, List<PeerOutcome> listPeers) {
-    this.node = node;
+  private ReportQuery(ReadContext context, Subject subject, StatisticsQuery daily) {
+    this.context = context;
     this.subject = subject;
     this.daily = daily;
-    this.listPeers = listPeers;
   }
 
   /**
    * Throws NOT_FOUND if the station is unknown.
    *
    * @param listed the stations of {@link ReportRequest#selection}
-   * @param view the caller's view of the networks
    */
-  public static Future<ReportQuery> of(
-      NodeApi node,
+  static Future<ReportQuery> of(
+      ReadContext context,
       ReportRequest request,
-      Listed<StationInfo> listed,
+      List<StationInfo> listed,
       NetworkDescriptions networks,
-      NetworkView view,
-      Caller caller,
       Supplier<Workspace> workspaces) {
-    ReportStation site = found(() -> station(request, listed.items()));
+    NetworkView view = context.view();
+    ReportStation site = found(() -> station(request, listed));
     NetworkDescription network = networks.of(site.key().network(), view);
     StatisticsOptions options = request.statistics(site);
     ZoneId zone =
@@ -87,12 +82,12 @@ public final class ReportQuery {
     boolean listsRules = !view.scope().publicOnly();
     // Only the end of a record within reach of the period decides whether an event is ongoing.
     long end = Math.min(site.rows().toMicros(), checked.range().toMicros() + 3 * Day.MICROS);
-    return ReportFindings.of(node, checked, view.key() + listsRules + end, caller, workspaces)
+    return ReportFindings.of(context, checked, view.key() + listsRules + end, workspaces)
         .map(findings -> new Subject(request, site, network, listsRules, findings))
         .compose(
             subject ->
-                StatisticsQuery.of(node, options, request.nowMicros())
-                    .map(daily -> new ReportQuery(node, subject, daily, listed.peers())));
+                StatisticsQuery.of(context, options, request.nowMicros())
+                    .map(daily -> new ReportQuery(context, subject, daily)));
   }
 
   /** The one listed station that has rows; throws as {@link ReportRequest#only} does. */
@@ -118,9 +113,8 @@ public final class ReportQuery {
 
   /** Prepares the read of the rows, whose name covers all that the report depends on. */
   public Future<PreparedRead> prepare() {
-    // A cached gRPC response includes the outcomes of the listing, which vary with the scope.
-    String variant = DependentRead.hash(Stream.of(subject, listPeers));
-    return daily.prepare().map(read -> new DependentRead(read, variant, listPeers, null));
+    String variant = DependentRead.hash(Stream.of(subject));
+    return daily.prepare().map(read -> new DependentRead(read, variant, null));
   }
 
   /**
@@ -131,12 +125,9 @@ public final class ReportQuery {
     return new Result(vertx, read, workspaces);
   }
 
-  /** The outcomes of the peers so far. A failure prevails over a success in another call. */
+  /** The outcomes of the peers so far. */
   public List<PeerOutcome> peers() {
-    var peers = new LinkedHashMap<String, PeerOutcome>();
-    Stream.concat(listPeers.stream(), readPeers.stream())
-        .forEach(one -> peers.merge(one.cluster(), one, (a, b) -> a.isIncomplete() ? a : b));
-    return List.copyOf(peers.values());
+    return context.notices().with(readPeers);
   }
 
   /** One computation of the report. */
@@ -177,14 +168,17 @@ public final class ReportQuery {
         return Future.succeededFuture();
       }
       var kinds = Set.of("flag", "adjust");
-      return node.edits()
-          .list(
+      return context
+          .edits(
               new StationEdits.Filter(subject.site.selection(), kinds, false, commit, any -> true))
           .map(entries -> entries.stream().map(StationEdits.Entry::edit).toList());
     }
 
     private Report report(@Nullable List<Edit> rules) {
       readPeers = statistics.peers();
+      Notices notices = context.notices();
+      notices.addAll(statistics.notices());
+      notices.addAll(subject.findings.notices());
       var provenance =
           new Report.Provenance(
               subject.site,
@@ -192,9 +186,8 @@ public final class ReportQuery {
               rules,
               statistics.sources().list(),
               statistics.removedValues(),
-              peers().stream().filter(PeerOutcome::isIncomplete).map(PeerOutcome::cluster).toList(),
-              Stream.concat(statistics.notices().stream(), subject.findings.notices().stream())
-                  .toList(),
+              notices.failures().stream().map(PeerOutcome::cluster).toList(),
+              Notice.texts(notices.all()),
               subject.findings.events());
       try {
         return found(() -> Report.of(subject.request, rows, provenance));

@@ -23,11 +23,6 @@ import org.mesohub.statistics.Subject;
 @Internal(shared = true)
 public record ResultSummary(
     long rows, Set<String> stations, Set<String> variables, String fallback) {
-  /** The notice for an empty result whose reason could not be found. */
-  public static final String UNEXPLAINED = "no rows; 'mesohub stations' shows what is stored";
-
-  /** Part of every notice about a station or network that does not exist. */
-  public static final String UNKNOWN_NAME = " is unknown; ";
 
   public static ResultSummary empty(String fallback) {
     return new ResultSummary(0, Set.of(), Set.of(), fallback);

@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerAdjustments;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.IntervalExtremes;
@@ -30,11 +29,13 @@ import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.RuleNames;
 import org.mesohub.query.Selection;
+import org.mesohub.read.ReadContext;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 
 /** Compares the rules of a request with the stored columns and with the rules of peers. */
-record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<String> warnings) {
+record RuleComparison(
+    ReadContext context, List<Edit> rules, boolean hasPeers, Set<String> warnings) {
   /** In a longer request, flags of dictionary variables are not compared with the columns. */
   private static final int COMPARED_FLAGS_MAX = 16;
 
@@ -134,8 +135,8 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
     if (!rules.contains(edit) || !CopiedColumns.mayBeAmong(stored)) {
       return Future.succeededFuture();
     }
-    return node.query(
-            Query.builder(rows(edit.station(), TimeRange.ALL)).rules(RuleMode.RAW).build())
+    return context
+        .query(Query.builder(rows(edit.station(), TimeRange.ALL)).rules(RuleMode.RAW).build())
         .compose(
             result ->
                 result
@@ -221,7 +222,8 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
     if (!hasPeers || !(edit.change() instanceof Change.Adjust)) {
       return Future.succeededFuture();
     }
-    return PeerAdjustments.of(node, rows(edit.station(), edit.period()))
+    return context
+        .peerAdjustments(rows(edit.station(), edit.period()))
         .map(
             known ->
                 known.stream()
@@ -283,7 +285,8 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
   }
 
   private Future<List<Column>> columns(StationKey station, TimeRange range) {
-    return node.query(Query.builder(rows(station, range)).rules(RuleMode.RAW).build())
+    return context
+        .query(Query.builder(rows(station, range)).rules(RuleMode.RAW).build())
         .map(StoredNames::columnsOf);
   }
 }

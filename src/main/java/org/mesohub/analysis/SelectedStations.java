@@ -4,13 +4,12 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.Listed;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationTimeline;
+import org.mesohub.read.ReadContext;
 import org.mesohub.station.Located;
 
 /** Lists the stations that a read may return, with their timelines. */
@@ -28,24 +27,22 @@ final class SelectedStations {
    *
    * @param asOfCommit the rows and records of this commit count; 0 for the latest
    */
-  static Future<Listed<Entry>> of(NodeApi node, Selection selection, long asOfCommit) {
-    return of(node, selection, asOfCommit, TimeRange.ALL);
+  static Future<List<Entry>> of(ReadContext context, Selection selection, long asOfCommit) {
+    return of(context, selection, asOfCommit, TimeRange.ALL);
   }
 
   /** Asks only the peers that may have rows in a range. */
-  static Future<Listed<Entry>> of(
-      NodeApi node, Selection selection, long asOfCommit, TimeRange range) {
+  static Future<List<Entry>> of(
+      ReadContext context, Selection selection, long asOfCommit, TimeRange range) {
     var named = new Selection(range, selection.stations(), selection.networks(), null, List.of());
     BoundingBox box = selection.bbox();
-    return (asOfCommit == 0
-            ? node.listStations(named)
-            : node.stationsAsOf(named, asOfCommit).map(Listed::own))
-        .map(listed -> new Listed<>(inside(candidates(listed, box), box), listed.peers()));
+    return (asOfCommit == 0 ? context.stations(named) : context.stationsAsOf(named, asOfCommit))
+        .map(listed -> inside(candidates(listed, box), box));
   }
 
   /** Spares the timelines of the many stations that never were inside a box. */
-  private static Stream<Entry> candidates(Listed<StationInfo> listed, @Nullable BoundingBox box) {
-    return listed.items().stream()
+  private static Stream<Entry> candidates(List<StationInfo> listed, @Nullable BoundingBox box) {
+    return listed.stream()
         .filter(
             one ->
                 box == null

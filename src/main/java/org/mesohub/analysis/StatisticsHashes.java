@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
-import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.SplitRead;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
@@ -31,7 +29,7 @@ final class StatisticsHashes {
   private StatisticsHashes() {}
 
   /**
-   * @param resolved from {@link StatisticsPlan#resolve}
+   * @param resolved from {@link StatisticsReads#resolve}
    */
   static String ofRequest(StatisticsRequest request, Query resolved) {
     Selection rows = resolved.selection();
@@ -46,18 +44,17 @@ final class StatisticsHashes {
    * @param listsEmpty whether the result has stations without rows in its range
    */
   static Future<Map<String, String>> ofStations(
-      StatisticsPlan plan, Selection rows, boolean listsEmpty) {
-    Future<Listed<SelectedStations.Entry>> elevated =
+      StatisticsReads plan, Selection rows, boolean listsEmpty) {
+    Future<List<SelectedStations.Entry>> elevated =
         plan.request().derived().stream().anyMatch(Derived::needsElevation)
-            ? SelectedStations.of(plan.node(), rows, 0)
-            : Future.succeededFuture(Listed.own(List.of()));
+            ? SelectedStations.of(plan.context(), rows, 0)
+            : Future.succeededFuture(List.of());
     return elevated.map(
         listed -> {
-          if (Stream.concat(listed.peers().stream(), plan.stations().peers().stream())
-              .anyMatch(PeerOutcome::isIncomplete)) {
+          if (!plan.context().notices().isCertain()) {
             throw SplitRead.declined("the list of stations is incomplete");
           }
-          return byNetwork(plan.stations().items(), listed.items(), rows.range(), listsEmpty);
+          return byNetwork(plan.stations(), listed, rows.range(), listsEmpty);
         });
   }
 

@@ -14,16 +14,22 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
-import org.mesohub.api.Reach;
 import org.mesohub.api.SplitRead;
 import org.mesohub.api.StatisticsPart;
 import org.mesohub.api.StatisticsTask;
+import org.mesohub.notice.Notice;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.query.Condition;
+import org.mesohub.query.Conditions;
 import org.mesohub.query.Query;
 import org.mesohub.query.derived.Derivation;
 import org.mesohub.query.derived.Derived;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
+import org.mesohub.statistics.Assumptions;
 import org.mesohub.statistics.OverStations;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsOptions;
@@ -39,11 +45,12 @@ import org.mesohub.statistics.index.IndexRequest;
  */
 @Internal(shared = true)
 public final class StatisticsQuery {
-  private final StatisticsPlan plan;
+  private final StatisticsReads plan;
   private final Query rows;
   private final @Nullable Split split;
 
   private final @Nullable Staged staged;
+  private boolean isAsked;
 
   private record Split(SplitRead read, StatisticsTask task) {}
 
@@ -51,17 +58,15 @@ public final class StatisticsQuery {
    * What is made of the statistics.
    *
    * @param variant everything beside them that this depends on
-   * @param listPeers the outcomes of the clusters that were asked for its stations
    */
   private record Staged(
       StagedRows.Factory stage,
       List<Statistic> columns,
       List<IndexColumn> indices,
-      String variant,
-      List<PeerOutcome> listPeers) {}
+      String variant) {}
 
   private StatisticsQuery(
-      StatisticsPlan plan, Query rows, @Nullable Split split, @Nullable Staged staged) {
+      StatisticsReads plan, Query rows, @Nullable Split split, @Nullable Staged staged) {
     this.staged = staged;
     this.plan = plan;
     this.rows = rows;
@@ -70,17 +75,17 @@ public final class StatisticsQuery {
 
   /** Resolves the names of the variables, which changes {@code options}. */
   public static Future<StatisticsQuery> of(
-      NodeApi node, StatisticsOptions options, long nowMicros) {
+      ReadContext context, StatisticsOptions options, long nowMicros) {
     if (!options.indices.isEmpty()) {
       return Future.succeededFuture()
-          .compose(start -> indices(node, new IndexRequest(options, nowMicros), nowMicros));
+          .compose(start -> indices(context, new IndexRequest(options, nowMicros), nowMicros));
     }
     if (!OverStations.isRequested(options.by)) {
-      return plain(node, options, nowMicros);
+      return plain(context, options, nowMicros);
     }
     // Stations can be pooled only in one unit.
     options.units = options.units.isEmpty() ? "metric" : options.units;
-    return plain(node, options, nowMicros)
+    return plain(context, options, nowMicros)
         .map(
             query -> {
               Supplier<OverStations> stage = () -> new OverStations(query.request(), options.by);
@@ -89,14 +94,13 @@ public final class StatisticsQuery {
                       (workers, bytes) -> stage.get(),
                       stage.get().columns(),
                       List.of(),
-                      options.by,
-                      List.of()));
+                      options.by));
             });
   }
 
   private static Future<StatisticsQuery> plain(
-      NodeApi node, StatisticsOptions options, long nowMicros) {
-    return StatisticsPlan.of(node, options, nowMicros)
+      ReadContext context, StatisticsOptions options, long nowMicros) {
+    return StatisticsReads.of(context, options, nowMicros)
         .compose(
             plan ->
                 plan.resolve(plan.request().selection())
@@ -106,17 +110,17 @@ public final class StatisticsQuery {
   }
 
   private static Future<StatisticsQuery> indices(
-      NodeApi node, IndexRequest request, long nowMicros) {
+      ReadContext context, IndexRequest request, long nowMicros) {
     StatisticsOptions daily = request.statistics();
-    return SelectedStations.of(node, daily.selection, daily.asOfCommit)
+    return SelectedStations.of(context, daily.selection, daily.asOfCommit)
         .compose(
             listed -> {
               List<IndexRequest.Site> sites =
-                  listed.items().stream()
+                  listed.stream()
                       .filter(one -> one.info().rows() > 0)
                       .map(StatisticsQuery::site)
                       .toList();
-              if (listed.peers().stream().noneMatch(PeerOutcome::isIncomplete)) {
+              if (context.notices().isComplete()) {
                 request.check(sites);
               }
               String variant =
@@ -129,9 +133,8 @@ public final class StatisticsQuery {
                       (workers, bytes) -> request.stage(sites, workers, bytes),
                       request.statisticColumns(),
                       request.columns(),
-                      variant,
-                      listed.peers());
-              return plain(node, daily, nowMicros).map(query -> query.with(staged));
+                      variant);
+              return plain(context, daily, nowMicros).map(query -> query.with(staged));
             });
   }
 
@@ -141,16 +144,14 @@ public final class StatisticsQuery {
     return new IndexRequest.Site(info.key(), entry.timeline(), rows, info.variables());
   }
 
-  /** Only a read of the rows reports that the list of stations was incomplete. */
   private StatisticsQuery with(Staged made) {
-    boolean isComplete = made.listPeers.stream().noneMatch(PeerOutcome::isIncomplete);
-    return new StatisticsQuery(plan, rows, isComplete ? split : null, made);
+    return new StatisticsQuery(plan, rows, split, made);
   }
 
   private Future<StatisticsQuery> split(StatisticsOptions options, long nowMicros) {
-    return plan.node()
-        .peerVersions(false)
-        .compose(peers -> peers.isEmpty() ? Future.succeededFuture(Optional.empty()) : route())
+    return plan.context()
+        .hasPeers()
+        .compose(hasPeers -> hasPeers ? route() : Future.succeededFuture(Optional.empty()))
         .compose(
             read ->
                 read.isEmpty()
@@ -165,7 +166,7 @@ public final class StatisticsQuery {
 
   private Future<Optional<SplitRead>> route() {
     List<Derived> derived = request().derived();
-    return plan.node().split(derived.isEmpty() ? rows : Derivation.inputQuery(rows, derived));
+    return plan.context().split(derived.isEmpty() ? rows : Derivation.inputQuery(rows, derived));
   }
 
   private Future<StatisticsTask> task(StatisticsOptions options, long nowMicros) {
@@ -178,6 +179,26 @@ public final class StatisticsQuery {
   /** Of indices, the request for their daily statistics. */
   public StatisticsRequest request() {
     return plan.request();
+  }
+
+  /**
+   * Makes this the question of its request: its assumptions and the notices of its result become
+   * the request's.
+   *
+   * @param named the stations that the request names
+   */
+  StatisticsQuery asked(
+      StatisticsOptions options, List<NodeApi.StationInfo> named, long nowMicros) {
+    isAsked = true;
+    var stations =
+        Stream.concat(plan.described().stream(), named.stream().map(StatisticsReads::described));
+    plan.context()
+        .notices()
+        .addAll(
+            indexColumns().isEmpty()
+                ? Assumptions.of(options, request(), stations.toList())
+                : new IndexRequest(options, nowMicros).cuts());
+    return this;
   }
 
   /** The columns of the result's values. */
@@ -195,7 +216,7 @@ public final class StatisticsQuery {
     Staged made = staged;
     return made == null
         ? prepareRows()
-        : prepareRows().map(read -> new DependentRead(read, made.variant, made.listPeers, null));
+        : prepareRows().map(read -> new DependentRead(read, made.variant, null));
   }
 
   private Future<PreparedRead> prepareRows() {
@@ -223,11 +244,11 @@ public final class StatisticsQuery {
    */
   public Result open(Vertx vertx, PreparedRead read, Supplier<Workspace> workspaces) {
     return new Result(
-        new StatisticsStream(vertx, plan, read, workspaces.get()),
+        new StatisticsStream(vertx, request(), plan.stations(), read, workspaces.get()),
         split == null
             ? null
             : new MergedStatistics(
-                vertx, plan.node().reaching(Reach.LOCAL), split.read, split.task, workspaces),
+                vertx, plan.context().local(), split.read, split.task, workspaces),
         staged == null ? null : new StagedRows(vertx, staged.stage, workspaces.get()));
   }
 
@@ -248,7 +269,7 @@ public final class StatisticsQuery {
     }
     Optional<AnswerName> planned = Optional.ofNullable(split).map(one -> one.read.name());
     planned.ifPresent(AnswerName::discard);
-    return plan.node()
+    return plan.context()
         .peerVersions(true)
         .compose(versions -> route())
         .map(
@@ -273,6 +294,7 @@ public final class StatisticsQuery {
     /** Completes with the summary of {@link #merged}, or with null to aggregate rows. */
     private @Nullable Future<@Nullable StatisticsPart> begun;
 
+    private volatile boolean hasRecorded;
     private volatile boolean closed;
 
     private Result(
@@ -287,7 +309,31 @@ public final class StatisticsQuery {
       return stage == null ? nextStatistics(encode) : stage.next(this::nextStatistics, encode);
     }
 
-    private <T> Future<T> nextStatistics(Function<List<StatisticsRow>, T> encode) {
+    /** Runs once all rows are aggregated, and before the first statistics are encoded. */
+    private void record() {
+      hasRecorded = true;
+      StatisticsPart all = summary();
+      if (all != null) {
+        plan.context().record(all.peers());
+      }
+      if (isAsked) {
+        List<Column> columns = all == null ? fromRows.input().header().columns() : all.columns();
+        List<Condition> where = rows.selection().where();
+        Notices ofRequest = plan.context().notices();
+        ofRequest.addAll(notices());
+        ofRequest.addAll(Conditions.unitNotes(where, columns));
+        ofRequest.addAll(Conditions.impliedUnits(where, columns));
+      }
+    }
+
+    private <T> Future<T> nextStatistics(Function<List<StatisticsRow>, T> take) {
+      Function<List<StatisticsRow>, T> encode =
+          page -> {
+            if (!hasRecorded) {
+              record();
+            }
+            return take.apply(page);
+          };
       MergedStatistics parts = merged;
       if (parts == null) {
         return fromRows.next(encode);
@@ -328,7 +374,7 @@ public final class StatisticsQuery {
 
     public List<PeerOutcome> peers() {
       StatisticsPart all = summary();
-      return all == null ? fromRows.input().peers() : all.peers();
+      return all == null ? fromRows.input().peers() : plan.context().notices().with(all.peers());
     }
 
     /** The values that failed a check and were left out. */
@@ -337,8 +383,8 @@ public final class StatisticsQuery {
       return all == null ? fromRows.removedValues() : all.removedValues();
     }
 
-    /** Sentences that name the stations whose values were left out. */
-    public List<String> notices() {
+    /** Those that name the stations whose values were left out. */
+    public List<Notice> notices() {
       StatisticsPart all = summary();
       return all == null ? fromRows.notices() : all.notices();
     }

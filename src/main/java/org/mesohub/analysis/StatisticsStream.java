@@ -14,10 +14,13 @@ import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ForwardingResult;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
+import org.mesohub.notice.Notice;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.BatchConsumer;
 import org.mesohub.query.DaySummaries;
 import org.mesohub.statistics.Aggregation;
+import org.mesohub.statistics.StationFacts;
+import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Workers;
 import org.mesohub.statistics.Workspace;
@@ -33,7 +36,8 @@ public final class StatisticsStream {
   private static final int THREADS = Math.min(4, Runtime.getRuntime().availableProcessors());
 
   private final Vertx vertx;
-  private final StatisticsPlan plan;
+  private final StatisticsRequest request;
+  private final List<StationFacts> stations;
   private final PreparedRead read;
   private final Workspace workspace;
   private @Nullable Future<Aggregation> aggregated;
@@ -46,10 +50,21 @@ public final class StatisticsStream {
    * @param read from {@link StatisticsPlan#prepare}; the caller closes it
    * @param workspace closed with this stream
    */
+  @SuppressWarnings("deprecation")
   public StatisticsStream(
       Vertx vertx, StatisticsPlan plan, PreparedRead read, Workspace workspace) {
+    this(vertx, plan.request(), plan.stations().items(), read, workspace);
+  }
+
+  StatisticsStream(
+      Vertx vertx,
+      StatisticsRequest request,
+      List<StationFacts> stations,
+      PreparedRead read,
+      Workspace workspace) {
     this.vertx = vertx;
-    this.plan = plan;
+    this.request = request;
+    this.stations = stations;
     this.read = read;
     this.workspace = workspace;
   }
@@ -62,7 +77,7 @@ public final class StatisticsStream {
     Future<Aggregation> all =
         aggregated == null ? read.begin().compose(this::aggregate) : aggregated;
     aggregated = all;
-    int count = PAGE_VALUES / (KEY_VALUES + plan.request().columns().size());
+    int count = PAGE_VALUES / (KEY_VALUES + request.columns().size());
     return (page == null ? compute(all, count) : page)
         .compose(
             rows -> {
@@ -78,12 +93,7 @@ public final class StatisticsStream {
   private Future<Aggregation> aggregate(AnswerStream answer) {
     input = answer;
     var aggregation =
-        new Aggregation(
-            plan.request(),
-            answer.header().columns(),
-            plan.stations().items(),
-            workspace,
-            workers(vertx));
+        new Aggregation(request, answer.header().columns(), stations, workspace, workers(vertx));
     AnswerStream watched =
         new ForwardingResult(answer) {
           @Override
@@ -151,7 +161,7 @@ public final class StatisticsStream {
   }
 
   /** The {@link Aggregation#notices}; available from the first rows on. */
-  List<String> notices() {
+  List<Notice> notices() {
     return Objects.requireNonNull(aggregated, "no rows were requested yet").result().notices();
   }
 

@@ -10,6 +10,7 @@ import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.PlainNames;
@@ -21,6 +22,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.query.Suggestions;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derived;
+import org.mesohub.read.ReadContext;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
@@ -39,22 +41,22 @@ public final class StoredNames {
    * Replaces common names, such as {@code temp}, and headings, such as {@code Door state}, with
    * their variables, unless the selection has a column of exactly that name.
    */
-  public static Future<Query> resolveVariables(NodeApi node, Query query) {
+  public static Future<Query> resolveVariables(ReadContext context, Query query) {
     if (query.variables().stream().allMatch(name -> meant(name).isEmpty())) {
       return Future.succeededFuture(query);
     }
-    return inSequence(query.variables(), name -> variables(node, query, name))
+    return inSequence(query.variables(), name -> variables(context, query, name))
         .map(lists -> lists.stream().flatMap(List::stream).distinct().toList())
         .map(variables -> query.toBuilder().variables(variables).hint(query.hint()).build());
   }
 
   /** As {@link #resolveVariables}, for the variables of statistics; changes {@code options}. */
-  static Future<StatisticsOptions> resolveSubjects(NodeApi node, StatisticsOptions options) {
+  static Future<StatisticsOptions> resolveSubjects(ReadContext context, StatisticsOptions options) {
     if (options.variables.size() > StatisticsRequest.NAMES_MAX) {
       return Future.succeededFuture(options); // refused without a read for each name
     }
     Query rows = Query.builder(options.selection).asOfCommit(options.asOfCommit).build();
-    return inSequence(options.variables, name -> subject(node, rows, name.strip()))
+    return inSequence(options.variables, name -> subject(context, rows, name.strip()))
         .map(
             subjects -> {
               options.variables = subjects;
@@ -63,13 +65,13 @@ public final class StoredNames {
   }
 
   /** A common name of several variables is one subject. */
-  private static Future<String> subject(NodeApi node, Query rows, String name) {
+  private static Future<String> subject(ReadContext context, Query rows, String name) {
     if (name.equals(Subject.PRECIPITATION)
         || name.equals(WIND)
         || Subject.ofElement(name).isPresent()) {
       return Future.succeededFuture(name);
     }
-    return variables(node, rows, name)
+    return variables(context, rows, name)
         .map(ids -> unambiguous(name, ids))
         .map(
             ids ->
@@ -84,15 +86,17 @@ public final class StoredNames {
     return stored.equals(name) ? VariableNames.common(name) : List.of(stored);
   }
 
-  private static Future<List<String>> variables(NodeApi node, Query query, String name) {
+  private static Future<List<String>> variables(ReadContext context, Query query, String name) {
     List<String> meant = meant(name);
     if (meant.isEmpty()) {
       return Future.succeededFuture(List.of(name));
     }
-    return columns(node, query, List.of(name))
+    return columns(context, query, List.of(name))
         .compose(
             columns ->
-                has(columns, name) ? ownOrBoth(node, query, name) : Future.succeededFuture(meant))
+                has(columns, name)
+                    ? ownOrBoth(context, query, name)
+                    : Future.succeededFuture(meant))
         .recover(e -> isInvalid(e) ? Future.succeededFuture(meant) : Future.failedFuture(e));
   }
 
@@ -100,7 +104,8 @@ public final class StoredNames {
    * Replaces common names and headings in conditions, as {@link #resolveVariables} does. Fails for
    * a name that is neither known, stored nor among {@code derived}.
    */
-  public static Future<Query> resolveConditions(NodeApi node, Query query, List<Derived> derived) {
+  public static Future<Query> resolveConditions(
+      ReadContext context, Query query, List<Derived> derived) {
     Selection selection = query.selection();
     if (selection.where().stream().allMatch(Conditions::isPortable)) {
       return Future.succeededFuture(query);
@@ -111,24 +116,21 @@ public final class StoredNames {
                 Derived.isTested(condition, derived)
                     ? Future.succeededFuture(condition)
                     : Conditions.isOwn(condition)
-                        ? own(node, query, condition)
-                        : known(node, query, condition))
+                        ? own(context, query, condition)
+                        : known(context, query, condition))
         .map(where -> selection.filteredBy(selection.bbox(), where))
         .map(rows -> query.of(rows, query.limit()).hinting(query.hint()));
   }
 
   /** One station's own column must not hide the variables that its name means at the others. */
-  private static Future<List<String>> ownOrBoth(NodeApi node, Query query, String name) {
+  private static Future<List<String>> ownOrBoth(ReadContext context, Query query, String name) {
     Selection keys = query.selection().filteredBy(null, List.of()).withRange(TimeRange.ALL);
-    return node.listStations(keys)
+    return context
+        .aside(cluster -> ReadCode.NAME_UNRESOLVED.of(cluster, name))
+        .stations(keys)
         .map(
             listed ->
-                listed
-                    .complete(
-                        "the meaning of '"
-                            + name
-                            + "' there is unknown; try again, name the networks, or use scope local")
-                    .stream()
+                listed.stream()
                     .map(NodeApi.StationInfo::variables)
                     .filter(ids -> !ids.contains(name))
                     .flatMap(ids -> meant(name).stream().filter(ids::contains)))
@@ -144,26 +146,26 @@ public final class StoredNames {
     return ids;
   }
 
-  private static Future<Condition> known(NodeApi node, Query query, Condition asked) {
+  private static Future<Condition> known(ReadContext context, Query query, Condition asked) {
     return VariableNames.common(asked.variable()).isEmpty()
         ? Future.succeededFuture(asked)
-        : variables(node, query, asked.variable())
+        : variables(context, query, asked.variable())
             .map(ids -> unambiguous(asked.variable(), ids))
             .map(ids -> new Condition(ids.get(0), asked.op(), asked.values(), asked.unit()));
   }
 
   /** A heading never becomes a dictionary id here, because the unit is already decided. */
-  private static Future<Condition> own(NodeApi node, Query query, Condition asked) {
+  private static Future<Condition> own(ReadContext context, Query query, Condition asked) {
     String name = asked.variable();
     var heading = new Condition(CustomNames.of(name), asked.op(), asked.values(), asked.unit());
-    return columns(node, query, List.of(name))
+    return columns(context, query, List.of(name))
         .map(asked)
         .recover(
             e ->
                 isInvalid(e) && !heading.equals(asked) && Conditions.isOwn(heading)
-                    ? columns(node, query, List.of(heading.variable())).map(heading)
+                    ? columns(context, query, List.of(heading.variable())).map(heading)
                     : Future.failedFuture(e))
-        .recover(e -> isInvalid(e) ? unknown(node, query, name, e) : Future.failedFuture(e));
+        .recover(e -> isInvalid(e) ? unknown(context, query, name, e) : Future.failedFuture(e));
   }
 
   /** One read at a time, so that a request never holds several query slots. */
@@ -177,8 +179,9 @@ public final class StoredNames {
   }
 
   /** Fails with suggestions that include the selection's own columns, if those can be listed. */
-  private static <T> Future<T> unknown(NodeApi node, Query query, String name, Throwable cause) {
-    return columns(node, query, List.of())
+  private static <T> Future<T> unknown(
+      ReadContext context, Query query, String name, Throwable cause) {
+    return columns(context, query, List.of())
         .transform(
             listed ->
                 Future.failedFuture(
@@ -192,9 +195,12 @@ public final class StoredNames {
   }
 
   /** Fails as INVALID for a variable that no cluster has stored. */
-  private static Future<List<Column>> columns(NodeApi node, Query query, List<String> variables) {
+  private static Future<List<Column>> columns(
+      ReadContext context, Query query, List<String> variables) {
     Selection rows = query.selection().filteredBy(null, List.of());
-    return node.query(query.toBuilder().selection(rows).variables(variables).limit(1).build())
+    return context
+        .tentative(ReadCode.NO_OWN_COLUMNS)
+        .query(query.toBuilder().selection(rows).variables(variables).limit(1).build())
         .map(StoredNames::columnsOf);
   }
 

@@ -20,13 +20,12 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.Caller;
-import org.mesohub.api.Listed;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.StationKey;
 import org.mesohub.quality.check.CheckSuite;
 import org.mesohub.quality.check.Finding;
@@ -35,6 +34,7 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.read.ReadContext;
 import org.mesohub.report.DailyWorkbook;
 import org.mesohub.report.SuspectTimes;
 import org.mesohub.station.NetworkDescription;
@@ -55,9 +55,9 @@ public final class WorkbookQuery {
   private final Vertx vertx = Vertx.currentContext().owner();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
   private final Map<StationKey, String> names = new HashMap<>();
-  private final List<String> notices = new ArrayList<>();
+
   private final SuspectTimes suspects = new SuspectTimes();
-  private final NodeApi node;
+  private final ReadContext context;
   private final Supplier<Workspace> spaces;
   private final Function<String, NetworkDescription> networks;
   private final IndexRequest request;
@@ -69,37 +69,37 @@ public final class WorkbookQuery {
    *
    * @param options the selection, dates and units
    */
-  public WorkbookQuery(
-      NodeApi node,
+  WorkbookQuery(
+      ReadContext context,
       StatisticsOptions options,
       long nowMicros,
-      Caller caller,
       Supplier<Workspace> spaces,
       Function<String, NetworkDescription> networks) {
     options.indices = DailyWorkbook.INDICES;
     options.every = "day";
-    this.node = node;
+    this.context = context;
     this.spaces = spaces;
     this.networks = networks;
     this.request = new IndexRequest(options, nowMicros);
     Selection rows = request.statistics().selection;
+    closed.thenRun(context.hold());
     this.parts =
-        node.listStations(options.selection)
-            .map(listed -> name(listed, node.canonical(rows)))
-            .compose(named -> check(rows, caller))
+        context
+            .stations(options.selection)
+            .map(listed -> name(listed, context.canonical(rows)))
+            .compose(named -> check(rows))
             .compose(book -> read(book, nowMicros));
   }
 
   /** Notes the names, and refuses an unknown station or network. */
-  private Selection name(Listed<StationInfo> listed, Selection named) {
-    requireAll(listed.peers());
+  private Selection name(List<StationInfo> listed, Selection named) {
+    requireAll();
     var unknown = new TreeSet<>(named.networks());
     var stations = new ArrayList<>(named.stations());
-    for (StationInfo one : listed.items()) {
+    for (StationInfo one : listed) {
       names.put(one.key(), one.name());
       unknown.remove(one.key().network());
-      stations.removeIf(
-          id -> id.matches(one.key()) || one.history().formerIds().contains(id.station()));
+      stations.removeIf(id -> one.keys().anyMatch(id::matches));
     }
     stations.forEach(id -> unknown.add(id.station()));
     if (!unknown.isEmpty()) {
@@ -108,21 +108,17 @@ public final class WorkbookQuery {
     return named;
   }
 
-  private Future<DailyWorkbook> check(Selection rows, Caller caller) {
+  private Future<DailyWorkbook> check(Selection rows) {
     var done = closed.copy().completeOnTimeout(null, CHECK_SECONDS_MAX, TimeUnit.SECONDS);
     Query.Builder values = Query.builder(rows).variables(CHECKED);
     return readSuspects(values.quality(Quality.MARK).build(), done)
-        .compose(
-            read -> {
-              requireAll(read.peers());
-              return ReportFindings.events(node, values, caller, spaces, done);
-            })
+        .compose(read -> ReportFindings.events(context, values, spaces, done))
         .map(events -> events.stream().flatMap(event -> event.findings().stream()))
         .map(all -> all.collect(groupingBy(Finding::station)))
         .map(findings -> new DailyWorkbook(request, names, findings, suspects))
         .otherwise(
             e -> {
-              notices.add(ReportFindings.unchecked(e));
+              context.notices().add(ReportFindings.unchecked(e));
               return new DailyWorkbook(request, names, null, suspects);
             });
   }
@@ -136,13 +132,16 @@ public final class WorkbookQuery {
           }
           suspects.add(batch.rows());
         };
-    return node.query(marked).compose(open -> ResultDrain.into(open, take));
+    return context
+        .aside(ReadCode.WORKBOOK_INCOMPLETE::of)
+        .query(marked)
+        .compose(open -> ResultDrain.into(open, take));
   }
 
   private Future<Supplier<Future<byte[]>>> read(DailyWorkbook book, long nowMicros) {
     StatisticsOptions daily = request.statistics();
     daily.statistics = Stream.concat(daily.statistics.stream(), Stream.of("trace")).toList();
-    return StatisticsQuery.of(node, daily, nowMicros)
+    return StatisticsQuery.of(context, daily, nowMicros)
         .compose(query -> query.prepare().map(read -> open(book, query, read)));
   }
 
@@ -161,7 +160,7 @@ public final class WorkbookQuery {
 
   private byte[] write(DailyWorkbook book, StatisticsQuery.Result input, List<StatisticsRow> rows)
       throws IOException {
-    requireAll(input.peers());
+    requireAll();
     ended = rows.isEmpty();
     if (!ended) {
       return book.add(rows);
@@ -170,18 +169,16 @@ public final class WorkbookQuery {
       throw notFound(
           "these stations have no temperature or rain on a finished day of these dates; choose other dates");
     }
-    notices.addAll(input.notices());
-    input.peers().forEach(peer -> notices.add(peer.warning()));
-    return book.finish(input.sources(), networks, notices);
+    context.notices().addAll(input.notices());
+    return book.finish(input.sources(), networks, Notice.texts(context.notices().all()));
   }
 
-  private static void requireAll(List<PeerOutcome> peers) {
-    for (PeerOutcome peer : peers) {
-      if (peer.isIncomplete()) {
-        throw ApiException.unavailable(
-            "cluster %s did not respond in full, so the workbook would be incomplete; try again later, or choose another network"
-                .formatted(peer.cluster()));
-      }
+  private void requireAll() {
+    List<PeerOutcome> failures = context.notices().failures();
+    if (!failures.isEmpty()) {
+      throw new ApiException(
+          ApiException.Reason.UNAVAILABLE,
+          ReadCode.WORKBOOK_INCOMPLETE.of(failures.get(0).cluster()));
     }
   }
 

@@ -94,7 +94,15 @@ public interface NodeApi {
    *     or expired, and may increase without such a change
    * @param lists equal as long as the station records are unchanged
    */
-  record Version(long epoch, Object lists) {}
+  record Version(long epoch, Object lists, @Internal(shared = true) long commit) {
+    @Internal(shared = true)
+    public Version {}
+
+    /** Of a node whose views all see its latest commit. */
+    public Version(long epoch, Object lists) {
+      this(epoch, lists, Long.MAX_VALUE);
+    }
+  }
 
   /** Returns a version that includes every write acknowledged before the call. Reads no chunks. */
   Future<Version> version();
@@ -123,6 +131,16 @@ public interface NodeApi {
 
   /** Lists this cluster's stations that have rows or a description, in key order. */
   Future<List<StationInfo>> stations(Selection selection);
+
+  /**
+   * Some of the selected stations, found without a read: one for each named network, or else those
+   * that are named by their current ids. Each exists, but may be described as it was before recent
+   * puts.
+   */
+  @Internal(shared = true)
+  default Future<List<StationInfo>> knownStations(Selection selection) {
+    return Future.succeededFuture(List.of());
+  }
 
   /** Lists stations like {@link #stations}, by the rows and records of a commit. */
   @Internal(shared = true)

@@ -3,8 +3,14 @@ package org.mesohub.api;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.heap.HeapPlan;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
+import org.mesohub.notice.Severity;
 
 /**
  * The outcome of a request to a peer.
@@ -14,6 +20,7 @@ import org.mesohub.Internal;
  * @param endpoints where a redirected client can query it; otherwise empty
  * @param copyMicros if it is down and a local copy covers the request, when that copy was last
  *     known to be complete; otherwise 0
+ * @param warnings what every interface must show, even beside a complete result
  */
 public record PeerOutcome(
     String cluster,
@@ -21,11 +28,31 @@ public record PeerOutcome(
     long rows,
     String text,
     List<String> endpoints,
-    @Internal(shared = true) long copyMicros) {
+    @Internal(shared = true) long copyMicros,
+    @Internal(shared = true) List<Notice> warnings) {
+  /** How {@link #text} marks a warning, for clients and peers that know no notices. */
   private static final String WARNING = "warning: ";
 
   @Internal(shared = true)
   public PeerOutcome {}
+
+  /** From the released fields, in which a warning is only text. */
+  @Internal(shared = true)
+  public PeerOutcome(
+      String cluster,
+      State state,
+      long rows,
+      String text,
+      List<String> endpoints,
+      long copyMicros) {
+    this(cluster, state, rows, text, endpoints, copyMicros, releasedWarnings(text));
+  }
+
+  private static List<Notice> releasedWarnings(String text) {
+    return text.startsWith(WARNING)
+        ? List.of(Notice.plain(Severity.WARNING, text.substring(WARNING.length())))
+        : List.of();
+  }
 
   /** Without a copy. */
   public PeerOutcome(String cluster, State state, long rows, String text, List<String> endpoints) {
@@ -60,16 +87,51 @@ public record PeerOutcome(
     return state != State.OK && state != State.DUPLICATE;
   }
 
-  /** What every interface must show beside a complete result; empty for nothing. */
+  /** Whether a client must be told of it: it is a failure, or has a warning. */
   @Internal(shared = true)
-  public String warning() {
-    return text.startsWith(WARNING) ? text.substring(WARNING.length()) : "";
+  public boolean isReported() {
+    return (isIncomplete() && state != State.NOT_ASKED) || !warnings.isEmpty();
+  }
+
+  /** Whether the peer, or this cluster, had no room for the peer's list of stations. */
+  @Internal(shared = true)
+  public boolean lacksMemory() {
+    return HeapPlan.refusesList(text);
   }
 
   @Internal(shared = true)
-  public PeerOutcome withWarning(String warning) {
-    return new PeerOutcome(
-        cluster, state, rows, WARNING + warning + (text.isEmpty() ? "" : "; " + text));
+  public PeerOutcome withWarning(Notice warning) {
+    if (warnings.stream().anyMatch(known -> isSame(known, warning))) {
+      return this;
+    }
+    String all = WARNING + warning.text() + (text.isEmpty() ? "" : "; " + text);
+    var added = Stream.concat(Stream.of(warning), warnings.stream()).toList();
+    return new PeerOutcome(cluster, state, rows, all, endpoints, copyMicros, added);
+  }
+
+  /** A copy grows older from one read to the next. */
+  private static boolean isSame(Notice one, Notice other) {
+    return one.equals(other)
+        || (one.code() == ReadCode.OLD_COPY && other.code() == ReadCode.OLD_COPY);
+  }
+
+  @Internal(shared = true)
+  public PeerOutcome withRows(long other) {
+    return new PeerOutcome(cluster, state, other, text, endpoints, copyMicros, warnings);
+  }
+
+  /**
+   * The one rule for several requests to the same peer: the first failure prevails, and every
+   * warning stays. It has the greater number of rows.
+   */
+  @Internal(shared = true)
+  public PeerOutcome merge(PeerOutcome later) {
+    boolean prevails = isIncomplete() || (state == State.OK && !later.isIncomplete());
+    PeerOutcome merged = prevails ? this : later;
+    for (Notice warning : (prevails ? later : this).warnings) {
+      merged = merged.withWarning(warning);
+    }
+    return merged.withRows(Math.max(rows, later.rows));
   }
 
   /**
@@ -85,15 +147,16 @@ public record PeerOutcome(
     }
     Instant complete = Instant.ofEpochSecond(copyMicros / 1_000_000);
     Duration age = Duration.ofSeconds(now.getEpochSecond() + 1 - complete.getEpochSecond());
-    String copy =
-        "cluster %s is down, and its rows are from a copy that is %d s old (complete at %s)"
-            .formatted(cluster, age.toSeconds(), complete);
+    Notice copy =
+        ReadCode.OLD_COPY.of(
+            cluster, age.toSeconds(), new Argument.Time(copyMicros, complete.toString()));
     boolean accepted =
         !complete.isAfter(now) && (maxAge == null ? state == State.OK : age.compareTo(maxAge) <= 0);
     String remedy =
         "; to accept it, allow that age with --max-copy-age, max-copy-age= in a URL (ERDDAP: .max-copy-age=), or federation.maxCopyAge";
     return accepted
-        ? new PeerOutcome(cluster, State.OK, rows, WARNING + copy, endpoints, copyMicros)
-        : new PeerOutcome(cluster, State.UNREACHABLE, rows, copy + remedy, endpoints, copyMicros);
+        ? new PeerOutcome(cluster, State.OK, rows, "", endpoints, copyMicros).withWarning(copy)
+        : new PeerOutcome(
+            cluster, State.UNREACHABLE, rows, copy.text() + remedy, endpoints, copyMicros);
   }
 }

@@ -3,6 +3,7 @@ package org.mesohub.api;
 import java.util.List;
 import java.util.function.Supplier;
 import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.station.Edit;
@@ -14,7 +15,7 @@ import org.mesohub.statistics.StatisticsRow;
  * @param pages returns the next rows, in the order of stations, and none at the end; blocks
  * @param columns those of the rows that were aggregated
  * @param removedValues the values that failed a check and were left out
- * @param notices sentences that name the stations whose values were left out
+ * @param notices those that name the stations whose values were left out
  * @param peers the outcomes of the clusters that contributed
  * @param edits the rules and renames that those clusters have applied
  */
@@ -23,7 +24,7 @@ public record StatisticsPart(
     Supplier<List<StatisticsRow>> pages,
     List<Column> columns,
     long removedValues,
-    List<String> notices,
+    List<Notice> notices,
     AnswerSources sources,
     List<PeerOutcome> peers,
     List<Edit> edits) {}

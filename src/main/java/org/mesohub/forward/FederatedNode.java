@@ -37,6 +37,7 @@ import org.mesohub.api.Reach;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.api.SplitRead;
 import org.mesohub.api.StationEdits;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.forward.listing.DayListing;
 import org.mesohub.forward.listing.FederatedListing;
@@ -64,6 +65,7 @@ import org.mesohub.store.RejectStore.Rejected;
  *
  * @param reader the client's scope; null before {@link #calledBy} and for a peer, whose names are
  *     literal
+ * @param beforeSnapshot no newer than the snapshot of {@code local}; null if it has none
  */
 record FederatedNode(
     NodeApi local,
@@ -71,42 +73,46 @@ record FederatedNode(
     Reach reach,
     boolean redirects,
     @Nullable NetworkScope reader,
-    Consumer<FanOutPlan> observer)
+    Consumer<FanOutPlan> observer,
+    @Nullable CatalogueState beforeSnapshot)
     implements NodeApi {
 
   FederatedNode(NodeApi local, ForwardingVerticle federation) {
-    this(local, federation, Reach.LOCAL, false, null, RouteCounts.UNCOUNTED);
+    this(local, federation, Reach.LOCAL, false, null, RouteCounts.UNCOUNTED, null);
   }
 
   @Override
   public NodeApi reaching(Reach other) {
     return federation.hasPeers() || federation.resultWarnings().exist()
-        ? new FederatedNode(local, federation, other, redirects, reader, observer)
+        ? new FederatedNode(local, federation, other, redirects, reader, observer, beforeSnapshot)
         : local;
   }
 
   @Override
   public NodeApi allowing(Duration staleness) {
     return new FederatedNode(
-        local.allowing(staleness), federation, reach, redirects, reader, observer);
+        local.allowing(staleness), federation, reach, redirects, reader, observer, beforeSnapshot);
   }
 
   @Override
   public Future<NodeApi> snapshot(CompletionStage<?> done) {
+    CatalogueState before = federation.resultWarnings().state();
     return local
         .snapshot(done)
-        .map(fixed -> new FederatedNode(fixed, federation, reach, redirects, reader, observer));
+        .map(
+            fixed ->
+                new FederatedNode(fixed, federation, reach, redirects, reader, observer, before));
   }
 
   @Override
   public NodeApi skippingDamage() {
     return new FederatedNode(
-        local.skippingDamage(), federation, reach, redirects, reader, observer);
+        local.skippingDamage(), federation, reach, redirects, reader, observer, beforeSnapshot);
   }
 
   @Override
   public NodeApi redirecting() {
-    return new FederatedNode(local, federation, reach, true, reader, observer);
+    return new FederatedNode(local, federation, reach, true, reader, observer, beforeSnapshot);
   }
 
   /** Adds to a local result the peers that the client may query directly. */
@@ -129,12 +135,14 @@ record FederatedNode(
         redirects,
         reader == null ? caller.scope() : reader,
         // Only the reads of clients have a profile.
-        caller.profile() == null ? observer : federation.routeCounts.newRequest());
+        caller.profile() == null ? observer : federation.routeCounts.newRequest(),
+        beforeSnapshot);
   }
 
   @Override
   public NodeApi relayed(int clusters) {
-    return new FederatedNode(local.relayed(clusters), federation, reach, redirects, null, observer);
+    return new FederatedNode(
+        local.relayed(clusters), federation, reach, redirects, null, observer, beforeSnapshot);
   }
 
   @Override
@@ -143,7 +151,9 @@ record FederatedNode(
   }
 
   private ReadWarnings warnings(Selection selection) {
-    return federation.resultWarnings().of(local.canonical(selection), reach);
+    ResultWarnings all = federation.resultWarnings();
+    return all.of(
+        local.canonical(selection), reach, beforeSnapshot == null ? all.state() : beforeSnapshot);
   }
 
   @Override
@@ -374,6 +384,11 @@ record FederatedNode(
     }
     Predicate<StationKey> outdated = federation.resultWarnings().outdated(Scope.LOCAL);
     return stations.stream().filter(one -> !outdated.test(one.key())).toList();
+  }
+
+  @Override
+  public Future<List<StationInfo>> knownStations(Selection selection) {
+    return resolved(selection).compose(local::knownStations).map(this::withoutDeletedCopies);
   }
 
   @Override

@@ -636,12 +636,12 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops(), reach.anonymous());
 
     return new Request(
-        from, canonical(query), order, reach.scope(), ticket, settings.patience(), reach);
+        from, canonical(from, query), order, reach.scope(), ticket, settings.patience(), reach);
   }
 
   /** Resolves network aliases to the stored names, which filters and peers use. */
-  private Query canonical(Query query) {
-    return query.of(local.canonical(query.selection()), query.limit()).hinting(query.hint());
+  private static Query canonical(NodeApi from, Query query) {
+    return query.of(from.canonical(query.selection()), query.limit()).hinting(query.hint());
   }
 
   @Override

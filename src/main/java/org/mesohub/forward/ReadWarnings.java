@@ -23,6 +23,8 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.query.Forwarder;
 import org.mesohub.forward.sync.CopyLedger;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.Severity;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Wanted;
@@ -39,7 +41,7 @@ record ReadWarnings(
     List<PeerTracker> trackers,
     Selection selection,
     Duration maxCopyAge,
-    Map<String, String> frozen,
+    Map<String, List<Notice>> frozen,
     Map<String, String> conflicts) {
   /** Whether statistics must be computed from rows, because those of peers carry no warnings. */
   boolean needRows() {
@@ -147,14 +149,17 @@ record ReadWarnings(
       all.add(
           conflict == null
               ? copies.getOrDefault(peer.cluster(), peer)
-              : peer.withWarning(conflict));
+              : peer.withWarning(Notice.plain(Severity.WARNING, conflict)));
     }
     frozen.forEach(
-        (cluster, warning) -> {
+        (cluster, warnings) -> {
           if (all.stream().noneMatch(peer -> peer.cluster().equals(cluster))) {
             all.add(new PeerOutcome(cluster, State.OK, 0, ""));
           }
-          all.replaceAll(peer -> peer.cluster().equals(cluster) ? peer.withWarning(warning) : peer);
+          for (Notice warning : warnings) {
+            all.replaceAll(
+                peer -> peer.cluster().equals(cluster) ? peer.withWarning(warning) : peer);
+          }
         });
     return all;
   }

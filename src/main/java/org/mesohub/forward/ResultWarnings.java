@@ -3,6 +3,7 @@ package org.mesohub.forward;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,11 +22,16 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.Reach;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.forward.listing.PositionConflict;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.sync.CopyLedger;
 import org.mesohub.forward.sync.PartnerCopies;
 import org.mesohub.forward.sync.PartnerCopies.Frozen;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
+import org.mesohub.notice.Severity;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.Selection;
@@ -239,16 +245,25 @@ final class ResultWarnings {
         PositionConflict.warnings(conflicts.stream()).values().stream());
   }
 
-  /** Call it before the read takes its snapshot, with the stored names of networks. */
-  ReadWarnings of(Selection selection, Reach reach) {
+  CatalogueState state() {
+    return copies.commits().now();
+  }
+
+  /**
+   * @param selection with the stored names of networks
+   * @param state from before the read took its snapshot
+   */
+  ReadWarnings of(Selection selection, Reach reach, CatalogueState state) {
     boolean federated = reach.scope() != Scope.LOCAL;
     NetworkAccess access =
         reach.anonymous() && exist()
             ? federation.accessOf(Ticket.ANONYMOUS, false)
             : NetworkAccess.ALL;
-    var stale = new TreeMap<String, String>();
+    var stale = new TreeMap<String, List<Notice>>();
+    BiConsumer<String, Notice> add =
+        (peer, notice) -> stale.computeIfAbsent(peer, absent -> new ArrayList<>()).add(notice);
     BiConsumer<String, String> warn =
-        (peer, text) -> stale.merge(peer, text, (one, other) -> one + "; " + other);
+        (peer, text) -> add.accept(peer, Notice.plain(Severity.WARNING, text));
     for (Frozen copy : frozen) {
       // Even while the owner shares the network, stations edited here have the records of the copy.
       if (access.allows(copy.network()) && selects(selection, copy.network())) {
@@ -260,10 +275,9 @@ final class ResultWarnings {
           && federation.hasPeers()
           && federation.owners().isUnshared(network)
           && frozen.stream().noneMatch(copy -> copy.network().equals(network))) {
-        warn.accept(
+        add.accept(
             QualifiedName.owner(network),
-            "network '%s' is not shared with this cluster, or was renamed; mesohub peer status lists the shared networks"
-                .formatted(network));
+            ReadCode.UNSHARED_NETWORK.of(new Argument.Network(network)));
       }
     }
     for (Frozen copy : ended) {
@@ -291,7 +305,7 @@ final class ResultWarnings {
                     !reach.anonymous()
                         || (access.allows(one.station().network()) && isPublic(one)));
     return new ReadWarnings(
-        copies.commits().now(),
+        state,
         federation.trackers(),
         selection,
         Objects.requireNonNullElse(reach.maxCopyAge(), maxCopyAge),

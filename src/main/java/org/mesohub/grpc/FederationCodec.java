@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.FederationApi.Reachable;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PeerSettings;
 import org.mesohub.api.RelayedList;
@@ -426,6 +427,7 @@ public final class FederationCodec {
         .setRows(outcome.rows())
         .setText(outcome.text())
         .addAllEndpoints(outcome.endpoints())
+        .addAllTypedNotices(NoticeCodec.write(outcome.warnings()))
         .build();
   }
 

@@ -28,6 +28,7 @@ import org.mesohub.grpc.peer.FederationService;
 import org.mesohub.grpc.service.AlertApi;
 import org.mesohub.grpc.service.AnswerApi;
 import org.mesohub.grpc.service.BackupApi;
+import org.mesohub.grpc.service.CallContexts;
 import org.mesohub.grpc.service.CheckApi;
 import org.mesohub.grpc.service.ClusterService;
 import org.mesohub.grpc.service.HealthService;
@@ -162,15 +163,16 @@ public record GrpcServices(
     var limiter = new ObjectReadLimiter(objects);
     FederationApi policies = federation == null ? null : federation.api();
     var alertApi = new AlertApi(alerts, policies);
-    services.add(ObservationApi.of(context, node, results, guard, alertApi, mqtt, problems));
+    var contexts = new CallContexts(node, policies, guard, networks);
+    services.add(ObservationApi.of(context, contexts, results, alertApi, mqtt, problems));
     services.add(StationApi.of(context, node, networks, policies));
-    services.add(OverviewApi.of(context, node));
-    services.add(new CheckApi(node, guard).service(context));
-    services.add(new ReportApi(results, guard, networks, policies).service(context, node));
+    services.add(OverviewApi.of(context, contexts));
+    services.add(new CheckApi(contexts).service(context));
+    services.add(new ReportApi(contexts, results).service(context));
     services.add(alertApi.service(context));
     services.add(ObjectCalls.of(context, node, limiter));
     services.add(BackupApi.of(context, node));
-    services.add(LegacyService.of(context, node, results, legacyPolicy(), limiter));
+    services.add(LegacyService.of(context, node, policies, results, legacyPolicy(), limiter));
     if (answers != null) {
       services.add(new AnswerApi(vertx, answers).service(context));
     }
@@ -211,8 +213,10 @@ public record GrpcServices(
   List<Service> contract(Vertx vertx) {
     var context = new ServiceContext(vertx, principals, metrics);
     var services = new ArrayList<Service>();
+    FederationApi policies = federation == null ? null : federation.api();
     services.add(
-        LegacyService.of(context, node, results, legacyPolicy(), new ObjectReadLimiter(objects)));
+        LegacyService.of(
+            context, node, policies, results, legacyPolicy(), new ObjectReadLimiter(objects)));
     return described(vertx, services);
   }
 

@@ -7,9 +7,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.mesohub.Internal;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.StatisticsPart;
 import org.mesohub.api.StatisticsTask;
 import org.mesohub.grpc.wire.Messages;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.PeerStatistics;
@@ -65,7 +67,8 @@ public final class PeerStatisticsCodec {
     var message =
         PeerStatistics.newBuilder()
             .setRemovedValues(all.removedValues())
-            .addAllNotices(all.notices());
+            .addAllNotices(Notice.texts(all.notices()))
+            .addAllTypedNotices(NoticeCodec.write(all.notices()));
     message
         .getHeaderBuilder()
         .addAllColumns(BatchCodec.columnsOf(all.columns()))

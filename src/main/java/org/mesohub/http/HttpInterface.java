@@ -102,7 +102,7 @@ public record HttpInterface<R>(
     var exchange = new Exchange(web, rc, syntax, errors);
     boolean pages = audience == Audience.PAGES;
     exchange.admit(
-        pages ? web.node().allowing(PAGES_STALENESS_MAX) : web.node(),
+        pages ? PAGES_STALENESS_MAX : Duration.ZERO,
         () -> {
           if (pages) {
             rc.response().headers().remove("access-control-allow-origin");

@@ -82,6 +82,13 @@ public record NetworkRules(
     return NetworkAliases.resolve(batch, allAliases.get());
   }
 
+  /** The rules with the present former names, whatever is renamed later. */
+  @Internal(shared = true)
+  public NetworkRules fixed() {
+    Map<String, String> now = allAliases.get();
+    return new NetworkRules(defaultNetwork, aliases, licences, () -> now);
+  }
+
   /** The rules for one request of another cluster, which has its own use for former names. */
   @Internal(shared = true)
   public NetworkRules forPeer() {

@@ -2,6 +2,7 @@ package org.mesohub.monitor;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -26,7 +27,6 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.KnownHoldings;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Reach;
 import org.mesohub.concurrent.Futures;
@@ -46,6 +46,8 @@ import org.mesohub.query.Query;
 import org.mesohub.query.QueryEdits;
 import org.mesohub.query.Selection;
 import org.mesohub.query.VersionRead;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.routing.Grant;
 import org.mesohub.routing.Scope;
 import org.mesohub.station.Description;
@@ -59,6 +61,7 @@ final class PeerReads {
   private static final long HEARTBEAT_MS_MAX = 3_000;
 
   private static final long POLL_MS = 250;
+  private static final Caller CALLER = new Caller("(overview)", Long.MAX_VALUE);
 
   /** A survey is repeated after this time even if no version has changed. */
   private static final long SURVEY_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -172,7 +175,7 @@ final class PeerReads {
     while (true) {
       try {
         String versions =
-            await(routes().failing(failed), node -> node.peerVersions(failed.isEmpty()));
+            await(routes().failing(failed), reads -> reads.peerVersions(failed.isEmpty()));
         Survey known = routes().failing(failed);
         boolean joint = last.stations().values().stream().anyMatch(one -> one.cluster().isEmpty());
         long commit = joint ? own.state().commit() : own.state().edits().commit();
@@ -195,9 +198,8 @@ final class PeerReads {
     var listings = new ArrayList<Listing>();
     List<Edit> rules = List.of();
     if (!held.networks().isEmpty()) {
-      var listed = await(known, node -> node.skippingDamage().listStations(held));
-      require(known, listed.peers());
-      listed.items().forEach(one -> listings.add(one.listing()));
+      await(known, reads -> reads.skippingDamage().stations(held))
+          .forEach(one -> listings.add(one.listing()));
       rules = rules(known, held, own, nowMicros);
     }
     Map<StationKey, Entry> stations = remembered(known);
@@ -237,7 +239,7 @@ final class PeerReads {
     var recent = held.withRange(new TimeRange(nowMicros - RULES_MICROS, Horizon.at(nowMicros)));
     Query versions = TrackReads.values(recent).asVersions(VersionRead.UNFILTERED);
     var edits = new ArrayList<>(QueryEdits.of(own.state().edits().ledger(), versions));
-    try (Answer result = open(known, node -> node.query(versions))) {
+    try (Answer result = open(known, reads -> reads.query(versions))) {
       edits.addAll(Objects.requireNonNull(result.header().context()).edits());
     }
     var ledger = new Ledger(edits);
@@ -250,21 +252,21 @@ final class PeerReads {
    * In networks that several clusters hold, the cluster at which each station's last row was put.
    */
   private Map<StationKey, String> origins(Survey known, long nowMicros) {
-    Set<String> own = await(known, NodeApi::networks);
+    Set<String> own = await(known, ReadContext::networks);
     var joint = new HashSet<>(known.networks(any -> true));
     joint.removeIf(network -> !own.contains(network) && known.holders(network).size() == 1);
     var origins = new HashMap<StationKey, String>();
     if (joint.isEmpty()) {
       return origins;
     }
-    await(known, node -> node.skippingDamage().stations(networks(joint, TimeRange.ALL)))
+    await(known, reads -> reads.skippingDamage().ownStations(networks(joint, TimeRange.ALL)))
         .forEach(one -> origins.put(one.key(), ""));
     String self = store.federation().cluster();
     var past = new TimeRange(TimeRange.TIME_MIN_MICROS, Horizon.at(nowMicros));
     Query keys = Query.builder(networks(joint, past)).variables(Query.KEYS_ONLY).build().stamp();
     boolean local = Collections.disjoint(joint, known.reachableNetworks());
     try (Answer latest =
-        open(known, node -> (local ? node.reaching(Reach.LOCAL) : node).latest(keys))) {
+        open(known, reads -> (local ? reads.reaching(Reach.LOCAL) : reads).latest(keys))) {
       for (AnswerBatch batch = latest.next(); batch != null; batch = latest.next()) {
         for (int row = 0; row < batch.rows().rows(); row++) {
           String origin =
@@ -294,23 +296,15 @@ final class PeerReads {
               rows.stations().isEmpty() ? asked.of(networks(held, rows.range()), 0) : asked;
           return Collections.disjoint(held, query.selection().namedNetworks())
               ? own.engine().apply(state, query)
-              : open(survey, node -> node.query(query));
+              : open(survey, reads -> reads.query(query));
         },
         own.directory(),
         e -> e instanceof Incomplete ? ApiException.unavailable("a peer") : own.errors().apply(e),
         () -> {});
   }
 
-  private Answer open(Survey known, Function<NodeApi, Future<AnswerStream>> read) {
-    AnswerStream rows =
-        await(
-            known,
-            node ->
-                read.apply(node)
-                    .compose(
-                        begun ->
-                            Futures.attempt(() -> checked(known, begun, begun))
-                                .onFailure(e -> begun.close())));
+  private Answer open(Survey known, Function<ReadContext, Future<AnswerStream>> read) {
+    AnswerStream rows = await(known, read);
     Function<AnswerBatch, AnswerBatch> unchanged = batch -> batch;
     return new Answer() {
       @Override
@@ -320,11 +314,7 @@ final class PeerReads {
 
       @Override
       public @Nullable AnswerBatch next() {
-        return await(
-                known,
-                node ->
-                    rows.next(unchanged)
-                        .compose(batch -> checked(known, rows, Optional.ofNullable(batch))))
+        return await(known, reads -> rows.next(unchanged).map(batch -> Optional.ofNullable(batch)))
             .orElse(null);
       }
 
@@ -340,15 +330,9 @@ final class PeerReads {
     };
   }
 
-  private static <T> Future<T> checked(Survey known, AnswerStream rows, T value) {
-    require(known, rows.peers());
-    return Future.succeededFuture(value);
-  }
-
-  private static void require(Survey known, List<PeerOutcome> outcomes) {
+  private static void requireKnown(Survey known, List<PeerOutcome> failures) {
     List<String> others =
-        outcomes.stream()
-            .filter(PeerOutcome::isIncomplete)
+        failures.stream()
             .map(PeerOutcome::cluster)
             .filter(cluster -> !known.down().contains(cluster))
             .toList();
@@ -358,13 +342,16 @@ final class PeerReads {
   }
 
   /** Gives up as soon as the heartbeats of another cluster stop, which is before its timeout. */
-  private <T> T await(Survey known, Function<NodeApi, Future<T>> call) {
+  private <T> T await(Survey known, Function<ReadContext, Future<T>> call) {
     var reach = new Reach(Scope.AUTO, Reach.NO_DEADLINE, action -> {}, anonymous);
-    NodeApi node = store.node().calledBy(new Caller("(overview)", Long.MAX_VALUE)).reaching(reach);
+    var notices = new Notices(failures -> requireKnown(known, failures));
+    ReadContext reads =
+        ReadContext.of(store.node(), store.federation(), CALLER, Duration.ZERO, notices)
+            .reaching(reach);
     var result = new CompletableFuture<T>();
     context.runOnContext(
         turn ->
-            Futures.attempt(() -> call.apply(node))
+            Futures.attempt(() -> call.apply(reads))
                 .onComplete(
                     value -> {
                       if (!result.complete(value) && value instanceof AnswerStream abandoned) {

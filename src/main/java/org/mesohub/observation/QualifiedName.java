@@ -32,4 +32,9 @@ public final class QualifiedName {
   public static boolean isPart(String name) {
     return name.matches("[\\p{L}\\p{N}._/+-]{1,64}");
   }
+
+  /** Whether a network is that of a partner, and not an own or joint one. */
+  public static boolean isQualified(String network) {
+    return !owner(network).isEmpty();
+  }
 }

@@ -8,6 +8,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.PlainNames;
@@ -35,6 +38,9 @@ import org.mesohub.query.filter.VariableResolver;
 public final class Conditions {
   /** Sources whose names are codes for a variable in one unit; the others' names are words. */
   private static final Set<String> CODED = Set.of("mesowest", "mesowest-dat", "iem", "oklahoma");
+
+  /** The field of the notices about conditions. */
+  public static final String FIELD = "where";
 
   private Conditions() {}
 
@@ -80,8 +86,8 @@ public final class Conditions {
    * @param where after {@link #inUnits}
    * @param shown the columns of a result
    */
-  public static List<String> unitNotes(List<Condition> where, List<Column> shown) {
-    var notes = new ArrayList<String>();
+  public static List<Notice> unitNotes(List<Condition> where, List<Column> shown) {
+    var notes = new ArrayList<Notice>();
     for (Condition condition : where) {
       withImpliedUnit(condition)
           .flatMap(named -> unitNote(condition, named, shown))
@@ -96,25 +102,46 @@ public final class Conditions {
             .forEach(
                 id ->
                     notes.add(
-                        "'%s' tests amounts, not the rain counter; name %s to test its readings"
-                            .formatted(WhereParser.text(condition), id)));
+                        ReadCode.COUNTER_NOT_TESTED.of(
+                            WhereParser.text(condition), new Argument.Variable(id))));
       }
+    }
+    return notes.stream().map(note -> note.at(FIELD)).toList();
+  }
+
+  /** States the unit of each bare number whose variable is not among the columns of a result. */
+  public static List<Notice> impliedUnits(List<Condition> where, List<Column> shown) {
+    var notes = new ArrayList<Notice>();
+    for (Condition condition : where) {
+      withImpliedUnit(condition)
+          .filter(named -> columnsOf(named, shown).findAny().isEmpty())
+          .map(named -> new Argument.Unit(named.column().unit()))
+          .ifPresent(
+              unit ->
+                  notes.add(
+                      ReadCode.THRESHOLD_UNIT.of(WhereParser.text(condition), unit).at(FIELD)));
     }
     return notes;
   }
 
-  private static Optional<String> unitNote(Condition condition, Named named, List<Column> shown) {
-    String implied = named.column().unit();
+  private static Stream<Column> columnsOf(Named named, List<Column> shown) {
     String id = named.variable().id();
     return shown.stream()
-        .filter(c -> c.variable().equals(id) || PlainNames.plainVariable(c.variable()).equals(id))
+        .filter(c -> c.variable().equals(id) || PlainNames.plainVariable(c.variable()).equals(id));
+  }
+
+  private static Optional<Notice> unitNote(Condition condition, Named named, List<Column> shown) {
+    String implied = named.column().unit();
+    return columnsOf(named, shown)
         .map(Column::unit)
         .filter(unit -> Units.convertible(implied, unit) && differs(condition, implied, unit))
         .findFirst()
         .map(
             unit ->
-                "'%s' compares in %s, but the values are in %s; to compare in %3$s, write \"%1$s %3$s\""
-                    .formatted(WhereParser.text(condition), implied, unit));
+                ReadCode.THRESHOLD_IN_OTHER_UNIT.of(
+                    WhereParser.text(condition),
+                    new Argument.Unit(implied),
+                    new Argument.Unit(unit)));
   }
 
   /** Whether a number means another value in the other unit; 0 mm and 0 in do not. */

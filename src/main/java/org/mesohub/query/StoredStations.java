@@ -26,6 +26,7 @@ import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.heap.HeapPlan;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -183,8 +184,9 @@ public final class StoredStations {
   @Internal(shared = true)
   public static InvalidQueryException tooMany() {
     return InvalidQueryException.tooLarge(
-        HeapPlan.STATIONS.exceededBy(
-            "listing the stations of this request", "name smaller networks"));
+        ReadCode.LIST_TOO_LARGE.of(
+            HeapPlan.STATIONS.exceededBy(
+                "listing the stations of this request", "name smaller networks")));
   }
 
   /** One summary for all ids of each selected station, by its current id, as of a commit. */

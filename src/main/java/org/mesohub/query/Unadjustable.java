@@ -1,9 +1,14 @@
 package org.mesohub.query;
 
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import org.mesohub.Internal;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -28,7 +33,13 @@ public final class Unadjustable {
   }
 
   /** Holds one more than a notice names, to show that there are others. */
-  private final TreeSet<String> names = new TreeSet<>();
+  private final TreeSet<Value> names = new TreeSet<>(Comparator.comparing(Value::text));
+
+  private record Value(StationKey station, String label) {
+    String text() {
+      return station + " " + label;
+    }
+  }
 
   /** Visits the values of the rows {@code from} to {@code to - 1}. */
   public static void find(ObservationBatch batch, int from, int to, Visitor visitor) {
@@ -67,12 +78,12 @@ public final class Unadjustable {
         to,
         (station, time, label) -> {
           if (range.contains(time)) {
-            add(station + " " + label);
+            add(new Value(station, label));
           }
         });
   }
 
-  private void add(String name) {
+  private void add(Value name) {
     if (names.add(name) && names.size() > NAMED_MAX + 1) {
       names.pollLast();
     }
@@ -82,13 +93,22 @@ public final class Unadjustable {
     other.names.forEach(this::add);
   }
 
-  /** One sentence, or none if no value was collected. */
-  public List<String> notices() {
-    String named = names.stream().limit(NAMED_MAX).collect(Collectors.joining(", "));
-    return names.isEmpty()
-        ? List.of()
-        : List.of(
-            "values of %s%s are unknown: %s"
-                .formatted(named, names.size() > NAMED_MAX ? " and others" : "", CAUSE));
+  /** A notice for each of the first stations; none if no value was collected. */
+  public List<Notice> notices() {
+    var labels = new LinkedHashMap<StationKey, List<Argument>>();
+    names.stream()
+        .limit(NAMED_MAX)
+        .forEach(
+            value ->
+                labels
+                    .computeIfAbsent(value.station, absent -> new ArrayList<>())
+                    .add(new Argument.Variable(value.label)));
+    var notices = new ArrayList<Notice>();
+    labels.forEach(
+        (station, named) -> {
+          boolean hasOthers = names.size() > NAMED_MAX && notices.size() == labels.size() - 1;
+          notices.add(ReadCode.UNADJUSTABLE.of(station, named, hasOthers ? " and others" : ""));
+        });
+    return notices;
   }
 }

@@ -123,6 +123,15 @@ public final class StationDirectory {
                   .allMatch(day -> isSame(day.getValue(), state.days().get(day.getKey()))));
     }
 
+    /** Whether a state has all listed stations: since the list, rows were at most added. */
+    boolean isPartOf(CatalogueState state) {
+      Origin other = Origin.of(state);
+      // Retention removes the earliest days first.
+      return commit <= state.commit()
+          && origin.equals(new Origin(origin.days, other.tombstones, other.pages, other.edits))
+          && days.keySet().stream().limit(1).allMatch(state.days()::containsKey);
+    }
+
     private static boolean isSame(DayEntry day, @Nullable DayEntry other) {
       return other != null && day.version() == other.version() && day.rows() == other.rows();
     }
@@ -241,6 +250,15 @@ public final class StationDirectory {
   public List<StationInfo> lastListed() {
     Listing known = last;
     return known == null ? List.of() : known.stations;
+  }
+
+  /** See {@code NodeApi.knownStations}. Does not block. */
+  @Internal(shared = true)
+  public List<StationInfo> known(CatalogueState state, Selection selection) {
+    Listing known = last;
+    return known != null && known.isPartOf(state)
+        ? SortedStations.find(known.stations, selection)
+        : List.of();
   }
 
   /** As {@link #list}, by the rows and records of a commit. */

@@ -22,6 +22,7 @@ import org.mesohub.catalog.StationDescription;
 import org.mesohub.catalog.StationPages;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
@@ -314,7 +315,8 @@ public final class StationRegister implements ListedStations {
 
   private static InvalidQueryException tooLarge() {
     return InvalidQueryException.tooLarge(
-        HeapPlan.STATIONS.exceededBy(
-            "the stored station lists", "read rows with 'mesohub get --raw'"));
+        ReadCode.LIST_TOO_LARGE.of(
+            HeapPlan.STATIONS.exceededBy(
+                "the stored station lists", "read rows with 'mesohub get --raw'")));
   }
 }

@@ -353,7 +353,9 @@ public final class LocalNode implements NodeApi {
   public Future<Version> version() {
     return translated(
         parts.retrieval.glance(
-            state -> new Version(state.runsEpoch() + parts.damage.generation(), lists(state))));
+            state ->
+                new Version(
+                    state.runsEpoch() + parts.damage.generation(), lists(state), state.commit())));
   }
 
   /** An empty list without any. */
@@ -374,8 +376,15 @@ public final class LocalNode implements NodeApi {
     return listed(state -> parts.stations.list(state, canonical(selection)));
   }
 
-  @Override
   @Internal(shared = true)
+  @Override
+  public Future<List<StationInfo>> knownStations(Selection selection) {
+    return translated(
+        parts.retrieval.glance(state -> parts.stations.known(state, canonical(selection))));
+  }
+
+  @Internal(shared = true)
+  @Override
   public Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
     return listed(state -> parts.stations.listAsOf(state, canonical(selection), commit));
   }
@@ -468,7 +477,16 @@ public final class LocalNode implements NodeApi {
   @Override
   @Internal(shared = true)
   public Future<NodeApi> snapshot(CompletionStage<?> done) {
-    return translated(parts.retrieval.snapshot(done)).map(fixed -> with(parts.reading(fixed)));
+    // The snapshot knows its networks by the names that they have now.
+    return resolved(
+        () -> {
+          NetworkRules names = parts.networks.fixed();
+          return parts
+              .retrieval
+              .snapshot(done)
+              .<NodeApi>map(fixed -> with(parts.reading(fixed, parts.objects, names)));
+        },
+        outdated -> {});
   }
 
   @Override

@@ -10,6 +10,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -58,7 +59,7 @@ public final class Aggregation {
   private long runningBytes;
   private boolean ended;
   private volatile long removed;
-  private volatile List<String> notices = List.of();
+  private volatile List<Notice> notices = List.of();
 
   private static final class Input {
     final Supplier<ObservationBatch> source;
@@ -253,7 +254,7 @@ public final class Aggregation {
     partitions().forEach(one -> unadjustable.addAll(one.unadjustable));
     var amounts = new AmountNotices();
     partitions().forEach(one -> amounts.addAll(one.notices));
-    notices = Stream.concat(unadjustable.notices().stream(), amounts.texts().stream()).toList();
+    notices = Stream.concat(unadjustable.notices().stream(), amounts.notices().stream()).toList();
   }
 
   /**
@@ -261,7 +262,7 @@ public final class Aggregation {
    * #next}.
    */
   @Internal(shared = true)
-  public List<String> notices() {
+  public List<Notice> notices() {
     return notices;
   }
 

@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.StationKey;
 import org.mesohub.statistics.series.AmountSeries;
 import org.mesohub.statistics.series.Series;
@@ -19,25 +21,18 @@ public final class AmountNotices {
 
   @Internal(shared = true)
   public enum Kind {
-    UNKNOWN_PERIOD(
-        "totals leave out precipitation of station %s: with a flag of MADIS and no interval, its period is unknown;"
-            + " if the file is not from MADIS, put it again with a --mapping that has the line 'passed : CODE, CODE'"),
-    TOO_COARSE(
-        "totals leave out the amounts of station %s: each covers more than 1.5 periods;"
-            + " choose a longer period, or the statistic long_sum of 'stats'"),
-    JUMP_FROM_ZERO(
-        "totals of station %s may be wrong: its running gauge jumps after days at zero, which may be rain or the end of an outage;"
-            + " only a steep jump is left out; select that station alone, start the range before the gauge fell to zero, or flag the whole outage");
+    UNKNOWN_PERIOD(ReadCode.UNKNOWN_RAIN_PERIOD),
+    TOO_COARSE(ReadCode.COARSE_AMOUNTS),
+    JUMP_FROM_ZERO(ReadCode.JUMP_FROM_ZERO);
 
-    private final String text;
+    private final ReadCode code;
 
-    Kind(String text) {
-      this.text = text;
+    Kind(ReadCode code) {
+      this.code = code;
     }
 
-    private String about(SortedSet<StationKey> all) {
-      return text.formatted(
-          all.first() + (all.size() > 1 ? " and " + (all.size() - 1) + " more" : ""));
+    private Notice about(SortedSet<StationKey> all) {
+      return code.of(all.first(), all.size() > 1 ? " and " + (all.size() - 1) + " more" : "");
     }
   }
 
@@ -67,8 +62,8 @@ public final class AmountNotices {
     other.stations.forEach((kind, all) -> all.forEach(station -> add(kind, station)));
   }
 
-  /** A sentence for each kind. */
-  public List<String> texts() {
+  /** A notice for each kind. */
+  public List<Notice> notices() {
     return stations.entrySet().stream().map(one -> one.getKey().about(one.getValue())).toList();
   }
 }

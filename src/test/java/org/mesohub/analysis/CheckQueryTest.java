@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.time.ZoneOffset;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Semaphore;
@@ -17,6 +18,8 @@ import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.statistics.HeapWorkspace;
 
 class CheckQueryTest {
@@ -32,7 +35,9 @@ class CheckQueryTest {
         Promise<CheckQuery.Result> result = Promise.promise();
         vertx.runOnContext(
             turn ->
-                query.start(silent, Caller.ANYBODY, HeapWorkspace::new, done).onComplete(result));
+                query
+                    .start(context(silent, Caller.ANYBODY), HeapWorkspace::new, done)
+                    .onComplete(result));
         assertThat(calls.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
 
         done.complete(null);
@@ -57,9 +62,9 @@ class CheckQueryTest {
           turn -> {
             for (int i = 0; i < 8; i++) {
               Caller guest = new Caller("guest" + i, Long.MAX_VALUE).within(NetworkScope.PUBLIC);
-              query.start(silent(new Semaphore(0)), guest, HeapWorkspace::new, done);
+              query.start(context(silent(new Semaphore(0)), guest), HeapWorkspace::new, done);
             }
-            query.start(silent(calls), Caller.ANYBODY, HeapWorkspace::new, done);
+            query.start(context(silent(calls), Caller.ANYBODY), HeapWorkspace::new, done);
           });
       assertThat(calls.tryAcquire(30, TimeUnit.SECONDS)).isTrue();
     } finally {
@@ -74,8 +79,15 @@ class CheckQueryTest {
             NodeApi.class.getClassLoader(),
             new Class<?>[] {NodeApi.class},
             (self, method, arguments) -> {
+              if (method.getReturnType() == NodeApi.class) {
+                return self;
+              }
               calls.release();
               return Promise.promise().future();
             });
+  }
+
+  private static ReadContext context(NodeApi node, Caller caller) {
+    return ReadContext.of(node, null, caller, Duration.ZERO, Notices.acceptingFailures());
   }
 }

@@ -14,6 +14,8 @@ import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.pcollections.TreePVector;
 
 class LatestRangeTest {
@@ -35,7 +37,11 @@ class LatestRangeTest {
                           : List.of()));
 
   private static long end(boolean federated, String now) {
-    return LatestRange.of(NODE, federated, TimeRange.ALL, Timestamps.parse(now))
+    return LatestRange.of(
+            ReadContext.of(NODE, Notices.acceptingFailures()),
+            federated,
+            TimeRange.ALL,
+            Timestamps.parse(now))
         .result()
         .toMicros();
   }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -23,6 +24,8 @@ import org.mesohub.api.StationEdits;
 import org.mesohub.api.StatisticsTask;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.Selection;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Workspace;
@@ -74,20 +77,23 @@ class MergedStatisticsTest {
     options.variables = List.of("air_temperature");
     var request = new StatisticsRequest(options, 0, false);
     String hash = StatisticsHashes.ofRequest(request, request.query());
+    var node = new AtomicReference<NodeApi>();
+    node.set(
+        stub(
+            NodeApi.class,
+            method ->
+                switch (method) {
+                  case "snapshot" -> Future.succeededFuture(node.get());
+                  case "asksPeers" -> Future.succeededFuture(false);
+                  case "edits" ->
+                      stub(
+                          StationEdits.class, histories -> Future.succeededFuture(new TreeMap<>()));
+                  default -> Future.succeededFuture(read);
+                }));
     var statistics =
         new MergedStatistics(
             VERTX,
-            stub(
-                NodeApi.class,
-                method ->
-                    switch (method) {
-                      case "asksPeers" -> Future.succeededFuture(false);
-                      case "edits" ->
-                          stub(
-                              StationEdits.class,
-                              histories -> Future.succeededFuture(new TreeMap<>()));
-                      default -> Future.succeededFuture(read);
-                    }),
+            ReadContext.of(node.get(), Notices.acceptingFailures()),
             split,
             new StatisticsTask(options, 0, false, hash, Map.of()),
             () -> stub(Workspace.class, method -> 1L << 20));

@@ -42,30 +42,25 @@ class RouteRulesTest {
               "Exchange\\.(<init>|admit)",
               "Exchange HttpInterface"),
           new Rule(
-              "use Exchange.local",
-              "Web\\.node|NodeApi\\.calledBy",
-              "Web Exchange HttpInterface MetadataCaches"),
+              "use the context of the exchange",
+              "Web\\.node|ReadContext\\.of",
+              "Web Exchange MetadataCaches"),
           new Rule(
-              "use the node that Exchange.serve passes",
-              "Exchange\\.(node|require)|NodeApi\\.reaching",
-              "Exchange ColumnCache StationCache FederatedStationCache MetadataCaches OverviewRoutes CheckRoutes"),
-          new Rule(
-              "use Exchange.serve, query or listStations, which check for failed peers",
-              "NodeApi\\.(query|latest|count|listStations|listDays)",
-              // StatusPageData reads only Exchange.local, and StationCache only the outcomes.
-              "Exchange PreparedReads ColumnCache StationCache FederatedStationCache MetadataCaches StatusPageData"),
+              "let the context record the outcomes of peers",
+              "ReadContext\\.(aside|bestEffort|tentative)|Exchange\\.recordListed",
+              "StationCache"),
           new Rule(
               "use completeStations, or check for lost chunks and add the class here",
               "MetadataCaches\\.stations",
               "MetadataCaches EdrRoutes ErddapRoutes MesonetRoutes EventRoutes PageRoutes PlotRoute TableCall"),
           new Rule(
-              "use Exchange.serve or reply, which set an ETag",
-              "Exchange\\.(sendAsset|replyConstant)",
+              "use Responder.serve or reply, which set an ETag",
+              "Exchange\\.sendAsset|Responder\\.replyConstant",
               "HttpRoutes StaticAssets ErddapRoutes"),
           new Rule(
               "respond through the exchange",
               "(RoutingContext|HttpServerRequest)\\.(response|end|json)|Responses\\.end|BodyPump\\.<init>",
-              "Exchange BodyPump SpooledBody Responses HttpInterface HttpRoutes HttpVerticle StaticAssets MesonetErrors"));
+              "Exchange Responder Refusals EntityTags BodyPump SpooledBody Responses HttpInterface HttpRoutes HttpVerticle StaticAssets MesonetErrors"));
 
   @ParameterizedTest
   @FieldSource("RULES")

@@ -7,20 +7,20 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.ext.web.Router;
 import java.nio.file.Path;
-import java.util.function.Function;
+import java.time.Duration;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.NodeApi;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.BodySource;
+import org.mesohub.http.body.Content;
 import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
-import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.read.ReadContext;
 import org.mesohub.web.Params;
 
 /** A route that throws after it has pinned a snapshot responds, and passes the leak check. */
@@ -37,8 +37,8 @@ class FailedBodyIT {
     assertRefusedAndReleased(500, "invalid\ntype", () -> BodySource.of(Buffer.buffer("row")));
   }
 
-  private static Future<PreparedReads> reads(NodeApi node) {
-    return PreparedReads.of(() -> node.prepare(Query.of(Selection.ALL), false));
+  private static Future<PreparedReads> reads(ReadContext context) {
+    return PreparedReads.of(() -> context.prepare(Query.of(Selection.ALL), false));
   }
 
   private static BodySource refuse() {
@@ -46,8 +46,7 @@ class FailedBodyIT {
   }
 
   private void assertRefusedAndReleased(int status, String mediaType, Supplier<BodySource> body) {
-    Function<NodeApi, Future<Content>> route =
-        node -> Content.of(reads(node), (reads, encoder) -> body.get());
+
     Vertx vertx = Vertx.vertx();
     try (var node = new NodeFixture(data)) {
       var web = new Web(node.node().api(), (token, right) -> "", () -> 0);
@@ -55,9 +54,13 @@ class FailedBodyIT {
       router
           .get()
           .handler(
-              rc ->
-                  new Exchange(web, rc, Params::parse, ErrorFormat.TEXT)
-                      .serve(mediaType, "", null, route));
+              rc -> {
+                var exchange = new Exchange(web, rc, Params::parse, ErrorFormat.TEXT);
+                Supplier<Future<Content>> route =
+                    () -> Content.of(reads(exchange.context()), (reads, encoder) -> body.get());
+                exchange.admit(
+                    Duration.ZERO, () -> exchange.respond().serve(mediaType, "", null, route));
+              });
       int port =
           await(vertx.createHttpServer().requestHandler(router).listen(0, "127.0.0.1"))
               .actualPort();

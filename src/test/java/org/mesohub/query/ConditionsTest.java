@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 
 class ConditionsTest {
@@ -52,9 +53,9 @@ class ConditionsTest {
             .map(WhereParser::parse)
             .toList();
 
-    assertThat(Conditions.unitNotes(where, shown))
+    assertThat(Notice.texts(Conditions.unitNotes(where, shown)))
         .containsExactly(
-            "'surface_air_pressure<1000' compares in Pa, but the values are in hPa; to compare in"
+            "where: 'surface_air_pressure<1000' compares in Pa, but the values are in hPa; to compare in"
                 + " hPa, write \"surface_air_pressure<1000 hPa\"");
   }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
@@ -127,7 +128,7 @@ final class Observations {
       page.forEach(row -> result.add(showsBases ? row : withoutBases(request, row)));
     }
     removedValues = aggregation.removedValues();
-    notices = aggregation.notices();
+    notices = Notice.texts(aggregation.notices());
     return result;
   }
 

@@ -28,6 +28,7 @@ import org.mesohub.export.Manifest.Partition;
 import org.mesohub.export.MonthSorter;
 import org.mesohub.export.Snapshot;
 import org.mesohub.format.ParquetFile;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
@@ -136,7 +137,7 @@ final class ExportRun {
         staged.size(),
         months.size() - staged.size(),
         (int) ExportFolder.months(old).stream().filter(month -> !months.contains(month)).count(),
-        Stream.concat(notes.stream(), unadjustable.notices().stream()).toList());
+        Stream.concat(notes.stream(), unadjustable.notices().stream().map(Notice::text)).toList());
   }
 
   private void checkSameStore() {

@@ -96,7 +96,8 @@ public final class WhereArgument {
     if (columns == null) {
       return List.of();
     }
-    var notes = new ArrayList<>(Conditions.unitNotes(where, columns));
+    var notes = new ArrayList<String>();
+    Conditions.unitNotes(where, columns).forEach(note -> notes.add(note.at("").text()));
     columns.forEach(column -> tested.remove(column.variable()));
     tested.stream()
         .filter(variable -> Derived.named(variable).isPresent())

@@ -8,11 +8,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.BboxArgument;
 import org.mesohub.cli.option.ClientCommand;
+import org.mesohub.cli.option.NoticeLines;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.StationOptions;
@@ -22,6 +24,7 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.grpc.OverviewCodec;
+import org.mesohub.notice.Notice;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.State;
 import org.mesohub.proto.v1.OverviewHeader;
@@ -114,12 +117,15 @@ public final class OverviewCommand extends ClientCommand implements RefusesOptio
   public Integer call() {
     OutputFormat format = output.summaryFormat(console);
     OverviewRequest request = request();
+    var notices = new ArrayList<Notice>();
     Overview overview;
     try (NodeClient client = connection.connect(console)) {
-      overview = read(client, request);
+      overview = read(client, request, notices);
     }
     output.write(console, () -> 0, out -> write(overview, format, out));
-    overview.notices().forEach(console::message);
+    var lines = new NoticeLines(console, output.quiet);
+    lines.sentences(overview.notices());
+    lines.print(notices);
     if (!output.quiet) {
       console.message(summary(overview));
     }
@@ -156,7 +162,7 @@ public final class OverviewCommand extends ClientCommand implements RefusesOptio
     return value;
   }
 
-  private static Overview read(NodeClient client, OverviewRequest request) {
+  private static Overview read(NodeClient client, OverviewRequest request, List<Notice> notices) {
     OverviewHeader header = OverviewHeader.getDefaultInstance();
     var rows = new ArrayList<List<@Nullable Object>>();
     try (var pages = ResponseReader.open(client, OverviewServiceGrpcClient.List, request)) {
@@ -165,6 +171,7 @@ public final class OverviewCommand extends ClientCommand implements RefusesOptio
         page.getRowsList().forEach(row -> rows.add(OverviewCodec.cells(row)));
       }
     }
+    notices.addAll(NoticeCodec.read(header.getTypedNoticesList()));
     return OverviewCodec.read(header, rows);
   }
 

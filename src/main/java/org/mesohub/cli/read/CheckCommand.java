@@ -5,10 +5,12 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.CheckQuery;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
+import org.mesohub.cli.option.NoticeLines;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.terminal.CliException;
@@ -16,6 +18,7 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.format.RowStyle;
 import org.mesohub.grpc.CheckCodec;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.proto.v1.CheckRequest;
 import org.mesohub.proto.v1.CheckResponse;
 import org.mesohub.proto.v1.Quality;
@@ -107,9 +110,12 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
       var listing = new ListOutput(format, table.heading());
       table.rows().forEach(listing::row);
       output.write(console, listing.renderLikeStatistics(style, output.guard()));
-      result.getWarningsList().forEach(console::message);
       QueryEnd end = result.getEnd();
+      var lines = new NoticeLines(console, output.quiet);
+      lines.sentences(result.getWarningsList());
+      lines.received(end.getTypedNoticesList());
       if (!output.quiet) {
+        lines.sentences(end.getNoticesList());
         summarize(end);
       }
       if (flag && PeerOutcomeText.isIncomplete(end.getPeersList())) {
@@ -155,9 +161,9 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
   }
 
   private void summarize(QueryEnd end) {
-    end.getNoticesList().forEach(console::message);
     if (!unchecked
-        && end.getNoticesList().stream().anyMatch(line -> line.matches("not checked: \\w+,.*"))) {
+        && NoticeCodec.read(end.getTypedNoticesList()).stream()
+            .anyMatch(one -> one.code() == ReadCode.NOT_CHECKED)) {
       console.message("--unchecked lists what was not checked");
     }
     LicenceNotes.lines(end).forEach(console::message);

@@ -7,6 +7,7 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.NoticeLines;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RangeOptions;
 import org.mesohub.cli.option.ScopeOption;
@@ -58,9 +59,9 @@ public final class DaysCommand extends ClientCommand {
         var rows =
             QueryRequest.newBuilder().setMaxStalenessMs(stale.millis()).setScope(scope.value());
         rows.getSelectionBuilder().setFromUs(request.getFromUs()).setToUs(request.getToUs());
-        new ResultContents(rows.build())
-            .explain(client, rows.build(), ZoneOffset.UTC, "")
-            .forEach(console::message);
+        new NoticeLines(console, false)
+            .print(
+                new ResultContents(rows.build()).explain(client, rows.build(), ZoneOffset.UTC, ""));
       }
       return PeerOutcomeText.tell(console, peers, true);
     }

@@ -11,6 +11,7 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.object.ObjectGet;
 import org.mesohub.cli.option.ExplainOption;
+import org.mesohub.cli.option.NoticeLines;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.terminal.CliException;
@@ -123,9 +124,11 @@ public final class GetCommand implements Callable<Integer> {
           print(answer.header().getCount() + "\n");
           answer.next(); // no rows, but the outcomes of peers
           explain.print(console, answer.serverTiming());
-          return answer.header().getCount() == 0
-              ? notices.print(answer.end(), contents, "")
-              : PeerOutcomeText.tell(console, answer.peers(), output.quiet);
+          if (answer.header().getCount() == 0) {
+            return notices.print(answer.end(), contents, "");
+          }
+          new NoticeLines(console, output.quiet).received(answer.end().getTypedNoticesList());
+          return PeerOutcomeText.tell(console, answer.peers(), output.quiet);
         }
       }
       var stations = StationTimelines.of(format, client, query);

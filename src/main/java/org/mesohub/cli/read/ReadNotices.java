@@ -6,6 +6,7 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
+import org.mesohub.cli.option.NoticeLines;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.format.ControlCodes;
@@ -39,12 +40,15 @@ public record ReadNotices(
       warnOfJoins();
     }
     contents.losses.forEach(console::message);
-    contents.unadjustable.notices().forEach(console::message);
+    var lines = new NoticeLines(console, quiet);
+    lines.print(contents.unadjustable.notices());
+    lines.sentences(contents.sentences);
+    lines.received(end.getTypedNoticesList());
     if (!quiet) {
       LicenceNotes.lines(end).forEach(console::message);
       // What a failed peer would have contributed is unknown.
       if (!PeerOutcomeText.isIncomplete(end.getPeersList())) {
-        contents.explain(client, request, zone, unexplained).forEach(console::message);
+        lines.print(contents.explain(client, request, zone, unexplained));
       }
     }
     return PeerOutcomeText.tell(console, end.getPeersList(), quiet);

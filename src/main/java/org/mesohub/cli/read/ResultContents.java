@@ -9,13 +9,18 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.mesohub.analysis.ResultSummary;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
+import org.mesohub.notice.Severity;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.quality.Target;
 import org.mesohub.query.Unadjustable;
@@ -42,6 +47,9 @@ public final class ResultContents {
 
   /** What else the output format has left out or assumed, as lines for the user. */
   final List<String> losses = new ArrayList<>();
+
+  /** The notices in the header of statistics. */
+  public final List<String> sentences = new ArrayList<>();
 
   final Unadjustable unadjustable = new Unadjustable();
 
@@ -91,7 +99,7 @@ public final class ResultContents {
    *
    * @param fallback see {@link ResultSummary}
    */
-  List<String> explain(NodeClient client, QueryRequest request, ZoneId zone, String fallback) {
+  List<Notice> explain(NodeClient client, QueryRequest request, ZoneId zone, String fallback) {
     List<String> named = request.getSelection().getStationsList();
     var networks = new HashSet<String>();
     Set<String> keys =
@@ -100,11 +108,13 @@ public final class ResultContents {
             .map(StationKey::toString)
             .collect(Collectors.toSet());
     var result = new ResultSummary(rows, keys, variables, fallback);
-    boolean hasAll =
+    boolean hasVariables = result.absentVariables(request.getVariablesList()).isEmpty();
+    boolean hasKeys =
         result.absentStations(named).isEmpty()
-            && result.absentNetworks(request.getSelection().getNetworksList()).isEmpty()
-            && result.absentVariables(request.getVariablesList()).isEmpty();
-    if (rows > 0 && (hasAll || rows == request.getLimit())) {
+            && result.absentNetworks(request.getSelection().getNetworksList()).isEmpty();
+    // The rows after a limit may have any station or value.
+    boolean isCut = rows > 0 && rows == request.getLimit();
+    if (rows > 0 && hasVariables && (hasKeys || isCut)) {
       return List.of();
     }
     // The limit is for older nodes, which ignore "explain" and run the query.
@@ -117,16 +127,29 @@ public final class ResultContents {
         .addAllStations(keys)
         .addAllVariables(variables)
         .setFallback(fallback);
-    var lines = new ArrayList<String>();
+    var reasons = new ArrayList<Notice>();
     try {
       client.forEach(
           ObservationServiceGrpcClient.Query,
           query.build(),
-          one -> lines.addAll(one.getEnd().getNoticesList()));
+          one -> reasons.addAll(reasons(one.getEnd())));
     } catch (CallException e) {
       // A hint must not change the exit code.
     }
-    return rows == 0 && lines.isEmpty() ? List.of(ResultSummary.UNEXPLAINED) : lines;
+    if (isCut) {
+      reasons.removeIf(
+          one ->
+              one.code() != ReadCode.VARIABLE_NOT_STORED
+                  && one.code() != ReadCode.VARIABLE_DERIVABLE);
+    }
+    return rows == 0 && reasons.isEmpty() ? List.of(ReadCode.NO_ROWS.of()) : reasons;
+  }
+
+  /** A node of release 0.4.0 sends only sentences. */
+  private static List<Notice> reasons(QueryEnd end) {
+    return end.getTypedNoticesCount() > 0
+        ? NoticeCodec.read(end.getTypedNoticesList())
+        : end.getNoticesList().stream().map(line -> Notice.plain(Severity.NOTE, line)).toList();
   }
 
   private synchronized void count(int more) {

@@ -1,10 +1,9 @@
 package org.mesohub.cli.read;
 
-import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.ResultSummary;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
@@ -12,6 +11,7 @@ import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.BboxArgument;
 import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.NoticeLines;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.StaleOption;
@@ -20,12 +20,12 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.grpc.ListCodec;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.Circle;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerOutcome;
-import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StationPlace;
 import org.mesohub.proto.v1.StationsRequest;
@@ -171,39 +171,24 @@ public final class StationsCommand extends ClientCommand {
   private int list(NodeClient client, StationsRequest request, ListOutput listing) {
     try (var answer = ResponseReader.open(client, ObservationServiceGrpcClient.Stations, request)) {
       List<PeerOutcome> peers = List.of();
+      var notices = new ArrayList<Notice>();
       var changes = new StationChanges();
       for (StationsResponse some = answer.next(); some != null; some = answer.next()) {
         some.getStationsList().forEach(station -> add(listing, station));
         some.getStationsList().forEach(changes::add);
         peers = some.getPeersList();
+        notices.addAll(NoticeCodec.read(some.getTypedNoticesList()));
       }
       listing.print(console, guard.value());
       if (!moves) {
         changes.notices().forEach(console::message);
       }
-      if (listing.isEmpty() && !PeerOutcomeText.isIncomplete(peers)) {
-        explainEmpty(client, request);
+      new NoticeLines(console, false).print(notices);
+      if (listing.isEmpty() && notices.isEmpty() && !PeerOutcomeText.isIncomplete(peers)) {
+        console.message("no stored station matches");
       }
       return PeerOutcomeText.tell(console, peers, true);
     }
-  }
-
-  private void explainEmpty(NodeClient client, StationsRequest request) {
-    var named =
-        QueryRequest.newBuilder()
-            .setMaxStalenessMs(request.getMaxStalenessMs())
-            .setScope(request.getScope());
-    named.getSelectionBuilder().addAllStations(stations).addAllNetworks(networks);
-    String fallback = "no stored station matches";
-    QueryRequest keys = named.build();
-    List<String> lines =
-        stations.isEmpty() && networks.isEmpty()
-            ? List.of(fallback)
-            : new ResultContents(keys).explain(client, keys, ZoneOffset.UTC, fallback);
-    // Reasons for missing rows do not apply to a list of stations.
-    List<String> unknown =
-        lines.stream().filter(line -> line.contains(ResultSummary.UNKNOWN_NAME)).toList();
-    (unknown.isEmpty() ? List.of(fallback) : unknown).forEach(console::message);
   }
 
   private static String[] cells(StationInfo s) {

@@ -13,6 +13,7 @@ import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.ClientCommand;
+import org.mesohub.cli.option.NoticeLines;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.SelectionOptions;
@@ -147,7 +148,9 @@ public final class ReportCommand extends ClientCommand {
           case table -> text(report).getBytes(StandardCharsets.UTF_8);
         });
     if (path != null || !console.outTerminal()) {
-      report.warnings().forEach(console::message);
+      var lines = new NoticeLines(console, false);
+      lines.sentences(report.warnings());
+      lines.received(response.getTypedNoticesList());
     }
     return exitCode;
   }

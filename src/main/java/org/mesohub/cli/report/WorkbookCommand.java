@@ -8,6 +8,7 @@ import org.mesohub.Internal;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.ClientCommand;
+import org.mesohub.cli.option.NoticeLines;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.OutputFile;
 import org.mesohub.proto.v1.ReportServiceGrpcClient;
@@ -65,6 +66,7 @@ public final class WorkbookCommand extends ClientCommand {
             ResponseReader.open(client, ReportServiceGrpcClient.Workbook, request.build())) {
       for (var part = parts.next(); part != null; part = parts.next()) {
         part.getData().writeTo(file.stream());
+        new NoticeLines(console, false).received(part.getTypedNoticesList());
       }
       file.commit();
     }

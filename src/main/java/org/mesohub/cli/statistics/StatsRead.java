@@ -206,7 +206,7 @@ final class StatsRead {
     writer.tail(text, Map.of());
     out.write(text.array(), 0, text.size());
     messages.next(); // the status; closing before it would cancel the call
-    header.getNoticesList().forEach(console::message);
+    contents.sentences.addAll(header.getNoticesList());
     if (header.getRemovedValues() > 0 && !read.output.quiet) {
       console.message(
           (read.filter.summaryQuality(Quality.QUALITY_REMOVE) == Quality.QUALITY_KEEP

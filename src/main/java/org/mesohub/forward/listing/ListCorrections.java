@@ -234,7 +234,7 @@ public record ListCorrections(
             list.peers().stream()
                 .map(
                     peer ->
-                        note.isEmpty() || !peer.warning().isEmpty()
+                        note.isEmpty() || !peer.warnings().isEmpty()
                             ? peer
                             : new PeerOutcome(peer.cluster(), peer.state(), peer.rows(), note)),
             readOutcomes.stream().filter(PeerOutcome::isIncomplete))

@@ -153,21 +153,9 @@ final class LatestSearch {
     return ResultDrain.into(result, consumer)
         .map(
             read -> {
-              read.peers().forEach(this::addOutcome);
+              read.peers().forEach(peer -> peers.merge(peer.cluster(), peer, PeerOutcome::merge));
               return null;
             });
-  }
-
-  /** A peer that was incomplete in one read is incomplete in the whole search. */
-  private void addOutcome(PeerOutcome outcome) {
-    peers.merge(
-        outcome.cluster(),
-        outcome,
-        (before, next) ->
-            before.isIncomplete()
-                    || (before.state() == PeerOutcome.State.OK && !next.isIncomplete())
-                ? before
-                : next);
   }
 
   /** Searches backwards from {@code beforeMicros}, exclusive, in windows that grow fourfold. */

@@ -207,7 +207,9 @@ public record RoutePlanner(
         .compose(
             current ->
                 Work.run(
-                    workers, isQuick(wanted, views), () -> plan(wanted, peers, views, filter)));
+                    workers,
+                    isQuick(wanted, views),
+                    () -> plan(wanted, peers, views, filter, current.commit())));
   }
 
   private boolean isQuick(Wanted wanted, List<PeerView> views) {
@@ -234,8 +236,15 @@ public record RoutePlanner(
         && (state.edits().isEmpty() || state.edits().isIndexed());
   }
 
+  /**
+   * @param commit the local read sees at least this one
+   */
   private FanOutPlan plan(
-      Wanted wanted, List<PeerTracker> peers, List<PeerView> views, Forwarder.OwnFilter filter) {
+      Wanted wanted,
+      List<PeerTracker> peers,
+      List<PeerView> views,
+      Forwarder.OwnFilter filter,
+      long commit) {
     var mirrors = new HashMap<String, Copied>();
     for (int i = 0; i < peers.size(); i++) {
       Copied mirror = peers.get(i).mirrored(views.get(i).version());
@@ -245,6 +254,9 @@ public record RoutePlanner(
     }
     // Read after the cursors, so that it has the tombstones that they cover.
     CatalogueState state = commits.now();
+    if (state.commit() > commit) {
+      mirrors.clear(); // the cursors may cover rows that the snapshot lacks
+    }
     var replicated = new HashMap<String, Choice>();
     var gaps = new HashMap<String, List<DaysPart>>();
     mirrors.forEach(

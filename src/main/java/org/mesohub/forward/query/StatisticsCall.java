@@ -11,9 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.api.StatisticsPart;
@@ -26,6 +25,7 @@ import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.PeerStatisticsCodec;
 import org.mesohub.grpc.VersionCodec;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.proto.v1.PeerStatistics;
@@ -50,8 +50,6 @@ final class StatisticsCall {
 
   /** The heap that an entry of {@link #pages} takes. */
   private static final long ENTRY_BYTES = 72;
-
-  private static final Pattern NETWORK_OF_STATION = Pattern.compile("(?<!\\S)[^\\s/]++(?=/)");
 
   private final String peer;
   private final PeerTracker tracker;
@@ -217,22 +215,28 @@ final class StatisticsCall {
         () -> remaining.hasNext() ? remaining.next().rows().get() : List.of(),
         BatchCodec.columns(header.getHeader().getColumnsList()),
         header.getRemovedValues(),
-        header.getNoticesList().stream().map(this::withLocalNames).toList(),
+        notices(header),
         sources,
         outcomes,
         edits);
   }
 
-  /** Notices name stations as NETWORK/ID. */
-  private String withLocalNames(String notice) {
-    return NETWORK_OF_STATION
-        .matcher(notice)
-        .replaceAll(
-            word -> {
-              String network = names.toLocal(word.group());
-              boolean selected = network != null && selection.networks().contains(network);
-              return selected ? Matcher.quoteReplacement(network) : "$0";
-            });
+  /** The sentences of a release without typed notices have the peer's names for its networks. */
+  private List<Notice> notices(PeerStatistics sent) {
+    if (sent.getTypedNoticesCount() < sent.getNoticesCount()) {
+      throw invalid("its release sends notices only as text");
+    }
+    return NoticeCodec.read(sent.getTypedNoticesList()).stream()
+        .map(notice -> notice.mapNetworks(this::toLocal))
+        .toList();
+  }
+
+  private String toLocal(String remote) {
+    String network = names.toLocal(remote);
+    if (network == null || !selection.networks().contains(network)) {
+      throw invalid("a notice names a network that was not requested");
+    }
+    return network;
   }
 
   private static PeerFailure invalid(String cause) {

@@ -25,16 +25,7 @@ public final class PeerFailures {
 
   /** Encodes the failures and warnings among some peer outcomes. */
   public static List<org.mesohub.proto.v1.PeerOutcome> among(List<PeerOutcome> peers) {
-    return peers.stream().filter(PeerFailures::isReported).map(FederationCodec::write).toList();
-  }
-
-  /**
-   * Whether an outcome is a failure or has a warning; a cluster that the client will query itself
-   * has not failed.
-   */
-  private static boolean isReported(PeerOutcome peer) {
-    return (peer.isIncomplete() && peer.state() != PeerOutcome.State.NOT_ASKED)
-        || !peer.warning().isEmpty();
+    return peers.stream().filter(PeerOutcome::isReported).map(FederationCodec::write).toList();
   }
 
   /**
@@ -73,6 +64,6 @@ public final class PeerFailures {
                   : List.of();
           default -> List.of();
         };
-    return FederationCodec.outcomes(peers).stream().filter(PeerFailures::isReported).toList();
+    return FederationCodec.outcomes(peers).stream().filter(PeerOutcome::isReported).toList();
   }
 }

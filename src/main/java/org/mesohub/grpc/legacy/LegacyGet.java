@@ -4,12 +4,14 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
+import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.Reach;
@@ -38,10 +40,16 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Channels;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 
 /** Serves {@code getHandler} of the legacy (2018) protocol. */
 record LegacyGet(
-    NodeApi node, ResultCache results, LegacyAccessPolicy policy, ObjectReadLimiter limiter) {
+    NodeApi node,
+    @Nullable FederationApi federation,
+    ResultCache results,
+    LegacyAccessPolicy policy,
+    ObjectReadLimiter limiter) {
   /** Most rows of one Response. */
   static final int ROWS_MAX = 2_000;
 
@@ -117,8 +125,9 @@ record LegacyGet(
   private void respond(Call call, Selection selection, boolean endUser, Route route) {
     var query = Query.builder(selection).variables(LegacySelection.VARIABLES).build();
     Caller caller = call.caller();
-    NodeApi reader = node.calledBy(caller);
-    NodeApi reaching =
+    ReadContext reader =
+        ReadContext.of(node, federation, caller, Duration.ZERO, Notices.acceptingFailures());
+    ReadContext reaching =
         route == Route.FEDERATED
             ? reader.reaching(new Reach(org.mesohub.routing.Scope.AUTO, caller.deadlineNanos()))
             : reader;
@@ -126,8 +135,10 @@ record LegacyGet(
         new Form.Kind(
             endUser ? "contract json" : "contract csv",
             () -> new Responses(endUser ? new ContractJsonWriter() : new ContractCsvWriter()));
+    // The contract has no place for the notices of a selection.
     reaching
-        .prepare(query, false)
+        .meaning(selection)
+        .compose(meant -> reaching.prepare(query.selecting(meant), false))
         .onComplete(
             read ->
                 Outbound.pump(

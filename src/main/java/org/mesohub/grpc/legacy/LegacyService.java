@@ -2,6 +2,8 @@ package org.mesohub.grpc.legacy;
 
 import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Right;
 import org.mesohub.cache.ResultCache;
@@ -24,6 +26,7 @@ public record LegacyService(NodeApi node) {
   public static Service of(
       ServiceContext context,
       NodeApi node,
+      @Nullable FederationApi federation,
       ResultCache results,
       LegacyAccessPolicy policy,
       ObjectReadLimiter limiter) {
@@ -37,7 +40,7 @@ public record LegacyService(NodeApi node) {
             "getHandler",
             Right.READ,
             Request.parser(),
-            new LegacyGet(node, results, policy, limiter)::handle)
+            new LegacyGet(node, federation, results, policy, limiter)::handle)
         .unary("ping", null, Request.parser(), (principal, request) -> ping())
         .unary(
             "updateBloomFilter",

@@ -59,6 +59,8 @@ import org.mesohub.proto.v1.RemovePeerRequest;
 import org.mesohub.proto.v1.StateTag;
 import org.mesohub.proto.v1.TakenDeletions;
 import org.mesohub.proto.v1.TakenRows;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.routing.Digest;
 import org.mesohub.routing.Scope;
 import org.mesohub.segment.Tombstone;
@@ -247,7 +249,11 @@ public final class FederationService {
         .map(
             split ->
                 new MergedStatistics(
-                    call.vertx(), local, split, task, () -> guard.workspace(caller)))
+                    call.vertx(),
+                    ReadContext.of(local, Notices.acceptingFailures()),
+                    split,
+                    task,
+                    () -> guard.workspace(caller)))
         .onComplete(statistics -> ForwardedStatistics.write(call, statistics), call::fail);
   }
 

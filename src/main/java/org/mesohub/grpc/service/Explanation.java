@@ -11,36 +11,35 @@ import java.time.ZoneId;
 import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.MissingData;
+import org.mesohub.analysis.Answerer;
+import org.mesohub.analysis.Question;
 import org.mesohub.analysis.ResultSummary;
-import org.mesohub.api.NodeApi;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.cache.Page;
 import org.mesohub.cache.Pages;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.wire.MessageBytes;
 import org.mesohub.grpc.wire.Messages;
 import org.mesohub.grpc.wire.RequestCodec;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.proto.v1.Explain;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.StatsResponse;
-import org.mesohub.query.Query;
 
 /**
  * Serves the field {@code explain} of one request. Notices are added after the result cache,
  * because they depend on data that the cache key does not cover.
  */
 final class Explanation {
-  private final NodeApi node;
-  private final Query query;
-  private final boolean derive;
+  private final Answerer answerer;
+  private final Question.Rows question;
   private final ZoneId zone;
 
-  Explanation(NodeApi node, Query query, boolean derive, Explain request) {
-    this.node = node;
-    this.query = query;
-    this.derive = derive;
+  Explanation(Answerer answerer, Question.Rows question, Explain request) {
+    this.answerer = answerer;
+    this.question = question;
     String name = request.getZone().isEmpty() ? "UTC" : request.getZone();
     this.zone =
         TimeExpression.zone(name)
@@ -63,9 +62,15 @@ final class Explanation {
     return FederationCodec.outcomes(end.getPeersList()).stream()
             .anyMatch(peer -> peer.isIncomplete())
         ? Future.succeededFuture(end)
-        : new MissingData(node, query, derive, result, zone)
-            .explain()
-            .map(lines -> end.toBuilder().addAllNotices(lines).build());
+        : answerer.explain(question, result, zone).map(reasons -> withReasons(end, reasons));
+  }
+
+  private static QueryEnd withReasons(QueryEnd end, List<Notice> reasons) {
+    var added =
+        NoticeCodec.write(reasons).stream()
+            .filter(one -> !end.getTypedNoticesList().contains(one))
+            .toList();
+    return end.toBuilder().addAllNotices(Notice.texts(reasons)).addAllTypedNotices(added).build();
   }
 
   Pages addToRows(Pages pages) {

@@ -12,7 +12,6 @@ import org.mesohub.analysis.StoredNames;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NewRounds;
 import org.mesohub.api.NewRounds.Round;
-import org.mesohub.api.NodeApi;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
@@ -23,6 +22,7 @@ import org.mesohub.proto.v1.FollowRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Query;
+import org.mesohub.read.ReadContext;
 
 /**
  * Serves {@code Follow} of {@code mesohub.v1.ObservationService}: streams new rows until the client
@@ -42,7 +42,7 @@ final class FollowCall {
   /**
    * @param followers the per-caller quota of Follow streams
    */
-  static void serve(Call call, NodeApi node, FollowRequest request, Shares followers) {
+  static void serve(Call call, ReadContext reader, FollowRequest request, Shares followers) {
     if (request.getAfterCommit() < -1) {
       throw invalid("after_commit: expected a commit, 0 for all rows, or -1 for new rows only");
     }
@@ -53,16 +53,17 @@ final class FollowCall {
             .quality(RequestCodec.quality(request.getQuality()))
             .rules(RequestCodec.rules(request.getRaw()))
             .build();
-    NodeApi reader = node.calledBy(call.caller());
-    reader.checkAccess(query.selection());
-    StoredNames.resolveConditions(reader, RequestCodec.inUnits(query), List.of())
+    reader
+        .select(query.selection(), 0)
+        .map(selected -> selected.confine(RequestCodec.inUnits(query)))
+        .compose(rows -> StoredNames.resolveConditions(reader, rows, List.of()))
         .compose(known -> StoredNames.resolveVariables(reader, known))
         .map(resolved -> start(call, reader, resolved, request.getAfterCommit(), followers))
         .onFailure(call::fail);
   }
 
   private static FollowCall start(
-      Call call, NodeApi reader, Query query, long afterCommit, Shares followers) {
+      Call call, ReadContext reader, Query query, long afterCommit, Shares followers) {
     String caller = call.caller().name();
     if (!followers.tryTake(caller, 1)) {
       throw ApiException.overloaded(
@@ -70,9 +71,7 @@ final class FollowCall {
               .formatted(followers.taken(), WebGuard.LISTENERS_MAX));
     }
     call.cleanup(() -> followers.give(caller, 1));
-    var follow =
-        new FollowCall(
-            call, new NewRounds(call.vertx(), reader, query, afterCommit, call.caller()));
+    var follow = new FollowCall(call, reader.follow(call.vertx(), query, afterCommit));
     call.cleanup(follow::close);
     Outbound.pumpLater(call, follow::next);
     return follow;

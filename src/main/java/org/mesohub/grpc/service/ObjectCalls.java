@@ -1,6 +1,7 @@
 package org.mesohub.grpc.service;
 
 import io.vertx.grpc.server.Service;
+import java.time.Duration;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.Right;
@@ -40,7 +41,8 @@ public record ObjectCalls(NodeApi node, ObjectReadLimiter limiter) {
 
   /** Returns the object API for a read with a staleness bound and a federation scope. */
   private ObjectApi reading(Call call, long maxStalenessMillis, Scope scope) {
-    return ObservationReads.allowing(node, maxStalenessMillis)
+    Duration staleness = CallContexts.staleness(maxStalenessMillis);
+    return (staleness.isZero() ? node : node.allowing(staleness))
         .calledBy(call.caller())
         .reaching(ReadCalls.reach(call, scope))
         .objects();

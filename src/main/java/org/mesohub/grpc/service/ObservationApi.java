@@ -17,7 +17,6 @@ import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.wire.CommitCodec;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
-import org.mesohub.http.WebGuard;
 import org.mesohub.proto.v1.CommitsRequest;
 import org.mesohub.proto.v1.CommitsResponse;
 import org.mesohub.proto.v1.CompactRequest;
@@ -54,15 +53,15 @@ public final class ObservationApi {
 
   public static Service of(
       ServiceContext context,
-      NodeApi node,
+      CallContexts contexts,
       ResultCache results,
-      WebGuard guard,
       AlertApi alerts,
       Supplier<List<String>> mqtt,
       Supplier<List<String>> problems) {
-    var stats = new StatsCall(context.vertx(), results, guard);
+    NodeApi node = contexts.node();
+    var stats = new StatsCall(contexts, results);
     var api = new ObservationApi(node);
-    var reads = new ObservationReads(node, results, guard.followers());
+    var reads = new ObservationReads(contexts, results);
     return context.service(ObservationServiceGrpcService.SERVICE_DESCRIPTOR).stream(
             "Put", Right.PUT, call -> ObservationPut.handle(node.calledBy(call.caller()), call))
         .stream(
@@ -72,15 +71,7 @@ public final class ObservationApi {
         .unary("Revert", Right.DELETE, RevertRequest.parser(), api::revert)
         .serverStream("Query", Right.READ, QueryRequest.parser(), reads::query)
         .serverStream("Latest", Right.READ, LatestRequest.parser(), reads::latest)
-        .serverStream(
-            "Stats",
-            Right.READ,
-            StatsRequest.parser(),
-            (call, request) ->
-                stats.serve(
-                    call,
-                    reads.reading(call, request.getMaxStalenessMs(), request.getScope()),
-                    request))
+        .serverStream("Stats", Right.READ, StatsRequest.parser(), stats::serve)
         .serverStream("Follow", Right.READ, FollowRequest.parser(), reads::follow)
         .serverStream(
             "Stations",

@@ -4,20 +4,19 @@ import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import java.time.Duration;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.SendBudget;
-import org.mesohub.admission.Shares;
-import org.mesohub.analysis.DerivedReads;
-import org.mesohub.analysis.LatestRange;
+import org.mesohub.analysis.Answerer;
+import org.mesohub.analysis.Question;
 import org.mesohub.analysis.ResultSummary;
 import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.StationSearch;
 import org.mesohub.cache.Form;
@@ -28,10 +27,10 @@ import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.PeerFailures;
-import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.ReadCalls;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Day;
 import org.mesohub.proto.v1.DayInfo;
 import org.mesohub.proto.v1.DaysRequest;
@@ -44,8 +43,10 @@ import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
-import org.mesohub.query.Query;
+import org.mesohub.query.AnswerSources;
 import org.mesohub.query.Selection;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 
 /** Serves the streaming reads of {@code mesohub.v1.ObservationService}. */
 public final class ObservationReads {
@@ -64,94 +65,64 @@ public final class ObservationReads {
   /** Most days with fingerprints in one message. */
   private static final int FINGERPRINTS_MAX = 4_096;
 
-  private final NodeApi node;
+  private final CallContexts contexts;
   private final ResultCache results;
-  private final Shares followers;
 
-  ObservationReads(NodeApi node, ResultCache results, Shares followers) {
-    this.followers = followers;
-    this.node = node;
+  ObservationReads(CallContexts contexts, ResultCache results) {
+    this.contexts = contexts;
     this.results = results;
-  }
-
-  /** Returns the node's API for a read with a staleness bound and a federation scope. */
-  NodeApi reading(Call call, long maxStalenessMillis, Scope scope) {
-    NodeApi reaching =
-        allowing(node, maxStalenessMillis)
-            .calledBy(call.reader())
-            .reaching(ReadCalls.reach(call, scope));
-    boolean redirects =
-        ProxyHeaders.PEERS.equals(call.request().headers().get(ProxyHeaders.REDIRECT));
-    return redirects ? reaching.redirecting() : reaching;
-  }
-
-  /** Returns the node's API for a read with a staleness bound; 0 is linearizable. */
-  static NodeApi allowing(NodeApi node, long maxStalenessMillis) {
-    if (maxStalenessMillis < 0) {
-      throw invalid("max_staleness_ms: must not be negative; use 0 for a linearizable read");
-    }
-    return maxStalenessMillis == 0 ? node : node.allowing(Duration.ofMillis(maxStalenessMillis));
   }
 
   void query(Call call, QueryRequest request) {
     if (request.getArrow() && request.getCountOnly()) {
       throw invalid("arrow: count_only returns no rows; omit one of the two");
     }
-    var requested = RequestCodec.inUnits(RequestCodec.query(request));
-    NodeApi node = reading(call, request.getMaxStalenessMs(), request.getScope());
-    boolean derive = request.getDerive();
+    Question.Rows question = QuestionCodec.read(request);
+    ReadContext context =
+        contexts.redirectable(call, request.getMaxStalenessMs(), request.getScope());
+    Answerer answerer = contexts.answerer(context);
     Explanation why =
-        request.hasExplain()
-            ? new Explanation(node, requested, derive, request.getExplain())
-            : null;
+        request.hasExplain() ? new Explanation(answerer, question, request.getExplain()) : null;
     if (why != null && request.getExplain().hasReceived()) {
-      node.checkAccess(requested.selection());
+      context.checkAccess(question.selection());
       why.of(request.getExplain().getReceived()).onComplete(end -> end(call, end), call::fail);
     } else if (request.getCountOnly()) {
-      DerivedReads.count(node, requested, DerivedReads.derived(requested, derive))
-          .onComplete(counted -> counted(call, counted, why), call::fail);
+      answerer
+          .count(new Question.Count(question.query(), question.derive()))
+          .onComplete(counted -> counted(call, counted, context.notices(), why), call::fail);
     } else {
-      Form.Kind form = QueryResponseEncoder.kind(request.getArrow(), request.getHistory());
-      respond(call, DerivedReads.prepareNamed(node, requested, false, derive), form, why);
+      Form.Kind form =
+          QueryResponseEncoder.kind(request.getArrow(), request.getHistory(), context.notices());
+      respond(call, answerer.rows(question).map(context::shared), form, why);
     }
   }
 
   void latest(Call call, LatestRequest request) {
-    var query =
-        Query.builder(RequestCodec.selection(request.getSelection()))
-            .variables(RequestCodec.variables(request.getVariablesList()))
-            .units(RequestCodec.units(request.getUnits()))
-            .quality(RequestCodec.quality(request.getQuality()))
-            .asOfCommit(request.getAsOfCommit())
-            .rules(RequestCodec.rules(request.getRaw()))
-            .build();
-    NodeApi node = reading(call, request.getMaxStalenessMs(), request.getScope());
-    Query requested = RequestCodec.inUnits(query);
-    boolean derive = request.getDerive();
-    Explanation why =
-        request.hasExplain()
-            ? new Explanation(node, requested, derive, request.getExplain())
-            : null;
+    Question.Latest question = QuestionCodec.read(request, System.currentTimeMillis() * 1_000);
+    ReadContext context =
+        contexts.redirectable(call, request.getMaxStalenessMs(), request.getScope());
+    Answerer answerer = contexts.answerer(context);
+    var rows = new Question.Rows(question.query(), question.derive());
     respond(
         call,
-        LatestRange.limit(node, requested, System.currentTimeMillis() * 1_000)
-            .compose(limited -> DerivedReads.prepareNamed(node, limited, true, derive)),
-        QueryResponseEncoder.kind(request.getArrow(), false),
-        why);
+        answerer.latest(question).map(context::shared),
+        QueryResponseEncoder.kind(request.getArrow(), false, context.notices()),
+        request.hasExplain() ? new Explanation(answerer, rows, request.getExplain()) : null);
   }
 
   void follow(Call call, FollowRequest request) {
-    FollowCall.serve(call, node, request, followers);
+    FollowCall.serve(call, contexts.endless(call), request, contexts.guard().followers());
   }
 
-  private static void counted(Call call, NodeApi.Counted counted, @Nullable Explanation why) {
+  private static void counted(
+      Call call, NodeApi.Counted counted, Notices notices, @Nullable Explanation why) {
     if (!call.isDone()) {
       call.trailers().set(COMMIT_TRAILER, Long.toString(counted.commit()));
       call.write(ResponseCodec.count(counted));
-      QueryEnd end = ResponseCodec.end(counted.peers()).getEnd();
+      QueryEnd end = Ends.of(new AnswerSources(), counted.peers(), notices);
       if (why != null && counted.rows() == 0) {
         why.addTo(end, ResultSummary.empty("")).onComplete(full -> end(call, full), call::fail);
-      } else if (!counted.peers().isEmpty()) {
+      } else if (!end.equals(QueryEnd.getDefaultInstance())) {
         end(call, end);
       } else {
         call.end();
@@ -181,17 +152,25 @@ public final class ObservationReads {
   void stations(Call call, StationsRequest request) {
     Selection selection = RequestCodec.stationSelection(request);
     StationSearch search = RequestCodec.search(request);
-    reading(call, request.getMaxStalenessMs(), request.getScope())
-        .listStations(selection)
-        .onComplete(found -> writeStations(call, found, search::matches), call::fail);
+    ReadContext context =
+        contexts.redirectable(call, request.getMaxStalenessMs(), request.getScope());
+    context
+        .select(selection, 0)
+        .compose(selected -> context.listStations(selected.selection()))
+        .onComplete(
+            found -> writeStations(call, found, search::matches, context.notices().own()),
+            call::fail);
   }
 
   public static void writeStations(Call call, Listed<NodeApi.StationInfo> stations) {
-    writeStations(call, stations, station -> true);
+    writeStations(call, stations, station -> true, List.of());
   }
 
   private static void writeStations(
-      Call call, Listed<NodeApi.StationInfo> stations, Predicate<NodeApi.StationInfo> filter) {
+      Call call,
+      Listed<NodeApi.StationInfo> stations,
+      Predicate<NodeApi.StationInfo> filter,
+      List<Notice> notices) {
     List<NodeApi.StationInfo> all = stations.items();
     // A list that fits in one message is not retained. Calls share the list of all stations.
     if (all.size() > STATIONS_MAX
@@ -207,9 +186,12 @@ public final class ObservationReads {
         call,
         () -> remaining.hasNext() ? nextStations(remaining) : null,
         () ->
-            stations.peers().isEmpty()
+            stations.peers().isEmpty() && notices.isEmpty()
                 ? null
-                : StationsResponse.newBuilder().addAllPeers(outcomes(stations)).build());
+                : StationsResponse.newBuilder()
+                    .addAllPeers(outcomes(stations))
+                    .addAllTypedNotices(NoticeCodec.write(notices))
+                    .build());
   }
 
   static Buffer nextStations(Iterator<NodeApi.StationInfo> remaining) {
@@ -232,13 +214,14 @@ public final class ObservationReads {
 
   void days(Call call, DaysRequest request) {
     if (request.getFingerprints()) {
-      allowing(node, request.getMaxStalenessMs())
-          .calledBy(call.caller())
+      contexts
+          .open(call, request.getMaxStalenessMs(), Scope.SCOPE_LOCAL)
           .fingerprints(RequestCodec.range(request.getFromUs(), request.getToUs()))
           .onComplete(snapshot -> writeFingerprints(call, snapshot), call::fail);
       return;
     }
-    reading(call, request.getMaxStalenessMs(), request.getScope())
+    contexts
+        .redirectable(call, request.getMaxStalenessMs(), request.getScope())
         .listDays(RequestCodec.range(request.getFromUs(), request.getToUs()))
         .onComplete(days -> writeDays(call, days), call::fail);
   }

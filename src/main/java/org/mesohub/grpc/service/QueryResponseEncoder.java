@@ -21,6 +21,7 @@ import org.mesohub.observation.Provenance;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.HistoryColumns;
+import org.mesohub.read.Notices;
 import org.mesohub.web.table.GenericWriter;
 import org.mesohub.web.table.OutputFormat;
 
@@ -28,19 +29,21 @@ import org.mesohub.web.table.OutputFormat;
 final class QueryResponseEncoder implements Form {
   private final boolean asArrow;
   private final boolean history;
+  private final Notices notices;
 
   /** Null for column batches, and until the header has given the columns. */
   private @Nullable BatchWriter arrow;
 
-  private QueryResponseEncoder(boolean asArrow, boolean history) {
+  private QueryResponseEncoder(boolean asArrow, boolean history, Notices notices) {
     this.asArrow = asArrow;
     this.history = history;
+    this.notices = notices;
   }
 
-  static Form.Kind kind(boolean asArrow, boolean history) {
+  static Form.Kind kind(boolean asArrow, boolean history, Notices notices) {
     return new Form.Kind(
         asArrow ? "mesohub.v1.arrow" : "mesohub.v1",
-        () -> new QueryResponseEncoder(asArrow, history));
+        () -> new QueryResponseEncoder(asArrow, history, notices));
   }
 
   /** The bytes that a writer appends. */
@@ -81,7 +84,7 @@ final class QueryResponseEncoder implements Form {
 
   @Override
   public Buffer end(AnswerStream result) {
-    var end = ResponseCodec.end(result).toBuilder();
+    var end = QueryResponse.newBuilder().setEnd(Ends.of(result.sources(), result.peers(), notices));
     if (arrow != null) {
       end.setArrow(written(arrow::tail));
     }

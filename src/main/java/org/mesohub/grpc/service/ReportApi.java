@@ -5,16 +5,13 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.grpc.server.Service;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.access.NetworkDescriptions;
-import org.mesohub.access.NetworkView;
+import org.mesohub.analysis.Answerer;
+import org.mesohub.analysis.Question;
 import org.mesohub.analysis.ReportQuery;
 import org.mesohub.analysis.WorkbookQuery;
-import org.mesohub.api.FederationApi;
-import org.mesohub.api.Listed;
-import org.mesohub.api.NodeApi;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Right;
 import org.mesohub.cache.Page;
@@ -24,120 +21,89 @@ import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.ReportCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
-import org.mesohub.grpc.call.PeerFailures;
 import org.mesohub.grpc.call.ServiceContext;
-import org.mesohub.http.WebGuard;
-import org.mesohub.observation.StationSelector;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.ReportResponse;
 import org.mesohub.proto.v1.ReportServiceGrpcService;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.WorkbookRequest;
 import org.mesohub.proto.v1.WorkbookResponse;
-import org.mesohub.query.Selection;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.report.Report;
-import org.mesohub.report.ReportRequest;
-import org.mesohub.statistics.StatisticsOptions;
-import org.mesohub.statistics.Workspace;
 
 /** Serves {@code mesohub.v1.ReportService}. */
-public record ReportApi(
-    ResultCache results,
-    WebGuard guard,
-    NetworkDescriptions networks,
-    @Nullable FederationApi federation) {
-
-  public Service service(ServiceContext context, NodeApi node) {
-    var reads = new ObservationReads(node, results, guard.followers());
+public record ReportApi(CallContexts contexts, ResultCache results) {
+  public Service service(ServiceContext context) {
     return context
         .service(ReportServiceGrpcService.SERVICE_DESCRIPTOR)
         .serverStream(
-            "Report",
-            Right.READ,
-            org.mesohub.proto.v1.ReportRequest.parser(),
-            (call, message) -> serve(call, reads, message))
-        .serverStream(
-            "Workbook",
-            Right.READ,
-            WorkbookRequest.parser(),
-            (call, message) ->
-                workbook(call, reads.reading(call, 0, Scope.SCOPE_UNSPECIFIED), message))
+            "Report", Right.READ, org.mesohub.proto.v1.ReportRequest.parser(), this::serve)
+        .serverStream("Workbook", Right.READ, WorkbookRequest.parser(), this::workbook)
         .build();
   }
 
-  private void workbook(Call call, NodeApi node, WorkbookRequest message) {
-    var options = new StatisticsOptions();
-    var stations = message.getStationsList().stream().map(StationSelector::parse).toList();
-    options.selection =
-        new Selection(
-            TimeRange.ALL, stations, Set.copyOf(message.getNetworksList()), null, List.of());
-    options.from = message.getLocalFrom();
-    options.to = message.getLocalTo();
-    options.units = message.getUnits();
-    NetworkView view = NetworkView.of(call.caller().scope(), federation);
-    Supplier<Workspace> spaces = () -> guard.workspace(call.caller().name());
-    long now = System.currentTimeMillis() * 1_000;
-    var query =
-        new WorkbookQuery(node, options, now, call.caller(), spaces, id -> networks.of(id, view));
+  private void workbook(Call call, WorkbookRequest message) {
+    ReadContext context = contexts.redirectable(call, 0, Scope.SCOPE_UNSPECIFIED);
+    contexts
+        .answerer(context)
+        .workbook(QuestionCodec.read(message, System.currentTimeMillis() * 1_000))
+        .onComplete(query -> write(call, query, context.notices()), call::fail);
+  }
+
+  private static void write(Call call, WorkbookQuery query, Notices notices) {
     call.cleanup(query::close);
     Outbound.<ByteString>pumpEach(
         call,
         () -> query.next(ByteString::copyFrom),
-        data -> WorkbookResponse.newBuilder().setData(data).build());
+        data ->
+            WorkbookResponse.newBuilder()
+                .setData(data)
+                .addAllTypedNotices(NoticeCodec.write(query.hasEnded() ? notices.all() : List.of()))
+                .build());
   }
 
-  private void serve(
-      Call call, ObservationReads reads, org.mesohub.proto.v1.ReportRequest message) {
-    var request =
-        new ReportRequest(
-            message.getStation(),
-            message.getMonth(),
-            message.getYear(),
-            message.getUnits(),
-            message.getZone(),
-            message.getDayStarts(),
-            message.getBasePeriod(),
-            message.getMaxMissing(),
-            System.currentTimeMillis() * 1_000);
-    request.validate();
-    NodeApi node = reads.reading(call, message.getMaxStalenessMs(), message.getScope());
-    NetworkView view = NetworkView.of(call.caller().scope(), federation);
-    Supplier<Workspace> spaces = () -> guard.workspace(call.caller().name());
-    Future<Listed<NodeApi.StationInfo>> listing = node.listStations(request.selection());
-    listing
-        .compose(
-            listed -> ReportQuery.of(node, request, listed, networks, view, call.caller(), spaces))
+  private void serve(Call call, org.mesohub.proto.v1.ReportRequest message) {
+    Question.Report question = QuestionCodec.read(message, System.currentTimeMillis() * 1_000);
+    Answerer answerer =
+        contexts.answerer(
+            contexts.redirectable(call, message.getMaxStalenessMs(), message.getScope()));
+    Notices notices = answerer.context().notices();
+    answerer
+        .report(question)
+        .compose(query -> pages(call, answerer, query))
         .onComplete(
-            query -> write(call, query),
-            e -> fail(call, listing.succeeded() ? listing.result().peers() : List.of(), e));
+            pages -> Outbound.pump(call, pages, e -> fail(call, notices, e)),
+            e -> fail(call, notices, e));
   }
 
-  private void write(Call call, ReportQuery query) {
-    String caller = call.caller().name();
-    query
+  private Future<Pages> pages(Call call, Answerer answerer, ReportQuery query) {
+    ReadContext context = answerer.context();
+    return query
         .prepare()
+        .map(context::shared)
         .compose(
             read -> {
               Supplier<Pages> make =
                   () ->
                       new ReportPages(
-                          query, query.open(call.vertx(), read, () -> guard.workspace(caller)));
+                          query,
+                          query.open(call.vertx(), read, answerer.workspaces()),
+                          context.notices());
               return StatsCall.cached(call, results, read, "mesohub.v1.Report", make);
-            })
-        .onComplete(
-            pages -> Outbound.pump(call, pages, e -> fail(call, query.peers(), e)), call::fail);
+            });
   }
 
   /** Reports failed peers first, because they may have the data that was not found. */
-  private static void fail(Call call, List<PeerOutcome> peers, Throwable failure) {
-    if (!PeerFailures.among(peers).isEmpty()) {
-      call.write(response(peers).build());
+  private static void fail(Call call, Notices notices, Throwable failure) {
+    if (!notices.reported().isEmpty()) {
+      call.write(response(notices.reported(), notices).build());
     }
     call.fail(failure);
   }
 
-  private static ReportResponse.Builder response(List<PeerOutcome> peers) {
+  private static ReportResponse.Builder response(List<PeerOutcome> peers, Notices notices) {
     return ReportResponse.newBuilder()
+        .addAllTypedNotices(NoticeCodec.write(notices.own()))
         .addAllPeers(peers.stream().map(FederationCodec::write).toList());
   }
 
@@ -145,9 +111,11 @@ public record ReportApi(
   private static final class ReportPages implements Pages {
     private final ReportQuery query;
     private final ReportQuery.Result result;
+    private final Notices notices;
     private int position;
 
-    ReportPages(ReportQuery query, ReportQuery.Result result) {
+    ReportPages(ReportQuery query, ReportQuery.Result result, Notices notices) {
+      this.notices = notices;
       this.query = query;
       this.result = result;
     }
@@ -162,7 +130,7 @@ public record ReportApi(
     }
 
     private Page page(Report report) {
-      var message = response(query.peers()).setReport(ReportCodec.write(report)).build();
+      var message = response(query.peers(), notices).setReport(ReportCodec.write(report)).build();
       return new Page(List.of(Buffer.buffer(message.toByteArray())), 0);
     }
 

@@ -11,14 +11,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.access.NetworkView;
 import org.mesohub.analysis.EditPlan;
 import org.mesohub.analysis.RuleEnding;
 import org.mesohub.api.FederationApi;
-import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Reach;
 import org.mesohub.api.Right;
@@ -30,6 +28,7 @@ import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.wire.RequestCodec;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.EditResponse;
@@ -43,6 +42,8 @@ import org.mesohub.proto.v1.ShowResponse;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationServiceGrpcService;
 import org.mesohub.query.Selection;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.routing.Scope;
 import org.mesohub.station.Edit;
 import org.mesohub.station.NetworkDescription;
@@ -106,8 +107,11 @@ public record StationApi(NodeApi node) {
       throw invalid("edits: " + request.getEditsCount() + " given; send 1 to " + EDITS_MAX);
     }
     List<Edit> edits = request.getEditsList().stream().map(StationApi::read).toList();
+    NodeApi view =
+        node.calledBy(principal.caller()).reaching(new Reach(Scope.AUTO, Reach.NO_DEADLINE));
     return EditPlan.commit(
-        node.calledBy(principal.caller()).reaching(new Reach(Scope.AUTO, Reach.NO_DEADLINE)),
+        ReadContext.of(view, Notices.acceptingFailures()),
+        view.edits(),
         new StationEdits.Request(edits, request.getDryRun(), principal.name(), any -> true),
         request.getOneSite());
   }
@@ -175,22 +179,20 @@ public record StationApi(NodeApi node) {
     if (isLocal || named.stations().isEmpty()) {
       return Future.succeededFuture(named);
     }
-    NodeApi all = view.reaching(new Reach(Scope.AUTO, Reach.NO_DEADLINE));
+    ReadContext all =
+        ReadContext.of(view, Notices.acceptingFailures())
+            .within(Scope.AUTO)
+            .aside(ReadCode.FORMER_IDS_UNKNOWN::of);
     return all.asksPeers(named)
         .compose(
             asks ->
-                asks
-                    ? all.listStations(named)
-                    : Future.succeededFuture(Listed.<NodeApi.StationInfo>own(List.of())))
+                asks ? all.stations(named) : Future.succeededFuture(List.<NodeApi.StationInfo>of()))
         .map(
             listed -> {
               var ids = new LinkedHashSet<>(named.stations());
-              for (var one :
-                  listed.complete(
-                      "their former ids are unknown; try again, or list without naming stations")) {
-                Stream.concat(Stream.of(one.key().station()), one.history().formerIds().stream())
-                    .forEach(id -> ids.add(new StationSelector(one.key().network(), id)));
-              }
+              listed.stream()
+                  .flatMap(NodeApi.StationInfo::keys)
+                  .forEach(key -> ids.add(new StationSelector(key.network(), key.station())));
               return named.withStations(List.copyOf(ids));
             });
   }

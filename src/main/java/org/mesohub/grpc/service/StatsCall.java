@@ -1,29 +1,32 @@
 package org.mesohub.grpc.service;
 
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.analysis.Answerer;
+import org.mesohub.analysis.Question;
 import org.mesohub.analysis.StatisticsQuery;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.cache.Page;
 import org.mesohub.cache.Pages;
 import org.mesohub.cache.ResultCache;
-import org.mesohub.grpc.StatisticsCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ReadCalls;
-import org.mesohub.http.WebGuard;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.query.Query;
+import org.mesohub.read.ReadContext;
 
 /** Serves {@code Stats}. */
-record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
-  void serve(Call call, NodeApi node, StatsRequest message) {
-    StatisticsQuery.of(node, StatisticsCodec.options(message), System.currentTimeMillis() * 1_000)
+record StatsCall(CallContexts contexts, ResultCache results) {
+  void serve(Call call, StatsRequest message) {
+    ReadContext context =
+        contexts.redirectable(call, message.getMaxStalenessMs(), message.getScope());
+    Answerer answerer = contexts.answerer(context);
+    answerer
+        .statistics(QuestionCodec.read(message, System.currentTimeMillis() * 1_000))
         .compose(
             query -> {
               // The margins that statistics read must not count as matching rows.
@@ -33,23 +36,28 @@ record StatsCall(Vertx vertx, ResultCache results, WebGuard guard) {
                       .build();
               Explanation why =
                   message.hasExplain()
-                      ? new Explanation(node, rows, message.getDerive(), message.getExplain())
+                      ? new Explanation(
+                          answerer,
+                          new Question.Rows(rows, message.getDerive()),
+                          message.getExplain())
                       : null;
               return query
                   .prepare()
-                  .compose(read -> pages(call, query, read, message.getArrow()))
+                  .compose(
+                      read ->
+                          pages(call, answerer, query, context.shared(read), message.getArrow()))
                   .map(pages -> why == null ? pages : why.addToStatistics(pages));
             })
         .onComplete(pages -> Outbound.pump(call, pages, call::fail), call::fail);
   }
 
   private Future<Pages> pages(
-      Call call, StatisticsQuery query, PreparedRead read, boolean asArrow) {
-    String caller = call.caller().name();
+      Call call, Answerer answerer, StatisticsQuery query, PreparedRead read, boolean asArrow) {
     Supplier<Pages> make =
         () ->
             new StatsPages(
-                query.open(vertx, read, () -> guard.workspace(caller)),
+                query.open(call.vertx(), read, answerer.workspaces()),
+                answerer.context().notices(),
                 query.columns(),
                 query.request().query().asOfCommit(),
                 asArrow);

@@ -16,8 +16,9 @@ import org.mesohub.cache.Pages;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.grpc.StatisticsCodec;
 import org.mesohub.grpc.call.PeerFailures;
-import org.mesohub.grpc.wire.ResponseCodec;
+import org.mesohub.notice.Notice;
 import org.mesohub.proto.v1.StatsResponse;
+import org.mesohub.read.Notices;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.web.statistics.StatisticsTable;
@@ -32,6 +33,7 @@ final class StatsPages implements Pages {
   private static final int MESSAGE_BYTES = 128 << 10;
 
   private final StatisticsQuery.Result stream;
+  private final Notices notices;
   private final List<Statistic> columns;
   private final long asOfCommit;
   private final Deque<Page> ready = new ArrayDeque<>(List.of(new Page(List.of(), 0)));
@@ -43,10 +45,15 @@ final class StatsPages implements Pages {
   private boolean ended;
 
   StatsPages(
-      StatisticsQuery.Result stream, List<Statistic> columns, long asOfCommit, boolean asArrow) {
+      StatisticsQuery.Result stream,
+      Notices notices,
+      List<Statistic> columns,
+      long asOfCommit,
+      boolean asArrow) {
     this.table = asArrow ? StatisticsTable.of(columns, stream.indexColumns()) : null;
     this.asOfCommit = asOfCommit;
     this.stream = stream;
+    this.notices = notices;
     this.columns = columns;
   }
 
@@ -67,7 +74,7 @@ final class StatsPages implements Pages {
       ended = true;
       add(
           StatsResponse.newBuilder()
-              .setEnd(ResponseCodec.end(stream.sources(), stream.peers()).getEnd())
+              .setEnd(Ends.of(stream.sources(), stream.peers(), notices))
               .setArrow(arrow((writer, out) -> writer.tail(out, Map.of()))));
     } else if (layout == null) {
       addRows(rows);
@@ -106,7 +113,7 @@ final class StatsPages implements Pages {
     var header = response.getHeaderBuilder().addAllPeers(PeerFailures.among(stream.peers()));
     header
         .setRemovedValues(stream.removedValues())
-        .addAllNotices(stream.notices())
+        .addAllNotices(Notice.texts(stream.notices()))
         .setAsOfCommit(asOfCommit);
     if (stream.indexColumns().isEmpty()) {
       columns.forEach(

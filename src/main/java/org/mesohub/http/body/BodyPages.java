@@ -11,8 +11,8 @@ import org.mesohub.cache.Pages;
 /**
  * Adapts a response body to {@code Pages}, so that it can be coalesced and cached. The number of
  * messages in a page gives its kind: none at the start of the body, one for body bytes, two
- * (trailers and an empty one) at the end, three (two header values and an empty one) before the
- * first bytes that may lack rows or have a warning.
+ * (trailers and an empty one) at the end, three (header values) before the first bytes that may
+ * lack rows or have a notice.
  */
 final class BodyPages implements Pages {
   /** Longer buffers are split, since the cache limits the size of a page. */
@@ -20,8 +20,7 @@ final class BodyPages implements Pages {
 
   private final BodySource body;
   private @Nullable Buffer remainder;
-  private String incomplete = "";
-  private String warning = "";
+  private List<String> headers = List.of("", "", "");
   private boolean begun;
   private boolean ended;
 
@@ -42,13 +41,11 @@ final class BodyPages implements Pages {
   }
 
   private Page page(@Nullable Buffer bytes) {
-    if (bytes != null
-        && !(incomplete.equals(body.incomplete()) && warning.equals(body.warning()))) {
-      warning = body.warning();
-      incomplete = body.incomplete();
+    List<String> now = List.of(body.incomplete(), body.warning(), body.notices());
+    if (bytes != null && !headers.equals(now)) {
+      headers = now;
       remainder = bytes;
-      return new Page(
-          List.of(Buffer.buffer(incomplete), Buffer.buffer(warning), Buffer.buffer()), 0);
+      return new Page(now.stream().map(Buffer::buffer).toList(), 0);
     }
     if (bytes != null) {
       return split(bytes);

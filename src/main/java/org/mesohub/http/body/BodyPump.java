@@ -195,7 +195,7 @@ public final class BodyPump {
       refuse.accept(failure);
     } else if (failure instanceof BodySource.Truncated) {
       LOG.info("a response ended early: {}", failure.getMessage());
-      Exchange.invalidateTags();
+      EntityTags.invalidateTags();
       outflow.end(response::end, false, stalls);
     } else if (failure instanceof ApiException e && e.isDenial()) {
       LOG.info("a response was cancelled: {}", e.getMessage());

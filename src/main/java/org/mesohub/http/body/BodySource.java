@@ -43,6 +43,11 @@ public interface BodySource {
     return "";
   }
 
+  /** All notices so far, as a header value; empty for none. */
+  default String notices() {
+    return "";
+  }
+
   /** Releases all resources; idempotent. */
   void close();
 

@@ -10,6 +10,7 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.read.ReadContext;
 
 /**
  * Hashes the versions of the days in a range and their rules, for entity tags. Long ranges are
@@ -34,42 +35,41 @@ public final class DayVersions {
       Caffeine.newBuilder().maximumSize(RANGES_MAX).executor(Runnable::run).build();
 
   /** Networks outside the view do not count: a tag would reveal their changes. */
-  Future<String> of(NodeApi node, NetworkView view, TimeRange range) {
+  Future<String> of(ReadContext context, TimeRange range) {
+    NetworkView view = context.view();
     TimeRange valid = range.intersect(TimeRange.ALL);
     if (valid.isEmpty()) {
       return Future.succeededFuture("");
     }
     Day first = valid.firstDay();
     Day last = valid.lastDay();
-    // Each call may wait for the leader, so those of a short range run together.
-    Future<NodeApi.Version> version = node.version();
+
+    Future<NodeApi.Version> version = context.version();
     Future<Long> days =
         last.epochDay() - first.epochDay() < SHORT_DAYS
-            ? node.days(range).map(DayVersions::hash)
-            : version.compose(now -> days(node, new Key(view, now.epoch(), first, last)));
+            ? context.days(range).map(DayVersions::hash)
+            : version.compose(now -> days(context, new Key(view, now.epoch(), first, last)));
     Future<String> rules =
         version.compose(
             now ->
                 now.lists().equals(List.of())
                     ? Future.succeededFuture("")
-                    : rules(node, new Key(view, now.lists(), first, last)));
+                    : rules(context, new Key(view, now.lists(), first, last)));
     return Future.all(days, rules).map(both -> both.list().toString());
   }
 
-  private Future<Long> days(NodeApi node, Key key) {
+  private Future<Long> days(ReadContext context, Key key) {
     Long cached = hashes.getIfPresent(key);
     return cached != null
         ? Future.succeededFuture(cached)
-        : node.days(key.range()).map(days -> hashes.get(key, absent -> hash(days)));
+        : context.days(key.range()).map(days -> hashes.get(key, absent -> hash(days)));
   }
 
-  private Future<String> rules(NodeApi node, Key key) {
+  private Future<String> rules(ReadContext context, Key key) {
     String cached = digests.getIfPresent(key);
     return cached != null
         ? Future.succeededFuture(cached)
-        : node.edits()
-            .digest(key.range(), 0, false, key.view::shows)
-            .onSuccess(digest -> digests.put(key, digest));
+        : context.rulesDigest(key.range()).onSuccess(digest -> digests.put(key, digest));
   }
 
   private static long hash(List<Map.Entry<Day, DayEntry>> days) {

@@ -24,6 +24,11 @@ public abstract class ForwardingBody implements BodySource {
   }
 
   @Override
+  public String notices() {
+    return delegate.notices();
+  }
+
+  @Override
   public String incomplete() {
     return delegate.incomplete();
   }

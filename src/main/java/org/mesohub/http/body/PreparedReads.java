@@ -5,11 +5,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.Validator;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.query.Query;
+import org.mesohub.read.ReadContext;
 
 /**
  * The prepared reads behind one response body. Their snapshots are fixed before any row is read, so
@@ -17,17 +18,21 @@ import org.mesohub.query.Query;
  */
 public record PreparedReads(List<PreparedRead> list) {
   /** A read that pins nothing until it begins, and has no name. */
-  public static PreparedRead deferred(NodeApi node, Query query, boolean latest) {
-    return PreparedRead.unnamed(() -> latest ? node.latest(query) : node.query(query));
+  public static PreparedRead deferred(ReadContext context, Query query, boolean latest) {
+    return PreparedRead.unnamed(() -> latest ? context.latest(query) : context.query(query));
   }
 
   /**
    * Prepares a read that may be begun several times. Never throws, so that {@link #all} can close
    * the reads that were prepared before.
    */
-  public static Future<PreparedRead> prepare(NodeApi node, Query query, boolean latest) {
-    return Future.succeededFuture()
-        .compose(start -> RestartableRead.of(() -> node.prepare(query, latest)));
+  public static Future<PreparedRead> prepare(ReadContext context, Query query, boolean latest) {
+    return restartable(() -> context.prepare(query, latest));
+  }
+
+  /** As {@link #prepare}, for any read. */
+  public static Future<PreparedRead> restartable(Supplier<Future<PreparedRead>> prepare) {
+    return Futures.attempt(() -> RestartableRead.of(prepare));
   }
 
   /** A single read, which is prepared again if it must restart. */

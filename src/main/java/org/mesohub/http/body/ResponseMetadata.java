@@ -12,6 +12,8 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PeerOutcome;
+import org.mesohub.notice.Audience;
+import org.mesohub.notice.Notice;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.AnswerSources.Licensed;
 import org.mesohub.query.AnswerSources.Source;
@@ -62,12 +64,17 @@ public final class ResponseMetadata {
 
   /** Adds notices, if there are any, to the trailers and the attributes of a response. */
   public static void addNotices(
-      List<String> notices, Map<String, String> trailers, Map<String, String> attributes) {
+      List<Notice> notices, Map<String, String> trailers, Map<String, String> attributes) {
     if (!notices.isEmpty()) {
-      String text = String.join("; ", notices);
+      String text = String.join("; ", texts(notices));
       trailers.put("mesohub-notice", fieldValue(text));
       attributes.put("mesohub_notice", text);
     }
+  }
+
+  /** The sentences of notices, with their remedies in the terms of a URL. */
+  public static List<String> texts(List<Notice> notices) {
+    return notices.stream().map(one -> one.text(Audience.URL)).toList();
   }
 
   /**

@@ -25,6 +25,7 @@ final class SharedBody implements BodySource {
   private final Map<String, String> trailers = new TreeMap<>();
   private String incomplete = "";
   private String warning = "";
+  private String notices = "";
   private long sentBytes;
   private long skipBytes;
 
@@ -52,6 +53,7 @@ final class SharedBody implements BodySource {
       case 3 -> {
         incomplete = page.messages().get(0).toString();
         warning = page.messages().get(1).toString();
+        notices = page.messages().get(2).toString();
       }
       default -> {
         if (skipBytes > 0) {
@@ -89,6 +91,11 @@ final class SharedBody implements BodySource {
   @Override
   public String warning() {
     return warning;
+  }
+
+  @Override
+  public String notices() {
+    return notices;
   }
 
   @Override

@@ -272,6 +272,11 @@ final class SpooledBody implements BodySource {
   }
 
   @Override
+  public String notices() {
+    return source.notices();
+  }
+
+  @Override
   public String incomplete() {
     return state == State.SENDING
         ? headers.getOrDefault(ResponseMetadata.INCOMPLETE, "")

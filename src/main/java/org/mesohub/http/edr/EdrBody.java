@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.Iterator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -20,6 +19,7 @@ import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.RowMemory;
+import org.mesohub.read.Notices;
 import org.mesohub.web.edr.EdrResult;
 
 /**
@@ -32,7 +32,7 @@ final class EdrBody implements BodySource {
   private final EdrResult result;
   private final BodyEncoder encoder;
   private final RowMemory.Share memory;
-  private final Map<String, PeerOutcome> failed = new LinkedHashMap<>();
+  private final Notices notices;
   private Map<String, String> trailers = Map.of();
   private @Nullable AnswerStream reading;
   private boolean ended;
@@ -46,6 +46,7 @@ final class EdrBody implements BodySource {
     this.reads = reads.iterator();
     this.result = result;
     this.encoder = encoder;
+    this.notices = exchange.notices();
     this.memory = exchange.memory();
   }
 
@@ -76,9 +77,7 @@ final class EdrBody implements BodySource {
   }
 
   private Buffer end(AnswerStream done) {
-    done.peers().stream()
-        .filter(PeerOutcome::isIncomplete)
-        .forEach(peer -> failed.put(peer.cluster(), peer));
+
     result.end(done.sources());
     return Buffer.buffer();
   }
@@ -88,7 +87,7 @@ final class EdrBody implements BodySource {
       throw new ApiException(ApiException.Reason.NOT_FOUND, "no observations match the query");
     }
     ended = true;
-    List<PeerOutcome> peers = List.copyOf(failed.values());
+    List<PeerOutcome> peers = notices.failures();
     trailers = ResponseMetadata.trailers(result.sources(), peers);
     var text = new ByteBuilder(PART_BYTES);
     text.append(result.tail(ResponseMetadata.attributes(result.sources(), peers)));

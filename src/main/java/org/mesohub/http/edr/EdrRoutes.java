@@ -14,7 +14,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Refusal;
 import org.mesohub.format.ByteBuilder;
@@ -23,9 +22,9 @@ import org.mesohub.http.HttpInterface.Audience;
 import org.mesohub.http.HttpInterface.Endpoint;
 import org.mesohub.http.PublicUrl;
 import org.mesohub.http.Web;
+import org.mesohub.http.body.Content;
 import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
-import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.TextHash;
 import org.mesohub.http.metadata.LegacyStations;
@@ -37,6 +36,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.read.ReadContext;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 import org.mesohub.web.edr.EdrCollection;
@@ -132,7 +132,7 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
     EdrRequest.checkDocument(exchange.params());
     var body = new ByteBuilder(text.length());
     body.append(text);
-    exchange.reply(mediaType, body);
+    exchange.respond().reply(mediaType, body);
   }
 
   private void collections(Exchange exchange) {
@@ -193,11 +193,13 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
       Supplier<Iterator<ResponsePart>> text) {
     Stream<Object> key =
         Stream.concat(Stream.of(documents(exchange)), shown.stream().map(EdrCollection::columns));
-    exchange.serveList(
-        mediaType,
-        TextHash.of(key.map(Object::toString)),
-        known.name(),
-        encoder -> new PieceBody(exchange.vertx(), text, encoder));
+    exchange
+        .respond()
+        .serveList(
+            mediaType,
+            TextHash.of(key.map(Object::toString)),
+            known.name(),
+            encoder -> new PieceBody(exchange.vertx(), text, encoder));
   }
 
   /** The rows of the requested collection in a range. */
@@ -220,10 +222,27 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
     return EdrCollection.resolveId(exchange.pathParam("collectionId"), exchange::network);
   }
 
-  private static String locationId(Exchange exchange) {
+  /**
+   * With its network if it names one, or if it is the bare id of one own station that a partner
+   * could have too.
+   */
+  private static Future<String> locationId(Exchange exchange) {
     String id = exchange.pathParam("locationId");
     int colon = id.indexOf(':');
-    return colon < 1 ? id : exchange.network(id.substring(0, colon)) + id.substring(colon);
+    if (colon >= 1) {
+      return Future.succeededFuture(exchange.network(id.substring(0, colon)) + id.substring(colon));
+    }
+    if (!selection(exchange, TimeRange.ALL).networks().isEmpty()) {
+      return Future.succeededFuture(id);
+    }
+    return exchange
+        .context()
+        .select(Selection.ALL.withStations(List.of(new StationSelector("", id))), 0)
+        .map(
+            selected ->
+                !selected.ownIds().isEmpty() && selected.stations().size() == 1
+                    ? selected.stations().get(0).key().network() + ":" + id
+                    : id);
   }
 
   private static ApiException unknownCollection(Exchange exchange) {
@@ -306,7 +325,12 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
 
   private void query(Exchange exchange, Kind kind) {
     var request = new EdrRequest(kind, exchange.params());
-    String id = kind == Kind.LOCATION ? locationId(exchange) : "";
+    exchange.then(
+        kind == Kind.LOCATION ? locationId(exchange) : Future.succeededFuture(""),
+        id -> query(exchange, request, id));
+  }
+
+  private void query(Exchange exchange, EdrRequest request, String id) {
     exchange.then(
         stations(exchange, request.range())
             .compose(known -> queried(exchange, known, request.range())),
@@ -336,27 +360,29 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
   }
 
   private static void serve(Exchange exchange, EdrRequest request, Planned planned) {
-    exchange.onNotFound(exchange::replyNoContent);
-    exchange.serve(
-        request.mediaType(),
-        planned.key,
-        request.range().isEmpty() ? null : request.range(),
-        node ->
-            Content.of(
-                prepare(node, planned.queries),
-                (reads, encoder) ->
-                    new EdrBody(exchange, reads, new EdrResult(planned.plan), encoder)));
+    exchange.onNotFound(exchange.respond()::replyNoContent);
+    exchange
+        .respond()
+        .serve(
+            request.mediaType(),
+            planned.key,
+            request.range().isEmpty() ? null : request.range(),
+            () ->
+                Content.of(
+                    prepare(exchange.context(), planned.queries),
+                    (reads, encoder) ->
+                        new EdrBody(exchange, reads, new EdrResult(planned.plan), encoder)));
   }
 
   /** Too many reads are deferred until their turn comes; their response is then not cached. */
-  private static Future<PreparedReads> prepare(NodeApi node, List<Query> queries) {
+  private static Future<PreparedReads> prepare(ReadContext context, List<Query> queries) {
     return PreparedReads.all(
         queries.stream()
             .map(
                 query ->
                     queries.size() > PREPARED_MAX
-                        ? Future.succeededFuture(PreparedReads.deferred(node, query, false))
-                        : PreparedReads.prepare(node, query, false))
+                        ? Future.succeededFuture(PreparedReads.deferred(context, query, false))
+                        : PreparedReads.prepare(context, query, false))
             .toList());
   }
 }

@@ -90,10 +90,11 @@ public record ErddapRoutes(MetadataCaches caches, NetworkDescriptions networks) 
     String type = dot < 0 ? "" : file.substring(dot + 1);
 
     switch (path.length + ":" + path[0]) {
-      case "1:", "1:index.html" -> exchange.redirect(base(exchange) + "/info/index.html");
-      case "1:version" -> exchange.replyConstant(TEXT, "ERDDAP_version=" + VERSION + "\n");
+      case "1:", "1:index.html" -> exchange.respond().redirect(base(exchange) + "/info/index.html");
+      case "1:version" ->
+          exchange.respond().replyConstant(TEXT, "ERDDAP_version=" + VERSION + "\n");
       case "1:version_string" ->
-          exchange.replyConstant(TEXT, "ERDDAP_version_string=" + VERSION + "\n");
+          exchange.respond().replyConstant(TEXT, "ERDDAP_version_string=" + VERSION + "\n");
       case "2:tabledap" -> {
         if (name.equals("index")) {
           exchange.then(confirmed(exchange), known -> index(exchange, known, type));
@@ -168,7 +169,7 @@ public record ErddapRoutes(MetadataCaches caches, NetworkDescriptions networks) 
   }
 
   private static void reply(Exchange exchange, DatasetList list, String type) {
-    exchange.reply(list.mediaType(type), list.write(type, exchange.formulaGuard()));
+    exchange.respond().reply(list.mediaType(type), list.write(type, exchange.formulaGuard()));
   }
 
   private Future<StationCache.Known> confirmed(Exchange exchange) {
@@ -221,7 +222,7 @@ public record ErddapRoutes(MetadataCaches caches, NetworkDescriptions networks) 
               : "/info/" + id + "/index.html";
       exchange.overrideScope(Scope.AUTO);
       Future<?> exists = ofDatasets ? Future.succeededFuture() : call(exchange, id).cached();
-      exchange.then(exists, found -> exchange.redirect(base(exchange) + page));
+      exchange.then(exists, found -> exchange.respond().redirect(base(exchange) + page));
       return;
     }
     TableType format = TableType.parse(type);
@@ -246,9 +247,11 @@ public record ErddapRoutes(MetadataCaches caches, NetworkDescriptions networks) 
             exchange.request().query(),
             exchange.nowMicros());
     if (format.header() != null) {
-      exchange.reply(
-          HeaderText.mediaType(format.header()),
-          HeaderText.of(format.header(), request, AllDatasets.COLUMNS));
+      exchange
+          .respond()
+          .reply(
+              HeaderText.mediaType(format.header()),
+              HeaderText.of(format.header(), request, AllDatasets.COLUMNS));
       return;
     }
     TableWriter writer = format.writers().create(AllDatasets.DATASET, request.written(), guard);
@@ -259,7 +262,7 @@ public record ErddapRoutes(MetadataCaches caches, NetworkDescriptions networks) 
                 () -> file(writer, AllDatasets.select(request, datasets(exchange, known), base)));
     exchange.then(
         caches.completeStations(exchange).compose(render),
-        body -> exchange.reply(writer.mediaType(), body));
+        body -> exchange.respond().reply(writer.mediaType(), body));
   }
 
   private static ByteBuilder file(TableWriter writer, Rows rows) {

@@ -1,6 +1,7 @@
 package org.mesohub.http.erddap;
 
 import io.vertx.core.Future;
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -8,7 +9,7 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.DerivedReads;
+import org.mesohub.analysis.Question;
 import org.mesohub.analysis.ResultSummary;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.ReadableStations;
@@ -16,15 +17,18 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
+import org.mesohub.http.body.Content;
 import org.mesohub.http.body.Exchange;
-import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
+import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.RowMemory;
 import org.mesohub.http.body.SpoolSpace;
 import org.mesohub.http.metadata.ColumnCache;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.http.metadata.StationCache.Known;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.Severity;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
@@ -207,9 +211,11 @@ final class TableCall {
         TableRequest.parse(schema.dataset, schema.columns(), query, nowMicros)
             .resolving(exchange::network);
     if (format.header() != null) {
-      exchange.reply(
-          HeaderText.mediaType(format.header()),
-          HeaderText.of(format.header(), request, schema.columns()));
+      exchange
+          .respond()
+          .reply(
+              HeaderText.mediaType(format.header()),
+              HeaderText.of(format.header(), request, schema.columns()));
       return;
     }
     Runnable send =
@@ -224,7 +230,7 @@ final class TableCall {
     Consumer<Throwable> refuse =
         OptionNames.isOn(DapText.parts(query), ".explain")
             ? notFound -> refuseWithReasons(request, notFound)
-            : exchange::refuse;
+            : notFound -> refuse(notFound, exchange.notices().own());
     exchange.onNotFound(refuse);
     if (exchange.isFederated()) {
       confirmingNotFound(send, refuse);
@@ -233,19 +239,29 @@ final class TableCall {
     }
   }
 
-  /** The reasons follow ERDDAP's own words, which clients search for. */
   private void refuseWithReasons(TableRequest request, Throwable notFound) {
-    Query keys = Query.of(request.query().selection().filteredBy(null, List.of()));
+    var keys =
+        new Question.Rows(Query.of(request.query().selection().filteredBy(null, List.of())), false);
     var result = ResultSummary.empty("rows are stored, but none meets all constraints");
     exchange.then(
         keys.selection().range().isEmpty()
-            ? Future.succeededFuture(List.of("no row can meet all constraints"))
-            : exchange.explain(scope, keys, result),
-        lines -> {
-          String text = notFound.getMessage() + " Reason: " + String.join(". ", lines);
-          exchange.refuse(
-              new ApiException(ApiException.Reason.NOT_FOUND, text, notFound.getCause()));
+            ? Future.succeededFuture(
+                List.of(Notice.plain(Severity.NOTE, "no row can meet all constraints")))
+            : exchange.answerer().explain(keys, result, ZoneOffset.UTC),
+        reasons -> {
+          exchange.notices().addAll(reasons);
+          refuse(notFound, exchange.notices().own());
         });
+  }
+
+  /** The reasons follow ERDDAP's own words, which clients search for. */
+  private void refuse(Throwable notFound, List<Notice> reasons) {
+    String text =
+        notFound.getMessage() + " Reason: " + String.join(". ", ResponseMetadata.texts(reasons));
+    exchange.refuse(
+        reasons.isEmpty()
+            ? notFound
+            : new ApiException(ApiException.Reason.NOT_FOUND, text, notFound.getCause()));
   }
 
   private Future<TimeRange> times(TableRequest request) {
@@ -364,18 +380,20 @@ final class TableCall {
                   .at(request.places());
         };
 
+    var question = new Question.Table(rows, request.isLatest(), request.derived());
     Function<TableRequest, TableWriter> writers =
         full -> format.writers().create(dataset, full.written(), guard);
-    exchange.serve(
-        writer.mediaType(),
-        cacheKey(request, dataset, format),
-        // The elevations of derived variables may come from any day or station list.
-        request.derives() ? null : rows.selection().range(),
-        node ->
-            Content.of(
-                PreparedReads.of(
-                    () -> DerivedReads.prepare(node, rows, request.isLatest(), request.derived())),
-                (reads, encoder) -> body(reads.get(0), requests, writers, encoder)));
+    exchange
+        .respond()
+        .serve(
+            writer.mediaType(),
+            cacheKey(request, dataset, format),
+            // The elevations of derived variables may come from any day or station list.
+            request.derives() ? null : rows.selection().range(),
+            () ->
+                Content.of(
+                    PreparedReads.of(() -> exchange.answerer().table(question)),
+                    (reads, encoder) -> body(reads.get(0), requests, writers, encoder)));
   }
 
   private BodySource body(

@@ -18,6 +18,7 @@ import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.OptionSyntax;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.web.erddap.DapText;
 import org.mesohub.web.erddap.Dataset;
@@ -60,14 +61,25 @@ public record EventRoutes(MetadataCaches caches) {
               request.needsPlaces() ? places.get() : Future.succeededFuture(Places.NONE),
               current -> {
                 var rows = new NewRows(request.at(current));
-                exchange.subscribe(
-                    rows.query().selection(), () -> open(exchange, rows, since, places));
+                exchange.then(
+                    exchange.local().select(named, 0),
+                    selected ->
+                        exchange
+                            .respond()
+                            .subscribe(
+                                () ->
+                                    open(
+                                        exchange,
+                                        rows,
+                                        selected.confine(rows.query()),
+                                        since,
+                                        places)));
               });
         });
   }
 
   private static BodySource open(
-      Exchange exchange, NewRows rows, long since, Supplier<Future<Places>> places) {
+      Exchange exchange, NewRows rows, Query query, long since, Supplier<Future<Places>> places) {
     Shares listeners = exchange.guard().listeners();
     String caller = exchange.caller().name();
     if (!listeners.tryTake(caller, 1)) {
@@ -75,7 +87,8 @@ public record EventRoutes(MetadataCaches caches) {
           "%d event streams are open; the limit is %d, lower for a single client; try again later"
               .formatted(listeners.taken(), WebGuard.LISTENERS_MAX));
     }
-    return new EventStreamBody(exchange, rows, since, places, () -> listeners.give(caller, 1));
+    return new EventStreamBody(
+        exchange, rows, query, since, places, () -> listeners.give(caller, 1));
   }
 
   /** The commit after which rows are new, by the header or else {@code .since}; -1 for neither. */

@@ -11,6 +11,8 @@ import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.Query;
+import org.mesohub.read.ReadContext;
 import org.mesohub.web.erddap.NewRows;
 import org.mesohub.web.erddap.Places;
 
@@ -23,7 +25,7 @@ final class EventStreamBody implements BodySource {
 
   private final NewRounds rounds;
   private final NewRows rows;
-  private final NodeApi node;
+  private final ReadContext context;
   private final Supplier<Future<Places>> currentPlaces;
   private final Runnable onClose;
   private final ByteBuilder text = new ByteBuilder(16 * 1024);
@@ -36,18 +38,19 @@ final class EventStreamBody implements BodySource {
   private @Nullable Object records;
 
   /**
+   * @param query that of {@code rows}, with its names resolved
    * @param since the commit after which rows are new; negative for the current one
    */
   EventStreamBody(
       Exchange exchange,
       NewRows rows,
+      Query query,
       long since,
       Supplier<Future<Places>> currentPlaces,
       Runnable onClose) {
-    this.rounds =
-        new NewRounds(exchange.vertx(), exchange.local(), rows.query(), since, exchange.caller());
+    this.rounds = exchange.local().follow(exchange.vertx(), query, since);
     this.rows = rows;
-    this.node = exchange.local();
+    this.context = exchange.local();
     this.currentPlaces = currentPlaces;
     this.onClose = onClose;
   }
@@ -69,7 +72,8 @@ final class EventStreamBody implements BodySource {
     if (found == null || !rows.needsPlaces()) {
       return Future.succeededFuture(found);
     }
-    return node.version()
+    return context
+        .version()
         .compose(this::updatePlaces)
         .onFailure(e -> found.rows().close())
         .map(done -> found);

@@ -21,11 +21,13 @@ import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.RowMemory;
+import org.mesohub.notice.Notice;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.RowSources;
+import org.mesohub.read.Notices;
 import org.mesohub.web.mesonet.MesonetAnswer;
 import org.mesohub.web.mesonet.MesonetPlan.Step;
 import org.mesohub.web.mesonet.MesonetRequest;
@@ -52,6 +54,7 @@ final class MesonetBody implements BodySource {
   private final MesonetAnswer json;
   private final BodyEncoder encoder;
   private final RowMemory.Share memory;
+  private final Notices notices;
   private ByteBuilder text = new ByteBuilder(BUFFER_BYTES);
 
   private final Map<String, PeerOutcome> peers = new LinkedHashMap<>();
@@ -83,7 +86,9 @@ final class MesonetBody implements BodySource {
       int errorCode,
       MesonetAnswer json,
       BodyEncoder encoder,
-      RowMemory.Share memory) {
+      RowMemory.Share memory,
+      Notices notices) {
+    this.notices = notices;
     this.vertx = vertx;
     this.request = request;
     this.reads = new ArrayDeque<>(reads);
@@ -211,7 +216,7 @@ final class MesonetBody implements BodySource {
       json.sources().include(done.sources());
       unattributed = false;
     }
-    report(done.peers());
+    done.peers().forEach(this::add);
     List<Found> completed = steps.remove().completes();
     return vertx
         .executeBlocking(
@@ -228,22 +233,19 @@ final class MesonetBody implements BodySource {
         .compose(this::emit);
   }
 
-  /** Adds outcomes to the summary, which lists each cluster once, with its first failure. */
-  MesonetBody report(List<PeerOutcome> outcomes) {
-    outcomes.forEach(one -> peers.merge(one.cluster(), one, MesonetBody::sum));
-    return this;
-  }
-
-  private static PeerOutcome sum(PeerOutcome first, PeerOutcome next) {
-    PeerOutcome worse = first.isIncomplete() ? first : next;
-    return new PeerOutcome(
-        first.cluster(), worse.state(), first.rows() + next.rows(), worse.text());
+  /** The summary lists each cluster once, with the rows of all steps. */
+  private void add(PeerOutcome ofStep) {
+    peers.merge(
+        ofStep.cluster(),
+        ofStep,
+        (before, next) -> before.merge(next).withRows(before.rows() + next.rows()));
   }
 
   private Buffer tail() {
     json.finish(text);
     AnswerSources sources = json.sources();
-    trailers.putAll(ResponseMetadata.trailers(sources, List.copyOf(peers.values())));
+    List<PeerOutcome> outcomes = notices.with(List.copyOf(peers.values()));
+    trailers.putAll(ResponseMetadata.trailers(sources, outcomes));
     if (request.isTable() && json.objects() == 0) {
       throw new ApiException(
           ApiException.Reason.NOT_FOUND, "no observations of this station in the requested period");
@@ -251,12 +253,14 @@ final class MesonetBody implements BodySource {
     Map<String, String> notes = new LinkedHashMap<>();
     notes.put("SOURCES", ResponseMetadata.sources(sources.list()).encode());
     notes.put("LICENCES", ResponseMetadata.licences(sources.licences()).encode());
-    if (!peers.isEmpty()) {
-      notes.put("CLUSTERS", ResponseMetadata.peers(List.copyOf(peers.values())).encode());
+    if (!outcomes.isEmpty()) {
+      notes.put("CLUSTERS", ResponseMetadata.peers(outcomes).encode());
     }
-    if (!json.notices().isEmpty()) {
-      notes.put("NOTICES", new JsonArray(json.notices()).encode());
-      ResponseMetadata.addNotices(json.notices(), trailers, new HashMap<>());
+    notices.addAll(json.notices());
+    List<Notice> own = notices.own();
+    if (!own.isEmpty()) {
+      notes.put("NOTICES", new JsonArray(ResponseMetadata.texts(own)).encode());
+      ResponseMetadata.addNotices(own, trailers, new HashMap<>());
     }
     json.tail(text, notes);
     return encoder.finish(text);

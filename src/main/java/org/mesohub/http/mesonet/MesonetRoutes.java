@@ -2,7 +2,9 @@ package org.mesohub.http.mesonet;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.json.JsonArray;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -11,7 +13,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.CounterMargin;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.NodeApi;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
@@ -20,19 +21,24 @@ import org.mesohub.http.Web;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.BufferedBody;
+import org.mesohub.http.body.Content;
 import org.mesohub.http.body.Exchange;
-import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.OptionSyntax;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.TextHash;
 import org.mesohub.http.metadata.MetadataCaches;
+import org.mesohub.http.metadata.StationCache;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
+import org.mesohub.read.ReadContext;
+import org.mesohub.read.Selected;
 import org.mesohub.routing.Scope;
 import org.mesohub.statistics.precipitation.OutageSearch;
 import org.mesohub.web.Params;
+import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.MesonetAnswer;
 import org.mesohub.web.mesonet.MesonetPlan;
 import org.mesohub.web.mesonet.MesonetPlan.Step;
@@ -103,7 +109,7 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
 
   private static Endpoint<MesonetRoutes> catalogue(
       String path, Function<Params, ByteBuilder> body) {
-    return Endpoint.get(path, (routes, e) -> e.reply(JSON, body.apply(e.params())));
+    return Endpoint.get(path, (routes, e) -> e.respond().reply(JSON, body.apply(e.params())));
   }
 
   private void notServed(Exchange exchange) {
@@ -126,17 +132,39 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
             cache -> cache.confirmed(exchange, exchange.scope(), selection, request::needed)),
         known -> {
           MesonetStations.requireReadable(known, request);
-          exchange.serveList(
-              request.output().mediaType,
-              "",
-              known.name(),
-              body(
-                  exchange,
-                  () -> METADATA_BYTES * request.stations(known.sites()).size(),
-                  () ->
-                      MesonetText.metadata(
-                          request, request.stations(known.sites()), notes(exchange))));
+          exchange.then(
+              select(exchange, request, known.sites()),
+              selected -> serveMetadata(exchange, request, known, selected));
         });
+  }
+
+  private static void serveMetadata(
+      Exchange exchange, MesonetRequest request, StationCache.Known known, Selected selected) {
+    Supplier<List<Found>> stations =
+        () -> request.filter().limited(candidates(request, known.sites(), selected));
+    exchange
+        .respond()
+        .serveList(
+            request.output().mediaType,
+            "",
+            known.name(),
+            body(
+                exchange,
+                () -> METADATA_BYTES * stations.get().size(),
+                () -> MesonetText.metadata(request, stations.get(), notes(exchange))));
+  }
+
+  private static Future<Selected> select(
+      Exchange exchange, MesonetRequest request, List<Site> sites) {
+    return exchange.context().select(request.filter().asStored(sites), 0);
+  }
+
+  private static List<Found> candidates(
+      MesonetRequest request, List<Site> sites, Selected selected) {
+    List<Found> found = request.candidates(sites);
+    return selected.ownIds().isEmpty()
+        ? found
+        : found.stream().filter(one -> !selected.isNamesake(one.site().keys().toList())).toList();
   }
 
   private void networks(Exchange exchange) {
@@ -150,15 +178,23 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
         known -> {
           Supplier<ByteBuilder> text =
               () -> MesonetText.networks(known.sites(), choice, now, notes(exchange));
-          exchange.serveList(JSON, "" + now, known.name(), body(exchange, () -> 0L, text));
+          exchange
+              .respond()
+              .serveList(JSON, "" + now, known.name(), body(exchange, () -> 0L, text));
         });
   }
 
-  /** The clusters whose stations a partial list lacks, for its summary. */
+  /** For the summary of a list: the clusters whose stations it lacks, and its notices. */
   private static Map<String, String> notes(Exchange exchange) {
-    return exchange.missing().isEmpty()
-        ? Map.of()
-        : Map.of("CLUSTERS", ResponseMetadata.peers(exchange.missing()).encode());
+    var notes = new LinkedHashMap<String, String>();
+    if (!exchange.missing().isEmpty()) {
+      notes.put("CLUSTERS", ResponseMetadata.peers(exchange.missing()).encode());
+    }
+    List<Notice> notices = exchange.notices().all();
+    if (!notices.isEmpty()) {
+      notes.put("NOTICES", new JsonArray(ResponseMetadata.texts(notices)).encode());
+    }
+    return notes;
   }
 
   /**
@@ -190,29 +226,40 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
             exchange,
             request::named,
             cache -> new MesonetStations(web, cache, exchange, request).sites()),
-        sites -> {
-          List<Found> found = request.candidates(sites.all());
-          Future<Void> reserved = exchange.reserve(MesonetPlan.heapBytes(request, found));
-          if (reserved.succeeded()) {
-            serve(exchange, request, sites.version(), found);
-          } else {
-            // Selected again: a waiting request must not hold the list.
+        sites ->
             exchange.then(
-                reserved,
-                granted ->
-                    serve(exchange, request, sites.version(), request.candidates(sites.all())));
-          }
-        });
+                select(exchange, request, sites.all()),
+                selected -> reserve(exchange, request, sites, selected)));
   }
 
-  private static void serve(
-      Exchange exchange, MesonetRequest request, String listVersion, List<Found> found) {
+  private static void reserve(
+      Exchange exchange, MesonetRequest request, MesonetStations.Sites sites, Selected selected) {
+    List<Found> found = candidates(request, sites.all(), selected);
+    Future<Void> reserved = exchange.reserve(MesonetPlan.heapBytes(request, found));
+    if (reserved.succeeded()) {
+      serve(exchange, request, new Stations(sites.version(), found, selected));
+    } else {
+      // Selected again: a waiting request must not hold the list.
+      exchange.then(
+          reserved,
+          granted ->
+              serve(
+                  exchange,
+                  request,
+                  new Stations(
+                      sites.version(), candidates(request, sites.all(), selected), selected)));
+    }
+  }
+
+  /** The stations of a request for observations. */
+  private record Stations(String listVersion, List<Found> found, Selected selected) {}
+
+  private static void serve(Exchange exchange, MesonetRequest request, Stations selection) {
     if (request.isAnyAge()) {
       exchange.then(
-          exchange.latestRange(TimeRange.ALL),
-          times -> serve(exchange, request, listVersion, found, times));
+          exchange.latestRange(TimeRange.ALL), times -> serve(exchange, request, selection, times));
     } else {
-      serve(exchange, request, listVersion, found, TimeRange.ALL);
+      serve(exchange, request, selection, TimeRange.ALL);
     }
   }
 
@@ -220,11 +267,9 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
    * @param times limits every read of observations
    */
   private static void serve(
-      Exchange exchange,
-      MesonetRequest request,
-      String listVersion,
-      List<Found> found,
-      TimeRange times) {
+      Exchange exchange, MesonetRequest request, Stations selection, TimeRange times) {
+    List<Found> found = selection.found;
+    ReadContext context = exchange.context();
     int errorCode = MesonetErrors.code(exchange.request());
     int limit = request.filter().limit();
     // With a small limit, hashing all candidates would cost more than the reads. The ETag then
@@ -232,25 +277,25 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
     boolean uncached = limit > 0 && found.size() > Math.max(KEYED_CANDIDATES_MAX, 10L * limit);
     String key =
         request.range() + " " + request.attimeMicros() + " " + request.clockKey() + " " + errorCode;
-    Function<NodeApi, Future<Content>> content =
-        node ->
-            steps(node, request, found, times)
+    Supplier<Future<Content>> content =
+        () ->
+            steps(context, request, selection, times)
                 .compose(
                     steps ->
                         Content.of(
-                            prepare(node, steps, uncached),
+                            prepare(context, steps, uncached),
                             (reads, encoder) -> {
                               var json = new MesonetAnswer(request, found);
                               return new MesonetBody(
-                                      exchange.vertx(),
-                                      request,
-                                      steps,
-                                      reads,
-                                      errorCode,
-                                      json,
-                                      encoder,
-                                      exchange.memory())
-                                  .report(exchange.missing());
+                                  exchange.vertx(),
+                                  request,
+                                  steps,
+                                  reads,
+                                  errorCode,
+                                  json,
+                                  encoder,
+                                  exchange.memory(),
+                                  exchange.notices());
                             }));
     TimeRange usual = request.dependsOn();
     long reach = request.readsGauge(found) ? OutageSearch.REACH : 0;
@@ -258,26 +303,34 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
         new TimeRange(usual.fromMicros() - reach, usual.toMicros()).intersect(TimeRange.ALL);
     exchange.then(
         uncached
-            ? Future.succeededFuture(listVersion)
+            ? Future.succeededFuture(selection.listVersion)
             : exchange.onWorker(() -> TextHash.of(found.stream().map(Found::toString))),
         stations ->
-            exchange.serve(
-                request.output().mediaType, key + " " + times + " " + stations, days, content));
+            exchange
+                .respond()
+                .serve(
+                    request.output().mediaType, key + " " + times + " " + stations, days, content));
   }
 
   /** The planned steps, and one more wherever gauges need their rows from before an outage. */
   private static Future<List<Step>> steps(
-      NodeApi node, MesonetRequest request, List<Found> found, TimeRange times) {
+      ReadContext context, MesonetRequest request, Stations selection, TimeRange times) {
     var steps = new ArrayList<Step>();
     Future<?> planned = Future.succeededFuture();
-    for (Step step : MesonetPlan.steps(request, found)) {
+    for (Step asked : MesonetPlan.steps(request, selection.found)) {
+      Step step =
+          new Step(
+              selection.selected.confine(asked.query()),
+              asked.latest(),
+              asked.completes(),
+              asked.extremes());
       List<Found> stations = step.completes();
       planned =
           planned
               .compose(
                   done ->
                       stations != null && request.readsGauge(stations)
-                          ? CounterMargin.complete(node, new OutageSearch(step.query()))
+                          ? CounterMargin.complete(context, new OutageSearch(step.query()))
                               .map(search -> step.dividedInto(search.queries()))
                           : Future.succeededFuture(List.of(step.within(times))))
               .map(steps::addAll);
@@ -286,18 +339,18 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
   }
 
   /** Too many reads are deferred until their turn comes; their response is then not cached. */
-  static Future<PreparedReads> prepare(NodeApi node, List<Step> steps, boolean defer) {
+  static Future<PreparedReads> prepare(ReadContext context, List<Step> steps, boolean defer) {
     int max = steps.stream().anyMatch(Step::latest) ? PREPARED_LATEST_MAX : PREPARED_MAX;
     if (defer || steps.size() > max) {
       return Future.succeededFuture(
           new PreparedReads(
               steps.stream()
-                  .map(step -> PreparedReads.deferred(node, step.query(), step.latest()))
+                  .map(step -> PreparedReads.deferred(context, step.query(), step.latest()))
                   .toList()));
     }
     return PreparedReads.all(
         steps.stream()
-            .map(step -> PreparedReads.prepare(node, step.query(), step.latest()))
+            .map(step -> PreparedReads.prepare(context, step.query(), step.latest()))
             .toList());
   }
 }

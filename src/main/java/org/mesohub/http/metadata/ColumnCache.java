@@ -5,11 +5,8 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.NodeApi;
-import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.metadata.StationCache.Known;
@@ -19,6 +16,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
+import org.mesohub.read.ReadContext;
 import org.mesohub.routing.Scope;
 import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.table.TableColumns;
@@ -28,26 +26,18 @@ public final class ColumnCache {
   /** Most sets of networks that are cached. */
   private static final int NETWORKS_MAX = 10_000;
 
-  private final NodeApi node;
-  private final Cache<Set<String>, VersionedMemo<Header>> local = cache();
+  private final ReadContext own;
+  private final Cache<Set<String>, VersionedMemo<List<Column>>> local = cache();
   private final Cache<Set<String>, Merged> merged = cache();
   private final Cache<Set<String>, PeriodColumns> periods = cache();
-
-  private record Header(List<Column> columns, List<PeerOutcome> peers) {
-    Header and(Header other) {
-      return new Header(
-          TableColumns.union(columns, other.columns),
-          Stream.concat(peers.stream(), other.peers.stream()).toList());
-    }
-  }
 
   /**
    * @param stations the name of the station list with which the columns were read
    */
   private record Merged(AnswerName stations, List<Column> columns) {}
 
-  public ColumnCache(NodeApi node) {
-    this.node = node;
+  public ColumnCache(ReadContext own) {
+    this.own = own;
   }
 
   private static <T> Cache<Set<String>, T> cache() {
@@ -60,89 +50,83 @@ public final class ColumnCache {
    * @param networks empty for all
    */
   public Future<List<Column>> columns(Set<String> networks) {
-    return node.version()
-        .compose(now -> memo(networks).get(now.epoch(), () -> readLocal(networks)))
-        .map(Header::columns);
+    return own.version().compose(now -> memo(networks).get(now.epoch(), () -> readLocal(networks)));
   }
 
   /** The local columns and those last seen at peers. Queries no peer, so some may be missing. */
   public Future<List<Column>> cached(Set<String> networks, Scope scope) {
     Merged seen = scope == Scope.LOCAL ? null : merged.getIfPresent(networks);
-    return columns(networks).map(own -> seen == null ? own : TableColumns.union(own, seen.columns));
+    return columns(networks)
+        .map(stored -> seen == null ? stored : TableColumns.union(stored, seen.columns));
   }
 
-  /**
-   * The columns of a dataset in the clusters of a confirmed station list. Failures of peers go to
-   * {@link Exchange#require}.
-   */
+  /** The columns of a dataset in the clusters of a confirmed station list. */
   public Future<List<Column>> confirmed(Exchange exchange, Known known, Dataset dataset) {
     Set<String> networks = dataset.networks();
     if (known.peers().isEmpty()) {
-      return node.version()
-          .compose(now -> memo(networks).current(now.epoch(), () -> readLocal(networks)))
-          .map(Header::columns);
+      return own.version()
+          .compose(now -> memo(networks).current(now.epoch(), () -> readLocal(networks)));
     }
     Merged seen = merged.getIfPresent(networks);
     if (seen != null && seen.stations.equals(known.name())) {
       return Future.succeededFuture(seen.columns);
     }
     var span = new TimeRange(dataset.firstMicros(), dataset.lastMicros() + 1);
-    return read(exchange.node(exchange.scope()), networks, span)
+    return read(exchange.context(), networks, span)
         .map(
-            header -> {
-              exchange.require(header.peers);
+            columns -> {
               if (exchange.missing().isEmpty()) {
-                merged.put(networks, new Merged(known.name(), header.columns));
+                merged.put(networks, new Merged(known.name(), columns));
               }
-              return header.columns;
+              return columns;
             });
   }
 
-  private VersionedMemo<Header> memo(Set<String> networks) {
+  private VersionedMemo<List<Column>> memo(Set<String> networks) {
     return local.get(networks, any -> new VersionedMemo<>());
   }
 
-  private Future<Header> readLocal(Set<String> networks) {
+  private Future<List<Column>> readLocal(Set<String> networks) {
     PeriodColumns byPeriod = periods.get(networks, any -> new PeriodColumns());
-    return node.days(TimeRange.ALL)
-        .compose(
-            days -> byPeriod.of(days, range -> plan(node, networks, range).map(Header::columns)))
-        .map(columns -> new Header(columns, List.of()))
-        .recover(failure -> bisect(failure, node, networks, TimeRange.ALL));
+    return own.days(TimeRange.ALL)
+        .compose(days -> byPeriod.of(days, range -> plan(own, networks, range)))
+        .recover(failure -> bisect(failure, own, networks, TimeRange.ALL));
   }
 
   /** Skips days whose manifest is lost, found by bisection; a query of those fails by itself. */
-  private static Future<Header> read(NodeApi from, Set<String> networks, TimeRange range) {
+  private static Future<List<Column>> read(
+      ReadContext from, Set<String> networks, TimeRange range) {
     return plan(from, networks, range).recover(failure -> bisect(failure, from, networks, range));
   }
 
-  private static Future<Header> plan(NodeApi from, Set<String> networks, TimeRange range) {
+  private static Future<List<Column>> plan(
+      ReadContext from, Set<String> networks, TimeRange range) {
     var selection = Selection.ALL.withRange(range).withNetworks(networks);
     // Raw: the cached columns are the stored ones, which no rule changes.
     return from.query(Query.builder(selection).limit(1).rules(RuleMode.RAW).build())
-        .map(ColumnCache::header);
+        .map(ColumnCache::columnsOf);
   }
 
-  private static Future<Header> bisect(
-      Throwable failure, NodeApi from, Set<String> networks, TimeRange range) {
+  private static Future<List<Column>> bisect(
+      Throwable failure, ReadContext from, Set<String> networks, TimeRange range) {
     if (!ApiException.isCorrupt(failure)) {
       return Future.failedFuture(failure);
     }
 
     int days = range.lastDay().epochDay() - range.firstDay().epochDay() + 1;
     if (days == 1) {
-      return Future.succeededFuture(new Header(List.of(), List.of()));
+      return Future.succeededFuture(List.of());
     }
     long middle = new Day(range.firstDay().epochDay() + days / 2).startMicros();
     return read(from, networks, new TimeRange(range.fromMicros(), middle))
         .compose(
-            early -> read(from, networks, new TimeRange(middle, range.toMicros())).map(early::and));
+            early ->
+                read(from, networks, new TimeRange(middle, range.toMicros()))
+                    .map(late -> TableColumns.union(early, late)));
   }
 
-  private static Header header(AnswerStream result) {
-    var header =
-        new Header(TableColumns.union(result.header().columns(), List.of()), result.peers());
+  private static List<Column> columnsOf(AnswerStream result) {
     result.close();
-    return header;
+    return TableColumns.union(result.header().columns(), List.of());
   }
 }

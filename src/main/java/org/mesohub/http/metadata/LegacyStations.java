@@ -29,8 +29,7 @@ public final class LegacyStations {
   /** Extends a station list by the stations in the rows of a query. */
   public static Future<List<Site>> mergedWith(
       List<Site> listed, Exchange exchange, Query query, boolean latest) {
-    return exchange
-        .query(query, latest)
+    return (latest ? exchange.context().latest(query) : exchange.context().query(query))
         .compose(
             answer -> {
               var seen = new ObservedSites(answer.header().columns());

@@ -16,19 +16,24 @@ import org.mesohub.access.NetworkView;
 import org.mesohub.api.Caller;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NetworkScope;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
-import org.mesohub.heap.HeapPlan;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.http.Completeness;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;
+import org.mesohub.notice.Noticed;
+import org.mesohub.notice.ReadCode;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.erddap.Places;
 
 /**
- * Station and column caches for each {@link NetworkView}. Each reads through a node that is limited
- * to it, so it cannot hold what its callers may not see. Thread-safe.
+ * Station and column caches for each {@link NetworkView}. Each reads through a context that is
+ * limited to it, so it cannot hold what its callers may not see. Thread-safe.
  */
 public final class MetadataCaches {
   private static final int VIEWS_MAX = 32;
@@ -116,7 +121,7 @@ public final class MetadataCaches {
                 isTooLong(failure)
                     ? exchange
                         .local()
-                        .stations(keys(named, named.networks()))
+                        .ownStations(keys(named, named.networks()))
                         .compose(list -> exchange.onWorker(() -> StationCache.places(list)))
                     : Future.failedFuture(failure));
   }
@@ -142,7 +147,8 @@ public final class MetadataCaches {
   }
 
   private static boolean isTooLong(Throwable failure) {
-    return HeapPlan.refusesList(String.valueOf(failure.getMessage()));
+    return Noticed.has(failure, ReadCode.LIST_TOO_LARGE)
+        || Completeness.failures(failure).stream().anyMatch(PeerOutcome::lacksMemory);
   }
 
   private StationCache within(NetworkView view, Set<String> networks) {
@@ -164,13 +170,12 @@ public final class MetadataCaches {
     }
     Set<String> wanted = ignoringCase(named.networks());
     return exchange
-        .node(exchange.scope())
+        .context()
         .countDays(TimeRange.ALL)
         .compose(
             days -> {
-              exchange.require(days.peers());
               var spellings = new TreeSet<>(named.networks());
-              days.items().stream()
+              days.stream()
                   .flatMap(day -> day.getValue().networks().stream())
                   .filter(wanted::contains)
                   .forEach(spellings::add);
@@ -203,18 +208,16 @@ public final class MetadataCaches {
       return Future.succeededFuture(Set.of());
     }
     return exchange
-        .node(exchange.scope())
-        .listStations(keys(named, named.networks()))
+        .context()
+        .stations(keys(named, named.networks()))
         .map(
             listed -> {
-              exchange.require(listed.peers());
               var networks = new TreeSet<String>();
               var ids = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-              for (StationInfo one : listed.items()) {
+              for (StationInfo one : listed) {
                 networks.add(one.key().network());
                 if (!named.stations().isEmpty()) {
-                  ids.add(one.key().station());
-                  ids.addAll(one.history().formerIds());
+                  one.keys().map(StationKey::station).forEach(ids::add);
                 }
               }
               return isResolved.test(networks)
@@ -233,8 +236,15 @@ public final class MetadataCaches {
   }
 
   private Caches create(NetworkView view) {
-    NodeApi node = web.node().calledBy(Caller.ANYBODY.within(view.scope()));
+    // The caches read only this cluster through it, so their notices concern no request.
+    ReadContext own =
+        ReadContext.of(
+            web.node(),
+            web.federation(),
+            Caller.ANYBODY.within(view.scope()),
+            Duration.ZERO,
+            Notices.acceptingFailures());
     AtomicLong peerBytes = view.scope().isAll() ? web.guard().peerStationBytes() : new AtomicLong();
-    return new Caches(new StationCache(vertx, node, web.alone(), peerBytes), new ColumnCache(node));
+    return new Caches(new StationCache(vertx, own, web.alone(), peerBytes), new ColumnCache(own));
   }
 }

@@ -77,7 +77,8 @@ final class PlausibleTimes {
     // A list of this cluster alone must not depend on the availability of peers.
     Scope scope = known.peers().isEmpty() ? Scope.LOCAL : exchange.scope();
     return exchange
-        .query(scope, keys, true)
+        .context(scope)
+        .latest(keys)
         .compose(
             result ->
                 ResultDrain.into(

@@ -15,7 +15,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Listed;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.ListedPlace;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.NodeApi.StationInfo;
@@ -29,6 +28,9 @@ import org.mesohub.query.Selection;
 import org.mesohub.query.StationPlace;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.query.StoredStations;
+import org.mesohub.read.FederatedStationCache;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.routing.Scope;
 import org.mesohub.station.Description;
 import org.mesohub.station.Located;
@@ -44,7 +46,7 @@ import org.mesohub.web.erddap.Places;
  */
 public final class StationCache {
   private final Vertx vertx;
-  private final NodeApi node;
+  private final ReadContext own;
   private final BooleanSupplier hasNoPeers;
   private final AtomicLong peerBytes;
   private final Merged auto;
@@ -79,11 +81,12 @@ public final class StationCache {
    * @param hasNoPeers whether the cluster currently has no peers
    * @param peerBytes is charged with the heap of the cached stations of peers
    */
-  public StationCache(Vertx vertx, NodeApi node, BooleanSupplier hasNoPeers, AtomicLong peerBytes) {
+  public StationCache(
+      Vertx vertx, ReadContext own, BooleanSupplier hasNoPeers, AtomicLong peerBytes) {
     this.peerBytes = peerBytes;
     this.hasNoPeers = hasNoPeers;
     this.vertx = vertx;
-    this.node = node;
+    this.own = own;
     this.auto = new Merged(Scope.AUTO);
     this.all = new Merged(Scope.ALL);
   }
@@ -93,12 +96,12 @@ public final class StationCache {
    * {@link VersionedMemo}.
    */
   public Future<Known> local() {
-    return node.version().compose(version -> memo(version).get(version.epoch(), this::load));
+    return own.version().compose(version -> memo(version).get(version.epoch(), this::load));
   }
 
   /** Returns the positions of {@link #local}; reads nothing unless a station list has been put. */
   public Future<Places> places() {
-    return node.version()
+    return own.version()
         .compose(
             version ->
                 version.lists().equals(List.of())
@@ -107,13 +110,13 @@ public final class StationCache {
   }
 
   private Future<Known> currentLocal() {
-    return node.version().compose(version -> memo(version).current(version.epoch(), this::load));
+    return own.version().compose(version -> memo(version).current(version.epoch(), this::load));
   }
 
   /**
    * Returns at least the stations with rows in the days and networks of a selection. Peers are
    * listed only if a query of that selection would reach them; their failures go to {@link
-   * Exchange#require}.
+   * Exchange#recordListed}.
    *
    * @param found whether a snapshot has what the request needs; if not, {@link #confirmed} is used
    */
@@ -184,7 +187,7 @@ public final class StationCache {
 
   private Future<Boolean> asksPeers(Exchange exchange, Scope scope, Selection selection) {
     return mayQueryPeers(scope)
-        ? exchange.node(scope).asksPeers(selection)
+        ? exchange.context(scope).asksPeers(selection)
         : Future.succeededFuture(false);
   }
 
@@ -194,17 +197,19 @@ public final class StationCache {
         .current()
         .compose(
             known -> {
+              ReadContext context = exchange.context(scope);
               boolean anyDown =
                   known.peers().stream()
                       .anyMatch(peer -> peer.isIncomplete() || peer.copyMicros() != 0);
               Future<List<PeerOutcome>> outcomes =
                   anyDown
-                      ? outcomesFor(
-                          exchange.node(scope), needed.apply(known.sites()), known.peers())
+                      ? context
+                          .meaning(needed.apply(known.sites()))
+                          .compose(meant -> outcomesFor(context, meant, known.peers()))
                       : Future.succeededFuture(known.peers());
               return outcomes.map(
                   peers -> {
-                    exchange.require(peers);
+                    exchange.recordListed(peers);
                     return known;
                   });
             });
@@ -215,8 +220,9 @@ public final class StationCache {
    * alone.
    */
   private static Future<List<PeerOutcome>> outcomesFor(
-      NodeApi node, Selection selection, List<PeerOutcome> all) {
-    return node.unaffectedPeers(selection)
+      ReadContext context, Selection selection, List<PeerOutcome> all) {
+    return context
+        .unaffectedPeers(selection)
         .compose(
             skipped -> {
               List<PeerOutcome> concerned =
@@ -229,7 +235,9 @@ public final class StationCache {
                                   && peer.copyMicros() == 0)) {
                 return Future.succeededFuture(concerned);
               }
-              return node.listStations(selection)
+              return context
+                  .aside(Notices.acceptingFailures())
+                  .listStations(selection)
                   .map(listed -> concerned.stream().map(peer -> copyOr(peer, listed)).toList())
                   .otherwise(concerned);
             });
@@ -250,7 +258,7 @@ public final class StationCache {
     private long chargedBytes;
 
     Merged(Scope scope) {
-      federated = new FederatedStationCache(node, scope, System::nanoTime);
+      federated = new FederatedStationCache(own, scope, System::nanoTime);
     }
 
     Future<Known> current() {
@@ -263,9 +271,9 @@ public final class StationCache {
         known =
             readable()
                 .compose(
-                    own -> {
-                      charge(stations.items().size() - own.stations().size());
-                      return vertx.executeBlocking(() -> snapshot(own, stations), false);
+                    listed -> {
+                      charge(stations.items().size() - listed.stations().size());
+                      return vertx.executeBlocking(() -> snapshot(listed, stations), false);
                     });
       }
       return known;
@@ -291,24 +299,28 @@ public final class StationCache {
   }
 
   private Future<ReadableStations> readable() {
-    return node.stations(Selection.ALL)
-        .map(own -> new ReadableStations(own, Collections.emptySortedMap()))
+    return own.ownStations(Selection.ALL)
+        .map(listed -> new ReadableStations(listed, Collections.emptySortedMap()))
         .recover(
             e ->
                 ApiException.isCorrupt(e)
-                    ? node.readableStations(Selection.ALL)
+                    ? own.readableStations(Selection.ALL)
                     : Future.failedFuture(e));
   }
 
-  /** Reuses the last snapshot if the node returns the identical list, as it does until a change. */
+  /**
+   * Reuses the last snapshot if the directory returns the identical list, as it does until a
+   * change.
+   */
   private Future<Known> load() {
     Known previous = last;
     return readable()
         .compose(
-            own ->
-                previous != null && previous.own == own.stations()
+            listed ->
+                previous != null && previous.own == listed.stations()
                     ? Future.succeededFuture(previous)
-                    : vertx.executeBlocking(() -> snapshot(own, Listed.own(own.stations())), false))
+                    : vertx.executeBlocking(
+                        () -> snapshot(listed, Listed.own(listed.stations())), false))
         .onSuccess(known -> last = known)
         .onFailure(e -> last = null);
   }

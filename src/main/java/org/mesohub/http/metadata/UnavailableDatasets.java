@@ -6,14 +6,11 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import org.mesohub.access.NetworkView;
-import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.http.body.Exchange;
-import org.mesohub.routing.Grant;
+import org.mesohub.read.PeerStations;
 import org.mesohub.web.erddap.Dataset;
 
 /** Marks the part of a catalogue that is held by clusters which have not responded. */
@@ -26,7 +23,7 @@ final class UnavailableDatasets {
     listed.forEach(dataset -> byNetwork.put(dataset.network(), dataset));
     var holders = new HashMap<String, Set<String>>();
     holders.put(Dataset.ANY.network(), new TreeSet<>(failed));
-    Predicate<String> visible = visible(exchange.view(), federation);
+    Predicate<String> visible = PeerStations.visible(exchange.view(), federation);
     for (KnownHoldings known : federation.holdings()) {
       if (known.networks() != null
           && (failed.contains(known.cluster()) || failed.contains(known.peer()))) {
@@ -51,15 +48,5 @@ final class UnavailableDatasets {
           byNetwork.put(network, dataset.withWarning(warning.strip()));
         });
     return List.copyOf(byNetwork.values());
-  }
-
-  /** A digest also has networks that its cluster withholds from anonymous readers. */
-  private static Predicate<String> visible(NetworkView view, FederationApi federation) {
-    Set<String> open =
-        federation.announced().stream()
-            .filter(one -> one.grants().contains(Grant.ANONYMOUS))
-            .map(AnnouncedNetwork::network)
-            .collect(Collectors.toSet());
-    return network -> view.shows(network) && (!view.scope().publicOnly() || open.contains(network));
   }
 }

@@ -7,8 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.Overviews;
-import org.mesohub.api.PeerOutcome;
+import org.mesohub.analysis.Question;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
@@ -44,25 +43,24 @@ public final class OverviewRoutes {
     OverviewRequest request = OverviewParams.request(exchange.params());
     FormulaGuard guard = exchange.formulaGuard();
     String mediaType = OverviewWriter.mediaType(format);
-    boolean hasPeers = exchange.isFederated() && !request.federated();
+    exchange.asCatalogue();
     exchange.then(
-        Overviews.of(exchange.local(), request),
-        own -> {
-          Overview overview = hasPeers ? own.withoutPeers() : own;
-          exchange.asCatalogue();
-          exchange.require(
-              overview.incomplete().stream()
-                  .map(peer -> new PeerOutcome(peer, PeerOutcome.State.UNREACHABLE, 0, ""))
-                  .toList());
+        exchange.answerer().overview(new Question.Overview(request)),
+        overview -> {
           // Ages follow the clock, so no other response equals this one.
           var name = new AnswerName("overview " + UUID.randomUUID(), false, Long.MAX_VALUE);
-          exchange.serveList(
-              mediaType,
-              "",
-              name,
-              encoder ->
-                  new Body(
-                      exchange, overview, new OverviewWriter(overview, format, guard), encoder));
+          exchange
+              .respond()
+              .serveList(
+                  mediaType,
+                  "",
+                  name,
+                  encoder ->
+                      new Body(
+                          exchange,
+                          overview,
+                          new OverviewWriter(overview, format, guard),
+                          encoder));
         });
   }
 

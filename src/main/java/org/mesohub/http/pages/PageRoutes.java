@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.mesohub.access.NetworkDescriptions;
-import org.mesohub.analysis.DerivedReads;
+import org.mesohub.analysis.Question;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.Completeness;
@@ -20,9 +20,9 @@ import org.mesohub.http.Web;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.BufferedBody;
+import org.mesohub.http.body.Content;
 import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
-import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.TextHash;
@@ -92,7 +92,7 @@ public final class PageRoutes {
         json -> {
           var body = new ByteBuilder(4_096);
           body.append(json.encode());
-          exchange.reply(JSON, body);
+          exchange.respond().reply(JSON, body);
         });
   }
 
@@ -104,7 +104,8 @@ public final class PageRoutes {
             failure ->
                 Completeness.header(failure).isEmpty()
                     ? exchange
-                        .listStations()
+                        .context()
+                        .stations(Selection.ALL)
                         .map(all -> all.stream().map(StationCache::site).toList())
                     : Future.failedFuture(failure));
   }
@@ -248,16 +249,22 @@ public final class PageRoutes {
                     exchange.withMemory(
                         FIELD_BYTES * sites.size(),
                         () -> renderField(reads.get(0), request, sites, body, encoder)));
-    exchange.serve(
-        JSON,
-        request + " " + hash,
-        // Elevations may come from any day or station list.
-        request.derived().stream().anyMatch(Derived::needsElevation) ? null : request.range(),
-        node ->
-            Content.of(
-                PreparedReads.of(
-                    () -> DerivedReads.prepare(node, request.query(), false, request.derived())),
-                json));
+    exchange
+        .respond()
+        .serve(
+            JSON,
+            request + " " + hash,
+            // Elevations may come from any day or station list.
+            request.derived().stream().anyMatch(Derived::needsElevation) ? null : request.range(),
+            () ->
+                Content.of(
+                    PreparedReads.of(
+                        () ->
+                            exchange
+                                .answerer()
+                                .table(
+                                    new Question.Table(request.query(), false, request.derived()))),
+                    json));
   }
 
   private Future<Buffer> renderField(

@@ -21,11 +21,13 @@ import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
+import org.mesohub.read.Selected;
 import org.mesohub.routing.Scope;
 import org.mesohub.statistics.RequestZone;
 import org.mesohub.web.Params;
@@ -76,20 +78,25 @@ public final class PlotRoute {
     }
     var anyNetwork = Selection.ALL.withStations(List.of(named));
     exchange.then(
-        PageRoutes.sites(
-            exchange,
-            caches.stations(
-                exchange,
-                anyNetwork,
-                cache -> cache.confirmed(exchange, exchange.scope(), anyNetwork))),
-        sites -> serve(exchange, inItsNetwork(named, sites)));
+        exchange.context().select(anyNetwork, 0),
+        selected -> {
+          Selection meant = selected.selection();
+          Future<StationCache.Known> known =
+              caches.stations(
+                  exchange, meant, cache -> cache.confirmed(exchange, exchange.scope(), meant));
+          exchange.then(
+              PageRoutes.sites(exchange, known),
+              sites -> serve(exchange, inItsNetwork(named, sites, selected)));
+        });
   }
 
-  private static StationSelector inItsNetwork(StationSelector named, List<Site> sites) {
+  private static StationSelector inItsNetwork(
+      StationSelector named, List<Site> sites, Selected selected) {
     List<String> ids = StationKey.unicodeForms(named.station());
     List<String> networks =
         sites.stream()
             .filter(site -> site.keys().map(StationKey::station).anyMatch(ids::contains))
+            .filter(site -> !selected.isNamesake(site.keys().toList()))
             .map(site -> site.key().network())
             .distinct()
             .toList();
@@ -128,14 +135,27 @@ public final class PlotRoute {
           Optional<Site> site = site(exchange, sites, station);
           SeriesRequest request = parse(exchange, named, site.orElse(Site.of(key)));
           Optional<String> name = site.map(one -> one.asAt(request.range().toMicros() - 1).name());
+          String record =
+              site.filter(one -> one.rows() > 0).map(one -> record(one, request)).orElse("");
           SeriesRows.Renderer png =
               (body, rows, encoder) ->
                   inSlot(
                       exchange,
                       body,
-                      () -> rows.get().compose(read -> draw(read, request, width, name)));
-          SeriesRows.serve(exchange, "image/png", request, name.toString(), png);
+                      () -> rows.get().compose(read -> draw(read, request, width, name, record)));
+          SeriesRows.serve(exchange, "image/png", request, name + record, png);
         });
+  }
+
+  /**
+   * The period of record if the plot lies outside it; otherwise empty, so that new rows do not
+   * change the cache key.
+   */
+  private static String record(Site site, SeriesRequest request) {
+    return request.range().overlapsClosed(site.firstMicros(), site.lastMicros())
+        ? ""
+        : "the record runs from %s to %s"
+            .formatted(Day.of(site.firstMicros()), Day.of(site.lastMicros()));
   }
 
   private static SeriesRequest parse(Exchange exchange, StationSelector named, Site site) {
@@ -173,7 +193,7 @@ public final class PlotRoute {
    * @param name empty when no station is known by this id
    */
   private Future<Buffer> draw(
-      SeriesRows rows, SeriesRequest request, int width, Optional<String> name) {
+      SeriesRows rows, SeriesRequest request, int width, Optional<String> name, String record) {
     if (name.isEmpty() && rows.table().size() == 0) {
       throw new ApiException(
           Reason.NOT_FOUND,
@@ -188,7 +208,8 @@ public final class PlotRoute {
     return workers.executeBlocking(
         () ->
             Buffer.buffer(
-                new Meteogram(request, rows.table(), rows.corrections()).png(width, title, credit)),
+                new Meteogram(request, rows.table(), rows.corrections())
+                    .png(width, title, credit, record)),
         false);
   }
 

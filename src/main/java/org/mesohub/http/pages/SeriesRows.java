@@ -4,12 +4,13 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.function.Supplier;
+import org.mesohub.analysis.Question;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BufferedBody;
+import org.mesohub.http.body.Content;
 import org.mesohub.http.body.Exchange;
-import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.RowMemory;
 import org.mesohub.web.pages.Corrections;
@@ -35,23 +36,32 @@ record SeriesRows(SeriesTable table, Corrections corrections, AnswerStream resul
    */
   static void serve(
       Exchange exchange, String mediaType, SeriesRequest request, String key, Renderer renderer) {
-    exchange.serve(
-        mediaType,
-        request + " " + key,
-        request.range(),
-        node ->
-            Content.of(
-                PreparedReads.all(
-                    List.of(
-                        PreparedReads.prepare(node, request.query(false), false),
-                        PreparedReads.prepare(exchange.local(), request.query(true), false))),
-                (reads, encoder) -> {
-                  RowMemory.Share memory = exchange.memory();
-                  return new BufferedBody(
-                      memory,
-                      body ->
-                          renderer.render(body, () -> read(reads, request, body, memory), encoder));
-                }));
+    exchange
+        .respond()
+        .serve(
+            mediaType,
+            request + " " + key,
+            request.range(),
+            () ->
+                Content.of(
+                    PreparedReads.all(
+                        List.of(
+                            PreparedReads.restartable(
+                                () ->
+                                    exchange
+                                        .answerer()
+                                        .table(
+                                            new Question.Table(
+                                                request.query(false), false, List.of()))),
+                            PreparedReads.prepare(exchange.local(), request.query(true), false))),
+                    (reads, encoder) -> {
+                      RowMemory.Share memory = exchange.memory();
+                      return new BufferedBody(
+                          memory,
+                          body ->
+                              renderer.render(
+                                  body, () -> read(reads, request, body, memory), encoder));
+                    }));
   }
 
   /** If the history cannot be read, the series has no corrections and is not cached. */

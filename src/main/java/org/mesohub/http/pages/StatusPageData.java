@@ -16,8 +16,6 @@ import org.mesohub.api.ClusterApi.MemberStatus;
 import org.mesohub.api.Damage;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.PeerState;
-import org.mesohub.api.Listed;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.NodeStatus;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.cache.ResultCache;
@@ -32,6 +30,7 @@ import org.mesohub.overview.Health;
 import org.mesohub.overview.State;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.read.ReadContext;
 import org.mesohub.store.RejectStore.Rejected;
 import org.mesohub.web.Site;
 import org.mesohub.web.pages.FieldRequest;
@@ -165,25 +164,24 @@ record StatusPageData(Web web) {
 
   /** The stored days, reporting delays and rejects. Reads the latest row of every station. */
   Future<JsonObject> holdings(Exchange exchange, List<Site> sites, Future<String> warning) {
-    NodeApi node = exchange.local();
+    ReadContext context = exchange.local();
 
     var reporting = new Reporting();
     var latest = Query.builder(Selection.ALL).variables(List.of("latitude")).stamped(true).build();
     Future<?> delays =
-        node.latest(latest.within(Horizon.limit(TimeRange.ALL, exchange.nowMicros())))
+        context
+            .latest(latest.within(Horizon.limit(TimeRange.ALL, exchange.nowMicros())))
             .compose(result -> ResultDrain.into(result, reporting::latest))
             .recover(failure -> Future.succeededFuture());
 
     Future<List<Rejected>> rejects =
         exchange.caller().scope().isAll()
-            ? node.rejects(null, REJECTS_MAX)
+            ? context.rejects(REJECTS_MAX)
             : Future.succeededFuture(List.of());
-    Future<List<Health>> silent =
-        node.overviews().health(network -> true).map(all -> silent(all, exchange.nowMicros()));
+    Future<List<Health>> silent = context.health().map(all -> silent(all, exchange.nowMicros()));
     // Lost chunks make the silent stations unknown, and must not hide the rest.
     Future<?> settled = silent.otherwiseEmpty();
-    return Future.all(
-            node.countDays(TimeRange.ALL).map(Listed::items), rejects, delays, warning, settled)
+    return Future.all(context.countDays(TimeRange.ALL), rejects, delays, warning, settled)
         .map(
             all -> {
               long time = FieldRequest.latest(sites, web.clockMicros().getAsLong());
@@ -195,7 +193,7 @@ record StatusPageData(Web web) {
                   .put("networks", array(reporting.networks(sites), StatusPageData::network))
                   .put("stations", sites.stream().filter(site -> site.rows() > 0).count())
                   .put("warning", warning.result())
-                  .put("peers", ResponseMetadata.peers(exchange.reported()))
+                  .put("peers", ResponseMetadata.peers(exchange.notices().reported()))
                   .put("silentCount", silent.failed() ? null : silent.result().size())
                   .put("silent", array(named, StatusPageData::silent))
                   .put("rejects", array(rejects.result(), StatusPageData::reject));

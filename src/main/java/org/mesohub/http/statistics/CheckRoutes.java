@@ -13,8 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.CheckQuery;
-import org.mesohub.api.Caller;
-import org.mesohub.api.NodeApi;
+import org.mesohub.analysis.Question;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
@@ -24,11 +23,14 @@ import org.mesohub.http.HttpInterface.Endpoint;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.BufferedBody;
+import org.mesohub.http.body.Content;
 import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.ForwardingBody;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.ResponseMetadata;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.Severity;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
@@ -73,16 +75,17 @@ public final class CheckRoutes {
             exchange.nowMicros());
     OutputFormat format = OutputFormat.parse(exchange.pathParam("format"));
     // A read without a name is not cached: the result depends on the history of all neighbours.
-    Function<NodeApi, Exchange.Content> content =
-        node ->
-            new Exchange.Content(
-                new PreparedReads(List.of()),
-                (reads, encoder) -> body(exchange, node, query, format, encoder));
-    exchange.serve(
-        OverviewWriter.mediaType(exchange.pathParam("format")),
-        "",
-        null,
-        content.andThen(Future::succeededFuture));
+    var content =
+        new Content(
+            new PreparedReads(List.of()),
+            (reads, encoder) -> body(exchange, query, format, encoder));
+    exchange
+        .respond()
+        .serve(
+            OverviewWriter.mediaType(exchange.pathParam("format")),
+            "",
+            null,
+            () -> Future.succeededFuture(content));
   }
 
   private static Query rows(Params params, long nowMicros) {
@@ -121,7 +124,7 @@ public final class CheckRoutes {
   }
 
   private static BodySource body(
-      Exchange exchange, NodeApi node, CheckQuery query, OutputFormat format, BodyEncoder encoder) {
+      Exchange exchange, CheckQuery query, OutputFormat format, BodyEncoder encoder) {
     var style = new RowStyle(RowStyle.DEFAULT.headings(), query.zone());
     var layout = layout(exchange.params(), style);
     FormulaGuard guard = exchange.formulaGuard();
@@ -130,8 +133,12 @@ public final class CheckRoutes {
         result -> {
           trailers.putAll(ResponseMetadata.trailers(result.sources(), result.peers()));
           var attributes = ResponseMetadata.attributes(result.sources(), result.peers());
-          var lines = Stream.of(result.failures(), result.warnings(), result.notices());
-          ResponseMetadata.addNotices(lines.flatMap(List::stream).toList(), trailers, attributes);
+          Stream<Notice> failures =
+              result.failures().stream().map(text -> Notice.plain(Severity.WARNING, text));
+          ResponseMetadata.addNotices(
+              Stream.concat(failures, exchange.notices().all().stream()).toList(),
+              trailers,
+              attributes);
           if (format == OutputFormat.json) {
             attributes.put(JsonTableWriter.SUMMARY, summary(result).encode());
           }
@@ -148,7 +155,7 @@ public final class CheckRoutes {
         new BufferedBody(
             exchange.memory(),
             unused ->
-                run(exchange, node, query, done)
+                run(exchange, query, done)
                     .compose(result -> exchange.onWorker(() -> encode.apply(result))));
     return new ForwardingBody(BodySource.closing(body, () -> done.complete(null))) {
       @Override
@@ -160,16 +167,17 @@ public final class CheckRoutes {
 
   /** A station that cannot be read makes the response partial, as a failed peer does. */
   private static Future<CheckQuery.Result> run(
-      Exchange exchange, NodeApi node, CheckQuery query, CompletableFuture<?> done) {
-    Caller caller = exchange.caller();
-    return query
-        .start(node, caller, () -> exchange.guard().workspace(caller.name()), done)
+      Exchange exchange, CheckQuery query, CompletableFuture<?> done) {
+    return exchange
+        .answerer()
+        .check(new Question.Check(query), done)
         .map(
             result -> {
-              exchange.require(result.peers());
               for (String failure : result.failures()) {
-                exchange.require(
-                    List.of(new PeerOutcome("local", PeerOutcome.State.PARTIAL, 0, failure)));
+                exchange
+                    .notices()
+                    .record(
+                        List.of(new PeerOutcome("local", PeerOutcome.State.PARTIAL, 0, failure)));
               }
               return result;
             });
@@ -178,8 +186,8 @@ public final class CheckRoutes {
   /** Few clients read trailers, and without them an empty table looks like a pass. */
   private static JsonObject summary(CheckQuery.Result result) {
     return JsonObject.of("unchecked", result.unchecked().size())
-        .put("notices", result.notices())
-        .put("warnings", result.warnings())
+        .put("notices", ResponseMetadata.texts(result.notices()))
+        .put("warnings", ResponseMetadata.texts(result.warnings()))
         .put("failures", result.failures())
         .put("peers", ResponseMetadata.peers(result.peers()));
   }

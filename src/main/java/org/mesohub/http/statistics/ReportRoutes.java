@@ -5,11 +5,8 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.Supplier;
-import org.mesohub.access.NetworkDescriptions;
+import org.mesohub.analysis.Question;
 import org.mesohub.analysis.ReportQuery;
-import org.mesohub.api.Caller;
-import org.mesohub.api.NodeApi;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
@@ -17,21 +14,20 @@ import org.mesohub.http.HttpInterface.Endpoint;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.BufferedBody;
+import org.mesohub.http.body.Content;
 import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
-import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.report.Report;
 import org.mesohub.report.ReportJson;
 import org.mesohub.report.ReportRequest;
-import org.mesohub.statistics.Workspace;
 import org.mesohub.web.report.ReportHtml;
 import org.mesohub.web.report.ReportParams;
 import org.mesohub.web.report.ReportXlsx;
 import org.mesohub.web.table.XlsxWriter;
 
 /** Serves {@code /report.html}, {@code /report.xlsx} and {@code /report.json}. */
-public record ReportRoutes(NetworkDescriptions networks) {
+public final class ReportRoutes {
 
   public static final HttpInterface<ReportRoutes> INTERFACE =
       new HttpInterface<>(
@@ -40,7 +36,7 @@ public record ReportRoutes(NetworkDescriptions networks) {
           ReportParams::parse,
           ErrorFormat.TEXT,
           Audience.CLIENTS,
-          (vertx, web, caches) -> new ReportRoutes(web.networks()),
+          (vertx, web, caches) -> new ReportRoutes(),
           List.of(
               Endpoint.get(
                   "/report.html",
@@ -55,29 +51,27 @@ public record ReportRoutes(NetworkDescriptions networks) {
   private void serve(Exchange exchange, String mediaType, Function<Report, byte[]> render) {
     ReportRequest request = ReportParams.request(exchange.params(), exchange.nowMicros());
     request.validate();
-    exchange.local().checkAccess(request.selection());
-    Caller caller = exchange.caller();
-    Supplier<Workspace> spaces = () -> exchange.guard().workspace(caller.name());
-    Function<NodeApi, Future<Content>> prepare =
-        node ->
-            exchange
-                .listStations(request.selection())
-                .compose(
-                    listed ->
-                        ReportQuery.of(
-                            node, request, listed, networks, exchange.view(), caller, spaces))
-                .compose(query -> content(exchange, query, render));
-    exchange.serve(mediaType, "", null, prepare);
+    exchange
+        .respond()
+        .serve(
+            mediaType,
+            "",
+            null,
+            () ->
+                exchange
+                    .answerer()
+                    .report(new Question.Report(request))
+                    .compose(query -> content(exchange, query, render)));
   }
 
   private static Future<Content> content(
       Exchange exchange, ReportQuery query, Function<Report, byte[]> render) {
     Vertx vertx = exchange.vertx();
-    String caller = exchange.caller().name();
+
     return Content.of(
         PreparedReads.of(query::prepare),
         (reads, encoder) -> {
-          var result = query.open(vertx, reads.get(0), () -> exchange.guard().workspace(caller));
+          var result = query.open(vertx, reads.get(0), exchange::workspace);
           Function<Report, Buffer> encode = render.andThen(bytes -> finish(encoder, bytes));
           var body = new BufferedBody(exchange.memory(), unused -> result.encode(encode));
           return BodySource.closing(body, result::close);

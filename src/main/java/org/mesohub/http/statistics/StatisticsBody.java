@@ -10,6 +10,7 @@ import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.ResponseMetadata;
+import org.mesohub.read.Notices;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.web.statistics.StatisticsTable;
 import org.mesohub.web.table.TableWriter;
@@ -19,6 +20,7 @@ final class StatisticsBody implements BodySource {
   private static final String REMOVED = "mesohub-removed-values";
 
   private final StatisticsQuery.Result stream;
+  private final Notices notices;
   private final StatisticsTable table;
   private final TableWriter writer;
   private final BodyEncoder encoder;
@@ -29,10 +31,12 @@ final class StatisticsBody implements BodySource {
 
   StatisticsBody(
       StatisticsQuery.Result stream,
+      Notices notices,
       StatisticsTable table,
       TableWriter writer,
       BodyEncoder encoder) {
     this.stream = stream;
+    this.notices = notices;
     this.table = table;
     this.writer = writer;
     this.encoder = encoder;
@@ -60,7 +64,7 @@ final class StatisticsBody implements BodySource {
       trailers.put(REMOVED, Long.toString(stream.removedValues()));
       attributes.put(REMOVED.replace('-', '_'), Long.toString(stream.removedValues()));
     }
-    ResponseMetadata.addNotices(stream.notices(), trailers, attributes);
+    ResponseMetadata.addNotices(notices.warnings(), trailers, attributes);
     writer.tail(text, attributes);
     return encoder.finish(text);
   }

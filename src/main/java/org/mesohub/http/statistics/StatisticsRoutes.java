@@ -2,14 +2,15 @@ package org.mesohub.http.statistics;
 
 import io.vertx.core.Future;
 import java.util.List;
+import org.mesohub.analysis.Question;
 import org.mesohub.analysis.StatisticsQuery;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
 import org.mesohub.http.HttpInterface.Endpoint;
+import org.mesohub.http.body.Content;
 import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
-import org.mesohub.http.body.Exchange.Content;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.statistics.StatisticsOptions;
@@ -47,14 +48,18 @@ public final class StatisticsRoutes {
     }
     FormulaGuard guard = exchange.formulaGuard();
     // No key: the name of the query's read covers the request, the clock and the stations.
-    exchange.serve(
-        StatisticsFormats.writer(format, new StatisticsTable(List.of()).columns(), guard)
-            .mediaType(),
-        "",
-        null,
-        node ->
-            StatisticsQuery.of(node, options, exchange.nowMicros())
-                .compose(query -> content(exchange, query, format, guard)));
+    exchange
+        .respond()
+        .serve(
+            StatisticsFormats.writer(format, new StatisticsTable(List.of()).columns(), guard)
+                .mediaType(),
+            "",
+            null,
+            () ->
+                exchange
+                    .answerer()
+                    .statistics(new Question.Statistics(options, exchange.nowMicros()))
+                    .compose(query -> content(exchange, query, format, guard)));
   }
 
   private static Future<Content> content(
@@ -63,11 +68,9 @@ public final class StatisticsRoutes {
     return Content.of(
         PreparedReads.of(query::prepare),
         (reads, encoder) -> {
-          String caller = exchange.caller().name();
-          var stream =
-              query.open(exchange.vertx(), reads.get(0), () -> exchange.guard().workspace(caller));
+          var stream = query.open(exchange.vertx(), reads.get(0), exchange::workspace);
           TableWriter writer = StatisticsFormats.writer(format, table.columns(), guard);
-          return new StatisticsBody(stream, table, writer, encoder);
+          return new StatisticsBody(stream, exchange.notices(), table, writer, encoder);
         });
   }
 }

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.access.NetworkDescriptions;
+import org.mesohub.analysis.Question;
 import org.mesohub.analysis.WorkbookQuery;
-import org.mesohub.api.NodeApi;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
+import org.mesohub.http.body.Content;
 import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.PreparedReads;
@@ -21,7 +21,7 @@ import org.mesohub.web.table.XlsxWriter;
 
 /** Serves {@code /workbook.xlsx}. It is not cached: findings depend on all neighbours. */
 @Internal
-public record WorkbookRoute(NetworkDescriptions networks) {
+public final class WorkbookRoute {
   public static final HttpInterface<WorkbookRoute> INTERFACE =
       new HttpInterface<>(
           "stats",
@@ -29,28 +29,31 @@ public record WorkbookRoute(NetworkDescriptions networks) {
           StatisticsParams::parse,
           ErrorFormat.TEXT,
           HttpInterface.Audience.CLIENTS,
-          (vertx, web, caches) -> new WorkbookRoute(web.networks()),
+          (vertx, web, caches) -> new WorkbookRoute(),
           List.of(HttpInterface.Endpoint.get("/workbook.xlsx", WorkbookRoute::serve)));
 
   private void serve(Exchange exchange) {
     exchange.params().allow(Set.of("station network from to units scope token".split(" ")));
-    var none = Future.succeededFuture(new PreparedReads(List.of()));
-    exchange.serve(
-        XlsxWriter.MEDIA_TYPE,
-        "",
-        null,
-        node -> Exchange.Content.of(none, (reads, encoder) -> body(exchange, node, encoder)));
+    var question =
+        new Question.Workbook(StatisticsParams.options(exchange.params()), exchange.nowMicros());
+    exchange
+        .respond()
+        .serve(
+            XlsxWriter.MEDIA_TYPE,
+            "",
+            null,
+            () ->
+                exchange
+                    .answerer()
+                    .workbook(question)
+                    .map(
+                        query ->
+                            new Content(
+                                new PreparedReads(List.of()),
+                                (reads, encoder) -> body(query, encoder))));
   }
 
-  private BodySource body(Exchange exchange, NodeApi node, BodyEncoder encoder) {
-    var query =
-        new WorkbookQuery(
-            node,
-            StatisticsParams.options(exchange.params()),
-            exchange.nowMicros(),
-            exchange.caller(),
-            () -> exchange.guard().workspace(exchange.caller().name()),
-            id -> networks.of(id, exchange.view()));
+  private static BodySource body(WorkbookQuery query, BodyEncoder encoder) {
     return new BodySource() {
       @Override
       public Future<@Nullable Buffer> next() {

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -25,6 +26,7 @@ import org.mesohub.query.StationTimeline;
 import org.mesohub.query.UnitChoice;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.station.Period;
+import org.mesohub.statistics.Assumptions;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.Stage;
 import org.mesohub.statistics.Statistic;
@@ -83,6 +85,11 @@ public final class IndexRequest {
 
   private final List<Measure> measures;
   private final StatisticsOptions options;
+
+  /** The periods that the range cuts. */
+  public List<Notice> cuts() {
+    return Assumptions.cuts(timing);
+  }
 
   /** Fills in the defaults of the options. Throws {@link InvalidQueryException}. */
   public IndexRequest(StatisticsOptions options, long nowMicros) {

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -105,7 +106,7 @@ public final class TableAnswer {
 
   /** Sentences that name the stations whose values are unknown. */
   @Internal(shared = true)
-  public List<String> notices() {
+  public List<Notice> notices() {
     return unadjustable.notices();
   }
 

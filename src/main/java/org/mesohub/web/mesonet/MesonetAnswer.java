@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -546,7 +547,7 @@ public final class MesonetAnswer {
 
   /** Sentences that name the stations whose values were left out or are in doubt. */
   @Internal(shared = true)
-  public List<String> notices() {
-    return engine.notices.texts();
+  public List<Notice> notices() {
+    return engine.notices.notices();
   }
 }

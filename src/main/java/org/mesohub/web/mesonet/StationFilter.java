@@ -1,6 +1,7 @@
 package org.mesohub.web.mesonet;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -152,9 +154,7 @@ public record StationFilter(
   /** The same, lazily and in the order of the list. */
   Stream<Found> matching(MesonetRequest request, List<Site> all, Predicate<Site> told) {
     Radius around = centre(request, all);
-    boolean needsAllNames =
-        stations.hasSlash()
-            || stations.spelled().stream().anyMatch(id -> StationKey.unicodeForms(id).size() > 1);
+    boolean needsAllNames = needsAllNames();
     Predicate<Site> named =
         site ->
             needsAllNames || !site.formerIds().isEmpty()
@@ -219,6 +219,70 @@ public record StationFilter(
         .distinct()
         .map(id -> new StationSelector("", id))
         .toList();
+  }
+
+  /**
+   * The named stations and networks, spelt as those of a list that they match, or else as they were
+   * written.
+   */
+  @Internal(shared = true)
+  public Selection asStored(List<Site> sites) {
+    var ids = new ArrayList<StationSelector>();
+    var unmatched = new HashSet<>(stations.wanted());
+    if (namesStations()) {
+      (needsAllNames() ? sites.stream() : SiteIndex.candidates(sites, stations.spelled()))
+          .flatMap(Site::keys)
+          .forEach(
+              key -> {
+                for (String name : StationIds.names(key)) {
+                  if (stations.wanted().contains(Choice.fold(name))) {
+                    unmatched.remove(Choice.fold(name));
+                    ids.add(
+                        new StationSelector(
+                            name.equals(key.station()) ? "" : key.network(), key.station()));
+                  }
+                }
+              });
+    }
+    stations.spelled().stream()
+        .filter(name -> unmatched.contains(Choice.fold(name)))
+        .map(StationSelector::parse)
+        .forEach(ids::add);
+    return new Selection(
+        TimeRange.ALL, ids.stream().distinct().toList(), storedNetworks(sites), null, List.of());
+  }
+
+  private Set<String> storedNetworks(List<Site> sites) {
+    if (networks.wanted().isEmpty()) {
+      return Set.of();
+    }
+    var ids = new HashSet<String>();
+    var unmatched = new HashSet<>(networks.wanted());
+    Site before = null;
+    for (Site site : sites) {
+      String id = site.key().network();
+      if (before == null
+          || !id.equals(before.key().network())
+          || !site.networkName().equals(before.networkName())) {
+        List<String> names =
+            Stream.of(id, ApiIds.network(id), site.networkName()).map(Choice::fold).toList();
+        if (!Collections.disjoint(names, networks.wanted())) {
+          ids.add(id);
+          names.forEach(unmatched::remove);
+        }
+      }
+      before = site;
+    }
+    networks.spelled().stream()
+        .filter(name -> unmatched.contains(Choice.fold(name)))
+        .forEach(ids::add);
+    return ids;
+  }
+
+  /** Whether the index of ids could miss a station that is named. */
+  private boolean needsAllNames() {
+    return stations.hasSlash()
+        || stations.spelled().stream().anyMatch(id -> StationKey.unicodeForms(id).size() > 1);
   }
 
   /** See {@link MesonetRequest#needed}. */
@@ -303,8 +367,7 @@ public record StationFilter(
   private static boolean isNamed(Site site, String name) {
     return name.contains("/")
         ? foldedNames(site).anyMatch(Choice.fold(name)::equals)
-        : site.key().station().equalsIgnoreCase(name)
-            || site.formerIds().stream().anyMatch(name::equalsIgnoreCase);
+        : site.keys().map(StationKey::station).anyMatch(name::equalsIgnoreCase);
   }
 
   /** As many of them as are wanted. */
@@ -338,7 +401,10 @@ public record StationFilter(
     if (radius.station.isEmpty()) {
       return radius;
     }
-    List<Site> named = all.stream().filter(site -> isNamed(site, radius.station)).toList();
+    List<Site> matches = all.stream().filter(site -> isNamed(site, radius.station)).toList();
+    List<Site> own =
+        matches.stream().filter(site -> !QualifiedName.isQualified(site.key().network())).toList();
+    List<Site> named = own.stream().anyMatch(site -> site.rows() > 0) ? own : matches;
     Products.refuse(
         named.stream().map(site -> QualifiedName.owner(site.key().network())).distinct().count()
             > 1,

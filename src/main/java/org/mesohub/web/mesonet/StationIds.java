@@ -5,13 +5,15 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.StationFilter.Found;
 
 /**
  * Assigns the {@code STID}s of one response. Clients join on them, but station ids are unique only
- * within a network, so an id that selected stations share is qualified: {@code 153/WBB}.
+ * within a network, so an id that selected stations share is qualified: {@code 153/WBB}. A
+ * partner's namesake does not change the id of an own station.
  */
 final class StationIds {
   /** Network ids that survive in a {@code stid} list; others are written as their number. */
@@ -19,17 +21,29 @@ final class StationIds {
 
   private final Choice requested;
   private final Set<String> shared = new HashSet<>();
+  private final Set<String> sharedAmongOwn = new HashSet<>();
   private final Set<String> assigned = new HashSet<>();
 
   StationIds(MesonetRequest request, List<Found> selected) {
     requested = request.filter().stations();
     var seen = new HashSet<String>();
+    var seenOwn = new HashSet<String>();
     for (Found one : selected) {
-      String id = one.site().key().station();
-      if (request.mayReturn(one.site()) && !seen.add(id)) {
-        shared.add(id);
+      StationKey key = one.site().key();
+      if (!request.mayReturn(one.site())) {
+        continue;
+      }
+      if (!seen.add(key.station())) {
+        shared.add(key.station());
+      }
+      if (isOwn(key) && !seenOwn.add(key.station())) {
+        sharedAmongOwn.add(key.station());
       }
     }
+  }
+
+  private static boolean isOwn(StationKey key) {
+    return !QualifiedName.isQualified(key.network());
   }
 
   /** Every name that selects a station: each of its ids, also with its network's id and number. */
@@ -39,7 +53,7 @@ final class StationIds {
         : site.keys().flatMap(key -> Stream.of(names(key))).toArray(String[]::new);
   }
 
-  private static String[] names(StationKey key) {
+  static String[] names(StationKey key) {
     return new String[] {key.station(), key.toString(), byNumber(key)};
   }
 
@@ -55,7 +69,7 @@ final class StationIds {
   /** An id with a slash could be mistaken for a qualified one. */
   private boolean needsNetwork(Site site) {
     StationKey key = site.key();
-    return shared.contains(key.station())
+    return (isOwn(key) ? sharedAmongOwn : shared).contains(key.station())
         || key.station().contains("/")
         || (!requested.wanted().isEmpty()
             && site.keys().noneMatch(id -> requested.wanted().contains(Choice.fold(id.station()))));

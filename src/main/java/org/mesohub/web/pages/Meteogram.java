@@ -31,6 +31,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
+import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.UnitSymbols;
@@ -95,6 +96,14 @@ public final class Meteogram {
    * @param credit where the rows come from
    */
   public byte[] png(int pixels, String name, String credit) {
+    return png(pixels, name, credit, "");
+  }
+
+  /**
+   * @param whyEmpty shown if there are no rows; empty for nothing
+   */
+  @Internal(shared = true)
+  public byte[] png(int pixels, String name, String credit, String whyEmpty) {
     List<Plot> plots =
         Panel.ALL.stream().map(this::plot).filter(p -> !p.drawn().isEmpty()).toList();
     List<Band> bands =
@@ -118,7 +127,8 @@ public final class Meteogram {
     key(to, bands, bottom - 10);
     if (plots.isEmpty()) {
       to.setColor(MUTED);
-      Lettering.write(to, "No rows in this period", WIDTH / 2, HEAD + PLOT / 2, 15, false, 0.5);
+      String text = "No rows in this period" + (whyEmpty.isEmpty() ? "" : ": " + whyEmpty);
+      Lettering.write(to, text, WIDTH / 2, HEAD + PLOT / 2, 15, false, 0.5);
     }
     to.setColor(MUTED);
     Lettering.write(

@@ -7,6 +7,6 @@ public final class TagSeed {
   private TagSeed() {}
 
   public static UUID current() {
-    return Exchange.tagSeed;
+    return EntityTags.tagSeed;
   }
 }

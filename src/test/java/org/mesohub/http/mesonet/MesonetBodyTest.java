@@ -26,12 +26,10 @@ import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.Refusal;
-import org.mesohub.http.Completeness;
 import org.mesohub.http.StallWatch;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodyPump;
 import org.mesohub.http.body.BodySource;
-import org.mesohub.http.body.CheckedRead;
 import org.mesohub.http.body.RowMemory;
 import org.mesohub.http.body.TagSeed;
 import org.mesohub.observation.Column;
@@ -41,6 +39,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.read.Notices;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.MesonetAnswer;
@@ -113,10 +112,7 @@ class MesonetBodyTest {
       var station = new StationKey("1", "S" + i);
       sites.add(Site.of(station).at("40.77", "-111.96", ""));
       var batch = new AnswerBatch(batch(station, rows[i]), null, List.of(), null);
-      reads.add(
-          new CheckedRead(
-              PreparedRead.unnamed(() -> Future.succeededFuture(answer(batch))),
-              new Completeness(false, "partial=allow", "scope=local")));
+      reads.add(PreparedRead.unnamed(() -> Future.succeededFuture(answer(batch))));
     }
     return new MesonetBody(
         vertx,
@@ -127,7 +123,8 @@ class MesonetBodyTest {
         MesonetText.REFUSED,
         new MesonetAnswer(request, request.stations(sites)),
         new BodyEncoder(false),
-        memory.share(""));
+        memory.share(""),
+        Notices.acceptingFailures());
   }
 
   private static ObservationBatch batch(StationKey station, int rows) {

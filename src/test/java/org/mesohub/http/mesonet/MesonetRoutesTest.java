@@ -13,6 +13,8 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.web.mesonet.MesonetPlan.Step;
 
 class MesonetRoutesTest {
@@ -46,7 +48,9 @@ class MesonetRoutesTest {
   private static List<PreparedRead> readsOfAllVariables(boolean latest) {
     var step = new Step(Query.of(Selection.ALL), latest, null);
     List<Step> steps = Collections.nCopies(VariableDictionary.variables().size(), step);
-    return MesonetRoutes.prepare(NODE, steps, false).result().list();
+    return MesonetRoutes.prepare(ReadContext.of(NODE, Notices.acceptingFailures()), steps, false)
+        .result()
+        .list();
   }
 
   @Test

@@ -1,4 +1,4 @@
-package org.mesohub.http.metadata;
+package org.mesohub.read;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -42,7 +42,9 @@ class FederatedStationCacheTest {
                     }
                     default -> throw new UnsupportedOperationException(method.getName());
                   });
-  private final FederatedStationCache far = new FederatedStationCache(node, Scope.AUTO, nanos::get);
+  private final FederatedStationCache far =
+      new FederatedStationCache(
+          ReadContext.of(node, Notices.acceptingFailures()), Scope.AUTO, nanos::get);
 
   private static StationInfo station(String id) {
     return new StationInfo(

@@ -1,12 +1,12 @@
-package org.mesohub.http.metadata;
+package org.mesohub.read;
 
 import io.vertx.core.Future;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Listed;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Reach;
@@ -15,16 +15,18 @@ import org.mesohub.routing.Scope;
 
 /**
  * Caches the merged station list of this cluster and its peers. Every use is validated against the
- * peers' confirmed versions; one listing is in flight at a time. Thread-safe.
+ * peers' confirmed versions; one listing is in flight at a time. Each user records the outcomes of
+ * the peers in its own context. Thread-safe.
  */
-final class FederatedStationCache {
+@Internal(shared = true)
+public final class FederatedStationCache {
   /** Retention and sharing rules change a peer's list without a commit. */
   static final long AGE_MAX_NANOS = 60_000_000_000L;
 
   /** How long a list that lacks a peer is reused; the {@code Retry-After} of the response. */
   static final long RETRY_NANOS = 1_000_000_000L;
 
-  private final NodeApi node;
+  private final ReadContext context;
   private final Reach reach;
   private final LongSupplier nanoTime;
 
@@ -53,8 +55,11 @@ final class FederatedStationCache {
     }
   }
 
-  FederatedStationCache(NodeApi node, Scope scope, LongSupplier nanoTime) {
-    this.node = node;
+  /**
+   * @param context limited to the networks of the callers that share the list
+   */
+  public FederatedStationCache(ReadContext context, Scope scope, LongSupplier nanoTime) {
+    this.context = context;
     this.reach = new Reach(scope, Reach.NO_DEADLINE, action -> {}, false, null);
     this.nanoTime = nanoTime;
   }
@@ -63,12 +68,13 @@ final class FederatedStationCache {
    * Returns a list that includes every write acknowledged in any cluster before the call, or names
    * the peers that failed. Returns the same object until something changes.
    */
-  Future<Listed<StationInfo>> current() {
+  public Future<Listed<StationInfo>> current() {
     long startedBefore = listings();
-    return node.peerVersions(true)
+    return context
+        .peerVersions(true)
         .compose(
             versions ->
-                node.version().compose(own -> snapshot(startedBefore, versions, own.epoch())))
+                context.version().compose(own -> snapshot(startedBefore, versions, own.epoch())))
         .map(Snapshot::stations);
   }
 
@@ -100,12 +106,12 @@ final class FederatedStationCache {
   }
 
   private Future<Listed<StationInfo>> list() {
-    return node.reaching(reach)
-        .listStations(Selection.ALL)
+    ReadContext all = context.aside(Notices.acceptingFailures()).reaching(reach);
+    return all.listStations(Selection.ALL)
         .recover(
             e ->
                 ApiException.isCorrupt(e)
-                    ? node.skippingDamage().reaching(reach).listStations(Selection.ALL)
+                    ? all.skippingDamage().listStations(Selection.ALL)
                     : Future.failedFuture(e));
   }
 }

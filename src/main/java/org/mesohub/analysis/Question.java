@@ -1,0 +1,110 @@
+package org.mesohub.analysis;
+
+import java.util.List;
+import org.mesohub.Internal;
+import org.mesohub.overview.OverviewRequest;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
+import org.mesohub.query.derived.Derived;
+import org.mesohub.report.ReportRequest;
+import org.mesohub.statistics.StatisticsOptions;
+
+/**
+ * What a client asks, whatever the protocol. The protocols translate to it, and an {@link Answerer}
+ * answers it.
+ */
+@Internal(shared = true)
+public sealed interface Question {
+  /** Its stations and networks, as the client named them. */
+  Selection selection();
+
+  /** 0 for the latest commit. */
+  default long asOfCommit() {
+    return 0;
+  }
+
+  /** A question that is a query. */
+  @Internal(shared = true)
+  sealed interface OfRows extends Question {
+    Query query();
+
+    @Override
+    default Selection selection() {
+      return query().selection();
+    }
+
+    @Override
+    default long asOfCommit() {
+      return query().asOfCommit();
+    }
+  }
+
+  /**
+   * Rows, whose variables may have everyday names.
+   *
+   * @param derive whether to compute the variables that were not observed
+   */
+  @Internal(shared = true)
+  record Rows(Query query, boolean derive) implements OfRows {}
+
+  /** The latest of each station's {@link Rows}, within the {@code Horizon} of a time. */
+  @Internal(shared = true)
+  record Latest(Query query, boolean derive, long nowMicros) implements OfRows {}
+
+  /** The number of {@link Rows}. */
+  @Internal(shared = true)
+  record Count(Query query, boolean derive) implements OfRows {}
+
+  /** The rows of a table whose columns are known, as for ERDDAP and the pages. */
+  @Internal(shared = true)
+  record Table(Query query, boolean latest, List<Derived> derived) implements OfRows {}
+
+  /** Statistics or indices, which include extremes and totals of rain. */
+  @Internal(shared = true)
+  record Statistics(StatisticsOptions options, long nowMicros) implements Question {
+    @Override
+    public Selection selection() {
+      return options.selection;
+    }
+
+    @Override
+    public long asOfCommit() {
+      return options.asOfCommit;
+    }
+  }
+
+  @Internal(shared = true)
+  record Report(ReportRequest request) implements Question {
+    @Override
+    public Selection selection() {
+      return request.selection();
+    }
+  }
+
+  /**
+   * @param options the selection, dates, zone and units
+   */
+  @Internal(shared = true)
+  record Workbook(StatisticsOptions options, long nowMicros) implements Question {
+    @Override
+    public Selection selection() {
+      return options.selection;
+    }
+  }
+
+  @Internal(shared = true)
+  record Check(CheckQuery request) implements OfRows {
+    @Override
+    public Query query() {
+      return request.rows();
+    }
+  }
+
+  @Internal(shared = true)
+  record Overview(OverviewRequest request) implements Question {
+    @Override
+    public Selection selection() {
+      return request.selection();
+    }
+  }
+}

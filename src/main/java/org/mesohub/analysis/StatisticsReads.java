@@ -1,0 +1,244 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.api.StationEdits;
+import org.mesohub.notice.ReadCode;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
+import org.mesohub.read.ReadContext;
+import org.mesohub.station.RecordHistory;
+import org.mesohub.statistics.Assumptions;
+import org.mesohub.statistics.StationFacts;
+import org.mesohub.statistics.StationZones;
+import org.mesohub.statistics.StatisticsOptions;
+import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.statistics.precipitation.OutageSearch;
+import org.mesohub.statistics.precipitation.Reports;
+
+/**
+ * A request with the stations that it needs. Statistics aggregate the rows of one ordinary read, so
+ * they see one snapshot, and each row once however many clusters store it.
+ *
+ * @param described the stations that were looked up on the way
+ */
+record StatisticsReads(
+    ReadContext context,
+    StatisticsRequest request,
+    List<StationFacts> stations,
+    List<Assumptions.Station> described) {
+  /**
+   * Resolves the names of the variables, which changes {@code options}. The result is independent
+   * of the clock, and so stays cached, unless a period in progress has rows.
+   */
+  static Future<StatisticsReads> of(
+      ReadContext context, StatisticsOptions options, long nowMicros) {
+    return StoredNames.resolveSubjects(context, options)
+        .compose(
+            resolved ->
+                hasRows(context, new StatisticsRequest(resolved, nowMicros).rowsInProgress()))
+        .compose(untilNow -> of(context, new StatisticsRequest(options, nowMicros, untilNow)));
+  }
+
+  /** Also true if that is unknown, or would take a request to peers. */
+  private static Future<Boolean> hasRows(ReadContext context, @Nullable Query rows) {
+    if (rows == null) {
+      return Future.succeededFuture(false);
+    }
+    return context
+        .hasPeers()
+        .compose(
+            hasPeers ->
+                !hasPeers
+                    ? context
+                        .query(rows)
+                        .compose(
+                            result -> result.next(batch -> true).andThen(done -> result.close()))
+                        .map(first -> first != null)
+                    : Future.succeededFuture(true))
+        // The read of the statistics reports a failure, if it affects their rows.
+        .otherwise(true);
+  }
+
+  /** Fails if the result would be too large. */
+  static Future<StatisticsReads> of(ReadContext context, StatisticsRequest request) {
+    return of(context, request, request.selection());
+  }
+
+  /** A plan for the stations of {@code rows}. */
+  static Future<StatisticsReads> of(
+      ReadContext context, StatisticsRequest request, Selection rows) {
+    if (!request.needsStations()) {
+      return withSchedules(context, request, rows);
+    }
+    return SelectedStations.of(context, rows, request.query().asOfCommit())
+        .map(
+            listed -> {
+              List<StationFacts> facts = facts(request, listed).toList();
+              request.checkSize(facts);
+              return new StatisticsReads(context, request, facts, described(listed));
+            });
+  }
+
+  /**
+   * A plan with the stations whose records say when they report, or when their rain counters reset.
+   * Listing is costly, so it is done only if a peer may have rows in the range, or if a local
+   * record says either.
+   */
+  private static Future<StatisticsReads> withSchedules(
+      ReadContext context, StatisticsRequest request, Selection rows) {
+    long commit = request.query().asOfCommit();
+    TimeRange range = request.query().selection().range();
+    boolean readsCounters = request.query().variables().contains(PlainNames.SINCE_LOCAL_MIDNIGHT);
+    Predicate<StationFacts> isScheduled =
+        one -> !one.intervals().isEmpty() || (readsCounters && hasCounterZone(one));
+    Function<ReadContext, Future<StatisticsReads>> list =
+        view ->
+            SelectedStations.of(view, rows, commit, range)
+                // The read of the rows reports damage within the range.
+                .recover(e -> SelectedStations.of(view.skippingDamage(), rows, commit, range))
+                .map(
+                    all ->
+                        new StatisticsReads(
+                            context,
+                            request,
+                            facts(request, all).filter(isScheduled).toList(),
+                            described(all)));
+    Function<Map<StationKey, RecordHistory>, Future<StatisticsReads>> own =
+        histories ->
+            histories.values().stream().anyMatch(one -> hasSchedule(one, readsCounters))
+                ? list.apply(context.local())
+                : Future.succeededFuture(
+                    new StatisticsReads(context, request, List.of(), described(histories)));
+    return (commit == 0 ? context.asksPeers(rows.withRange(range)) : Future.succeededFuture(false))
+        .compose(
+            asks ->
+                asks
+                    ? list.apply(context.tentative(ReadCode.NO_INTERVALS))
+                    : histories(context, rows, commit).compose(own));
+  }
+
+  /** None for a node without station records. */
+  private static Future<Map<StationKey, RecordHistory>> histories(
+      ReadContext context, Selection rows, long commit) {
+    return context
+        .histories(new StationEdits.Filter(rows, Set.of(), false, commit, network -> true))
+        .<Map<StationKey, RecordHistory>>map(all -> all)
+        .recover(
+            e ->
+                StoredNames.isInvalid(e)
+                    ? Future.succeededFuture(Map.of())
+                    : Future.failedFuture(e));
+  }
+
+  private static List<Assumptions.Station> described(Map<StationKey, RecordHistory> histories) {
+    return histories.entrySet().stream()
+        .map(one -> new Assumptions.Station(one.getKey(), one.getValue(), List.of()))
+        .toList();
+  }
+
+  private static List<Assumptions.Station> described(List<SelectedStations.Entry> listed) {
+    return listed.stream()
+        .map(SelectedStations.Entry::info)
+        .map(StatisticsReads::described)
+        .toList();
+  }
+
+  static Assumptions.Station described(NodeApi.StationInfo station) {
+    return new Assumptions.Station(station.key(), station.history(), station.variables());
+  }
+
+  private static Stream<StationFacts> facts(
+      StatisticsRequest request, List<SelectedStations.Entry> listed) {
+    return listed.stream().filter(one -> one.info().rows() > 0).map(one -> facts(request, one));
+  }
+
+  private static boolean hasSchedule(RecordHistory history, boolean zones) {
+    return history.periods().stream()
+        .anyMatch(one -> one.intervalMicros() > 0 || (zones && !one.timeZone().isEmpty()));
+  }
+
+  private static boolean hasCounterZone(StationFacts station) {
+    return !station.zone().isEmpty()
+        && station.variables().contains(PlainNames.SINCE_LOCAL_MIDNIGHT);
+  }
+
+  private static StationFacts facts(StatisticsRequest request, SelectedStations.Entry entry) {
+    NodeApi.StationInfo station = entry.info();
+    var rows = new TimeRange(station.firstMicros(), station.lastMicros() + 1);
+    return StationZones.facts(
+        request,
+        station.key(),
+        entry.timeline(),
+        rows,
+        station.variables(),
+        station.history().intervals());
+  }
+
+  /** The read of the rows to aggregate. Its name is that of the statistics. */
+  Future<PreparedRead> prepare() {
+    return resolve(request.selection()).compose(this::prepare);
+  }
+
+  /** The query of the rows to aggregate, for the stations and networks of {@code keys}. */
+  Future<Query> resolve(Selection keys) {
+    Query all = request.query();
+    // The query also names a possible own column, such as precip, which may not exist.
+    return StoredNames.resolveVariables(
+            context, all.of(narrowed(all.selection(), keys), 0).hinting(all.hint()))
+        .compose(query -> StoredNames.resolveConditions(context, query, request.derived()));
+  }
+
+  /** A selection with the stations and networks of another. */
+  static Selection narrowed(Selection all, Selection keys) {
+    return new Selection(all.range(), keys.stations(), keys.networks(), all.bbox(), all.where());
+  }
+
+  /**
+   * @param query from {@link #resolve}
+   */
+  Future<PreparedRead> prepare(Query query) {
+    return margin(query).compose(this::prepare);
+  }
+
+  Future<OutageSearch> margin(Query query) {
+    TimeRange sufficient = request.query(false).selection().range();
+    boolean listsNoCounter =
+        request.needsStations()
+            && context.notices().isComplete()
+            && stations.stream().noneMatch(one -> Reports.hasCounter(one.variables()));
+    return listsNoCounter && query.asOfCommit() == 0
+        ? Future.succeededFuture(new OutageSearch(query.within(sufficient)))
+        : CounterMargin.fit(context, query, sufficient);
+  }
+
+  Future<PreparedRead> prepare(OutageSearch margin) {
+    String variant =
+        DependentRead.hash(
+            Stream.concat(
+                Stream.of(request.cacheKey()),
+                stations.stream()
+                    .map(
+                        one ->
+                            List.of(
+                                one.key(),
+                                one.zone(),
+                                one.longitude(),
+                                one.zoneChanged(),
+                                one.intervals(),
+                                one.variables()))));
+    return DerivedReads.prepareResolved(context, margin.query(), false, request.derived())
+        .map(rows -> new DependentRead(rows, variant, null));
+  }
+}

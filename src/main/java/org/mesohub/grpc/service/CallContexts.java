@@ -1,0 +1,70 @@
+package org.mesohub.grpc.service;
+
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.access.NetworkDescriptions;
+import org.mesohub.analysis.Answerer;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.FederationApi;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.Reach;
+import org.mesohub.grpc.call.Call;
+import org.mesohub.grpc.call.ProxyHeaders;
+import org.mesohub.grpc.call.ReadCalls;
+import org.mesohub.http.WebGuard;
+import org.mesohub.proto.v1.Scope;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
+
+/**
+ * Opens the {@link ReadContext} of a call, which ends with it. A failed peer marks a response, and
+ * never fails it.
+ */
+public record CallContexts(
+    NodeApi node,
+    @Nullable FederationApi federation,
+    WebGuard guard,
+    NetworkDescriptions networks) {
+  /**
+   * @param maxStalenessMillis 0 for linearizable reads
+   */
+  ReadContext open(Call call, long maxStalenessMillis, Scope scope) {
+    Reach reach = ReadCalls.reach(call, scope);
+    ReadContext context =
+        ReadContext.of(
+                node,
+                federation,
+                call.reader(),
+                staleness(maxStalenessMillis),
+                Notices.acceptingFailures())
+            .reaching(reach);
+    call.cleanup(context.hold());
+    return context;
+  }
+
+  /** As {@link #open}, for the calls whose clients may query the peers themselves. */
+  ReadContext redirectable(Call call, long maxStalenessMillis, Scope scope) {
+    ReadContext context = open(call, maxStalenessMillis, scope);
+    return ProxyHeaders.PEERS.equals(call.request().headers().get(ProxyHeaders.REDIRECT))
+        ? context.redirecting()
+        : context;
+  }
+
+  /** For a stream without an end: it reads this cluster, and holds no snapshot. */
+  ReadContext endless(Call call) {
+    return ReadContext.of(
+        node, federation, call.caller(), Duration.ZERO, Notices.acceptingFailures());
+  }
+
+  Answerer answerer(ReadContext context) {
+    return new Answerer(context, () -> guard.workspace(context.caller().name()), networks);
+  }
+
+  static Duration staleness(long millis) {
+    if (millis < 0) {
+      throw ApiException.invalid(
+          "max_staleness_ms: must not be negative; use 0 for a linearizable read");
+    }
+    return Duration.ofMillis(millis);
+  }
+}

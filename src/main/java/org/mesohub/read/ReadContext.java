@@ -1,0 +1,472 @@
+package org.mesohub.read;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.access.NetworkView;
+import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
+import org.mesohub.api.DayFingerprints;
+import org.mesohub.api.FederationApi;
+import org.mesohub.api.ForwardingRead;
+import org.mesohub.api.Listed;
+import org.mesohub.api.NewRounds;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.NodeApi.Counted;
+import org.mesohub.api.NodeApi.ReadableStations;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.Overviews;
+import org.mesohub.api.PeerAdjustments;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.api.PreparedRead.AnswerName;
+import org.mesohub.api.Reach;
+import org.mesohub.api.SplitRead;
+import org.mesohub.api.StationEdits;
+import org.mesohub.catalog.DayEntry;
+import org.mesohub.concurrent.Futures;
+import org.mesohub.notice.Code;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.overview.Health;
+import org.mesohub.overview.Overview;
+import org.mesohub.overview.OverviewRequest;
+import org.mesohub.query.Quality;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
+import org.mesohub.routing.Scope;
+import org.mesohub.station.Edit;
+import org.mesohub.station.RecordHistory;
+import org.mesohub.store.RejectStore.Rejected;
+
+/**
+ * The only way to the data for the reads of a request. It has the caller, the federation scope and
+ * the deadline; it makes all reads on one snapshot, and records every peer's outcome in one list of
+ * {@link Notices}. A failed peer therefore marks or refuses the result, unless the code asks for
+ * {@link #bestEffort}, {@link #tentative} or {@link #aside}.
+ *
+ * <p>Methods that return a context return a view of the same snapshot. Thread-safe; futures are as
+ * those of {@link NodeApi}.
+ */
+@Internal(shared = true)
+public final class ReadContext {
+  private final Snapshot snapshot;
+  private final Caller caller;
+  private final @Nullable FederationApi federation;
+
+  /** Null to keep the reach that the node came with. */
+  private final @Nullable Reach reach;
+
+  private final UnaryOperator<NodeApi> variant;
+  private final Notices notices;
+  private final Consumer<List<PeerOutcome>> recorder;
+
+  private ReadContext(
+      Snapshot snapshot,
+      Caller caller,
+      @Nullable FederationApi federation,
+      @Nullable Reach reach,
+      UnaryOperator<NodeApi> variant,
+      Notices notices,
+      Consumer<List<PeerOutcome>> recorder) {
+    this.snapshot = snapshot;
+    this.caller = caller;
+    this.federation = federation;
+    this.reach = reach;
+    this.variant = variant;
+    this.notices = notices;
+    this.recorder = recorder;
+  }
+
+  /**
+   * The context of a client's request. It reads this cluster until it is given a {@link #reaching
+   * reach}.
+   *
+   * @param staleness zero for linearizable reads
+   */
+  public static ReadContext of(
+      NodeApi node,
+      @Nullable FederationApi federation,
+      Caller caller,
+      Duration staleness,
+      Notices notices) {
+    NodeApi view = (staleness.isZero() ? node : node.allowing(staleness)).calledBy(caller);
+    return new ReadContext(
+        new Snapshot(view),
+        caller,
+        federation,
+        Reach.LOCAL,
+        same -> same,
+        notices,
+        notices::record);
+  }
+
+  /** The context of the node's own work, on a view that already has its caller and its reach. */
+  public static ReadContext of(NodeApi view, Notices notices) {
+    return new ReadContext(
+        new Snapshot(view), Caller.ANYBODY, null, null, same -> same, notices, notices::record);
+  }
+
+  private ReadContext with(@Nullable Reach other, UnaryOperator<NodeApi> next) {
+    return new ReadContext(
+        snapshot,
+        caller,
+        federation,
+        other,
+        node -> next.apply(variant.apply(node)),
+        notices,
+        recorder);
+  }
+
+  private ReadContext recording(Notices other, Consumer<List<PeerOutcome>> into) {
+    return new ReadContext(snapshot, caller, federation, reach, variant, other, into);
+  }
+
+  public ReadContext reaching(Reach other) {
+    return with(other, same -> same);
+  }
+
+  /** Keeps the deadline and the accepted age of copies. */
+  public ReadContext within(Scope scope) {
+    Reach own = reach == null ? Reach.LOCAL : reach;
+    return reaching(
+        new Reach(scope, own.deadlineNanos(), own.whenGone(), own.anonymous(), own.maxCopyAge()));
+  }
+
+  public ReadContext local() {
+    return within(Scope.LOCAL);
+  }
+
+  /** See {@link NodeApi#redirecting}. */
+  public ReadContext redirecting() {
+    return with(reach, NodeApi::redirecting);
+  }
+
+  /** See {@link NodeApi#skippingDamage}. */
+  public ReadContext skippingDamage() {
+    return with(reach, NodeApi::skippingDamage);
+  }
+
+  /**
+   * For reads that the result can do without: a failed peer gives a warning.
+   *
+   * @param consequence takes the name of the cluster
+   */
+  public ReadContext bestEffort(Code consequence) {
+    return ignoringFailures(cluster -> notices.add(consequence.of(cluster)));
+  }
+
+  /**
+   * As {@link #bestEffort}, for reads that plan a result: the warning applies only if that peer
+   * contributes to it.
+   */
+  public ReadContext tentative(Code consequence) {
+    return ignoringFailures(cluster -> notices.doubt(cluster, consequence.of(cluster)));
+  }
+
+  private ReadContext ignoringFailures(Consumer<String> failed) {
+    return recording(
+        notices,
+        outcomes ->
+            outcomes.stream()
+                .filter(peer -> peer.isReported() && peer.isIncomplete())
+                .map(PeerOutcome::cluster)
+                .forEach(failed));
+  }
+
+  /**
+   * For work whose notices are not those of the request. A failed peer fails its read as
+   * UNAVAILABLE.
+   *
+   * @param refusal makes that error from the name of the cluster
+   */
+  public ReadContext aside(Function<String, Notice> refusal) {
+    return aside(
+        new Notices(
+            failures -> {
+              throw new ApiException(
+                  ApiException.Reason.UNAVAILABLE, refusal.apply(failures.get(0).cluster()));
+            }));
+  }
+
+  /** The same with a general error. */
+  public ReadContext aside() {
+    return aside(cluster -> ReadCode.ROWS_MISSING.of("cluster " + cluster));
+  }
+
+  /** The same for work that judges the outcomes by itself. */
+  public ReadContext aside(Notices other) {
+    return recording(other, other::record);
+  }
+
+  /**
+   * Keeps the snapshot until the returned action runs. Without a holder, each read sees the latest
+   * state.
+   */
+  public Runnable hold() {
+    return snapshot.hold();
+  }
+
+  /**
+   * Gives a read to the result cache, where it may outlive the request. It holds the snapshot until
+   * it is closed, and its name covers the notices so far.
+   */
+  public PreparedRead shared(PreparedRead read) {
+    Runnable release = hold();
+    AnswerName name = notices.name(read.name());
+    return new ForwardingRead(read) {
+
+      @Override
+      public @Nullable AnswerName name() {
+        return name;
+      }
+
+      @Override
+      public void close() {
+        read.close();
+        release.run();
+      }
+    };
+  }
+
+  public Caller caller() {
+    return caller;
+  }
+
+  public Scope scope() {
+    return reach == null ? Scope.AUTO : reach.scope();
+  }
+
+  /** The networks that the caller may see now. */
+  public NetworkView view() {
+    return NetworkView.of(caller.scope(), federation);
+  }
+
+  public Notices notices() {
+    return notices;
+  }
+
+  /** Records outcomes that did not come through this context, such as those of a cached list. */
+  public void record(List<PeerOutcome> outcomes) {
+    recorder.accept(outcomes);
+  }
+
+  /** What other clusters are known to hold of the networks that the caller may see. */
+  PeerStations peerStations() {
+    return new PeerStations(federation, view());
+  }
+
+  /**
+   * Checks the names of a selection, and decides what its bare ids mean.
+   *
+   * @param asOfCommit 0 for the latest
+   */
+  public Future<Selected> select(Selection asked, long asOfCommit) {
+    return Futures.attempt(() -> new SelectionResolver(this, asked, asOfCommit).resolve());
+  }
+
+  /** The selection that {@link #select} would read with. Records nothing. */
+  public Future<Selection> meaning(Selection asked) {
+    return peerStations().hasPartners()
+        ? aside(Notices.acceptingFailures()).select(asked, 0).map(Selected::selection)
+        : Future.succeededFuture(asked);
+  }
+
+  private NodeApi viewOf(NodeApi node) {
+    return variant.apply(reach == null ? node : node.reaching(reach));
+  }
+
+  private <T> Future<T> read(Function<NodeApi, Future<T>> call) {
+    return snapshot.read(node -> call.apply(viewOf(node)));
+  }
+
+  // Reads that may reach peers.
+
+  public Future<AnswerStream> query(Query query) {
+    return read(node -> node.query(query)).map(result -> RecordedResult.of(result, this));
+  }
+
+  public Future<AnswerStream> latest(Query query) {
+    return read(node -> node.latest(query)).map(result -> RecordedResult.of(result, this));
+  }
+
+  public Future<PreparedRead> prepare(Query query, boolean latest) {
+    return read(node -> node.prepare(query, latest))
+        .map(
+            prepared ->
+                new ForwardingRead(prepared) {
+                  @Override
+                  public Future<AnswerStream> begin() {
+                    return prepared
+                        .begin()
+                        .map(result -> RecordedResult.of(result, ReadContext.this));
+                  }
+                });
+  }
+
+  public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
+    return read(node -> node.count(selection, asOfCommit, quality))
+        .map(counted -> new Counted(counted.rows(), counted.commit(), recorded(counted.peers())));
+  }
+
+  /** The selected stations of all clusters in scope. */
+  public Future<List<StationInfo>> stations(Selection selection) {
+    return listStations(selection).map(Listed::items);
+  }
+
+  /** As {@link #stations}, for a list that is itself the result. */
+  public Future<Listed<StationInfo>> listStations(Selection selection) {
+    return read(node -> node.listStations(selection)).map(this::recorded);
+  }
+
+  /** See {@link NodeApi#listDays}. */
+  public Future<Listed<Map.Entry<Day, DayEntry>>> listDays(TimeRange range) {
+    return read(node -> node.listDays(range)).map(this::recorded);
+  }
+
+  /** See {@link NodeApi#countDays}. */
+  public Future<List<Map.Entry<Day, DayEntry>>> countDays(TimeRange range) {
+    return read(node -> node.countDays(range)).map(this::recorded).map(Listed::items);
+  }
+
+  private <T> Listed<T> recorded(Listed<T> listed) {
+    return new Listed<>(listed.items(), recorded(listed.peers()));
+  }
+
+  /** Records the outcomes of a result, and returns them with those of the other reads. */
+  private List<PeerOutcome> recorded(List<PeerOutcome> outcomes) {
+    record(outcomes);
+    return notices.with(outcomes);
+  }
+
+  /** See {@link NodeApi#split}. The caller records the outcomes of its parts. */
+  public Future<Optional<SplitRead>> split(Query query) {
+    return read(node -> node.split(query));
+  }
+
+  /** See {@link PeerAdjustments#of}, which fails for a missing peer. */
+  public Future<List<Edit>> peerAdjustments(Selection rows) {
+    return read(node -> PeerAdjustments.of(node, rows));
+  }
+
+  // Reads of this cluster alone.
+
+  public Future<List<StationInfo>> ownStations(Selection selection) {
+    return read(node -> node.stations(selection));
+  }
+
+  public Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
+    return read(node -> node.stationsAsOf(selection, commit));
+  }
+
+  public Future<ReadableStations> readableStations(Selection selection) {
+    return read(node -> node.readableStations(selection));
+  }
+
+  Future<List<StationInfo>> knownStations(Selection selection) {
+    return read(node -> node.knownStations(selection));
+  }
+
+  public Future<List<Map.Entry<Day, DayEntry>>> days(TimeRange range) {
+    return read(node -> node.days(range));
+  }
+
+  public Future<DayFingerprints> fingerprints(TimeRange range) {
+    return read(node -> node.fingerprints(range));
+  }
+
+  public Future<Set<String>> networks() {
+    return read(NodeApi::networks);
+  }
+
+  public Future<Set<String>> networksListedAs(Set<String> names) {
+    return read(node -> node.networksListedAs(names));
+  }
+
+  public Future<NodeApi.Version> version() {
+    return read(NodeApi::version);
+  }
+
+  public Future<List<StationEdits.Entry>> edits(StationEdits.Filter filter) {
+    return read(node -> node.edits().list(filter));
+  }
+
+  public Future<SortedMap<StationKey, RecordHistory>> histories(StationEdits.Filter filter) {
+    return read(node -> node.edits().histories(filter));
+  }
+
+  /** A text that changes with the rules of a range that the caller may see. */
+  public Future<String> rulesDigest(TimeRange range) {
+    return read(node -> node.edits().digest(range, 0, false, view()::shows));
+  }
+
+  // Names and routes, which pin nothing.
+
+  /** See {@link NodeApi#canonical}. */
+  public Selection canonical(Selection selection) {
+    return snapshot.current().canonical(selection);
+  }
+
+  /** See {@link NodeApi#checkAccess}. */
+  public void checkAccess(Selection selection) {
+    snapshot.current().checkAccess(selection);
+  }
+
+  /** Whether this cluster has any peer, whatever the scope. */
+  public Future<Boolean> hasPeers() {
+    return peerVersions(false).map(versions -> !versions.isEmpty());
+  }
+
+  public Future<String> peerVersions(boolean confirm) {
+    return viewOf(snapshot.current()).peerVersions(confirm);
+  }
+
+  public Future<String> confirmPeers(Selection selection) {
+    return viewOf(snapshot.current()).confirmPeers(selection);
+  }
+
+  public Future<Boolean> asksPeers(Selection selection) {
+    return viewOf(snapshot.live()).asksPeers(selection);
+  }
+
+  public Future<Set<String>> unaffectedPeers(Selection selection) {
+    return viewOf(snapshot.live()).unaffectedPeers(selection);
+  }
+
+  // The present state, which has no snapshot.
+
+  public Future<Overview> overview(OverviewRequest request) {
+    return Overviews.of(snapshot.live(), request);
+  }
+
+  public Future<List<Health>> health() {
+    return snapshot.live().overviews().health(network -> true);
+  }
+
+  public Future<NodeApi.NodeStatus> status() {
+    return snapshot.live().status();
+  }
+
+  public Future<List<Rejected>> rejects(int limit) {
+    return snapshot.live().rejects(null, limit);
+  }
+
+  /** A feed of this cluster's new rows. */
+  public NewRounds follow(Vertx vertx, Query query, long since) {
+    return new NewRounds(vertx, snapshot.live(), query, since, caller);
+  }
+}

@@ -1,0 +1,61 @@
+package org.mesohub.read;
+
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
+
+/**
+ * A selection whose names were checked.
+ *
+ * @param ownIds the bare ids that mean own stations although a partner may have a namesake, each
+ *     with the networks to which it is confined
+ * @param stations those of this cluster that it names, as they were last listed
+ */
+@Internal(shared = true)
+public record Selected(
+    Selection asked, Map<String, Set<String>> ownIds, List<StationInfo> stations) {
+  /** The selection to read with. */
+  public Selection selection() {
+    return confine(asked);
+  }
+
+  /** Confines the own ids in a selection that is derived from the one that was asked for. */
+  public Selection confine(Selection derived) {
+    return ownIds.isEmpty()
+        ? derived
+        : derived.withStations(
+            derived.stations().stream().flatMap(this::confine).distinct().toList());
+  }
+
+  public Query confine(Query derived) {
+    return ownIds.isEmpty() ? derived : derived.selecting(confine(derived.selection()));
+  }
+
+  private Stream<StationSelector> confine(StationSelector station) {
+    Set<String> networks = station.network().isEmpty() ? ownIds.get(station.station()) : null;
+    return networks == null
+        ? Stream.of(station)
+        : networks.stream().map(network -> new StationSelector(network, station.station()));
+  }
+
+  /**
+   * Whether a station that matches the names is only a partner's namesake of an own one.
+   *
+   * @param keys its current and former keys
+   */
+  public boolean isNamesake(List<StationKey> keys) {
+    return keys.stream()
+            .anyMatch(
+                key ->
+                    ownIds.containsKey(key.station()) && QualifiedName.isQualified(key.network()))
+        && keys.stream().noneMatch(selection()::covers);
+  }
+}

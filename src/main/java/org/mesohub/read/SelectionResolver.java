@@ -1,0 +1,402 @@
+package org.mesohub.read;
+
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Listed;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.catalog.DayEntry;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.Selection;
+import org.mesohub.routing.Scope;
+
+/**
+ * Resolves the names of one selection, among what its caller may read:
+ *
+ * <ul>
+ *   <li>A name that selects nothing gets a warning.
+ *   <li>A partner's network that is not shared makes the result incomplete.
+ *   <li>The bare id of an own station with rows means that station, and no partner's namesake.
+ * </ul>
+ *
+ * A name is looked up in ever costlier places until it is found: the last list of stations, the
+ * snapshot, what peers have announced, and the peers themselves.
+ */
+final class SelectionResolver {
+  /**
+   * The names that get a notice of their own, whose suggestions take a comparison with all
+   * stations.
+   */
+  private static final int EXPLAINED_MAX = 5;
+
+  private final ReadContext context;
+  private final Selection asked;
+  private final long asOfCommit;
+  private final PeerStations peers;
+
+  /** The stored name of each network that is named. */
+  private final Map<String, String> storedNames = new HashMap<>();
+
+  /** The stations that were found, by each of their ids. */
+  private final Map<String, Set<StationKey>> byId = new HashMap<>();
+
+  private final Map<StationKey, StationInfo> own = new TreeMap<>();
+  private final Set<String> networks = new HashSet<>();
+
+  /** The outcomes of the peers that were asked for names. */
+  private final Notices lookups = Notices.acceptingFailures();
+
+  /** False once a list was not available, so that a name may exist although it was not found. */
+  private boolean isSearched = true;
+
+  SelectionResolver(ReadContext context, Selection asked, long asOfCommit) {
+    this.context = asOfCommit == 0 ? context : context.local();
+    this.asked = asked;
+    this.asOfCommit = asOfCommit;
+    this.peers = context.peerStations();
+  }
+
+  Future<Selected> resolve() {
+    if (asked.stations().isEmpty() && asked.networks().isEmpty()) {
+      return Future.succeededFuture(new Selected(asked, Map.of(), List.of()));
+    }
+    context.checkAccess(asked);
+    return findOwnStations()
+        .compose(done -> findOwnNetworks())
+        .compose(done -> context.scope() == Scope.LOCAL ? Future.succeededFuture() : findAtPeers())
+        .compose(done -> reportAbsent())
+        .map(done -> new Selected(asked, ownIds(), selectedOwn()));
+  }
+
+  private String stored(String network) {
+    return network.isEmpty()
+        ? network
+        : storedNames.computeIfAbsent(
+            network,
+            name -> context.canonical(ofNetworks(List.of(name))).networks().iterator().next());
+  }
+
+  private static Selection ofNetworks(List<String> names) {
+    return Selection.ALL.withNetworks(Set.copyOf(names));
+  }
+
+  private boolean mayHaveNamesakes() {
+    return asked.networks().isEmpty()
+        && asked.stations().stream().anyMatch(one -> one.network().isEmpty())
+        && peers.hasPartners();
+  }
+
+  private Future<?> findOwnStations() {
+    if (asked.stations().isEmpty()) {
+      return Future.succeededFuture();
+    }
+    // The last list may lack a network that has the same id, which the selection must then name.
+    Future<?> known =
+        asOfCommit != 0 || mayHaveNamesakes()
+            ? Future.succeededFuture()
+            : context.knownStations(Selection.ALL.withStations(asked.stations())).map(this::addOwn);
+    return known.compose(
+        done ->
+            absentStations().isEmpty()
+                ? Future.succeededFuture()
+                : listOwn(Selection.ALL.withStations(absentStations())));
+  }
+
+  private Future<?> findOwnNetworks() {
+    if (absentNetworks().isEmpty()) {
+      return Future.succeededFuture();
+    }
+    return context
+        .knownStations(ofNetworks(absentNetworks()))
+        .map(this::addNetworks)
+        .compose(
+            done ->
+                absentNetworks().isEmpty()
+                    ? Future.succeededFuture()
+                    : context.days(TimeRange.ALL).map(this::addDays))
+        .compose(
+            done ->
+                absentNetworks().isEmpty()
+                    ? Future.succeededFuture()
+                    : listOwn(ofNetworks(absentNetworks())));
+  }
+
+  private Future<?> listOwn(Selection names) {
+    return (asOfCommit == 0 ? context.ownStations(names) : context.stationsAsOf(names, asOfCommit))
+        .recover(
+            failure -> {
+              // The read of the rows reports a failure that concerns them.
+              isSearched = false;
+              return ApiException.isCorrupt(failure)
+                  ? context.skippingDamage().ownStations(names)
+                  : Future.succeededFuture(List.of());
+            })
+        .map(this::addOwn);
+  }
+
+  private List<StationInfo> addOwn(List<StationInfo> stations) {
+    stations.forEach(station -> own.put(station.key(), station));
+    return add(stations);
+  }
+
+  private List<StationInfo> add(List<StationInfo> stations) {
+    stations.forEach(station -> station.keys().forEach(id -> add(id.station(), station.key())));
+    return addNetworks(stations);
+  }
+
+  private void add(String id, StationKey station) {
+    byId.computeIfAbsent(id, absent -> new TreeSet<>()).add(station);
+  }
+
+  /** This cluster's records of a partner's stations do not show that their network is shared. */
+  private List<StationInfo> addNetworks(List<StationInfo> stations) {
+    stations.stream()
+        .filter(
+            station -> station.rows() > 0 || !QualifiedName.isQualified(station.key().network()))
+        .forEach(station -> networks.add(station.key().network()));
+    return stations;
+  }
+
+  private Set<String> addDays(List<Map.Entry<Day, DayEntry>> days) {
+    days.forEach(day -> networks.addAll(day.getValue().present()));
+    return networks;
+  }
+
+  private Future<?> findAtPeers() {
+    networks.addAll(peers.networks());
+    for (StationSelector station : asked.stations()) {
+      ids(station).flatMap(peers::withId).forEach(key -> add(key.station(), key));
+    }
+    if (absentStations().isEmpty() && absentNetworks().isEmpty()) {
+      return Future.succeededFuture();
+    }
+    ReadContext lookup = context.aside(lookups).skippingDamage();
+    return listAtPeers(lookup, Selection.ALL.withStations(absentStations()))
+        .compose(done -> listAtPeers(lookup, ofNetworks(absentNetworks())));
+  }
+
+  private Future<?> listAtPeers(ReadContext lookup, Selection names) {
+    if (names.equals(Selection.ALL)) {
+      return Future.succeededFuture();
+    }
+    return lookup
+        .hasPeers()
+        .compose(
+            any ->
+                any
+                    ? lookup.listStations(names)
+                    : Future.succeededFuture(Listed.<StationInfo>own(List.of())))
+        .map(
+            listed -> {
+              // A client that queries the peers itself gets no list of theirs.
+              isSearched &=
+                  listed.peers().stream()
+                      .noneMatch(peer -> peer.state() == PeerOutcome.State.NOT_ASKED);
+              return add(listed.items());
+            })
+        .otherwise(
+            failure -> {
+              isSearched = false;
+              return List.of();
+            });
+  }
+
+  private static Stream<String> ids(StationSelector station) {
+    return StationKey.unicodeForms(station.station()).stream();
+  }
+
+  /** The stations that a name selects, whatever the networks of the selection. */
+  private Stream<StationKey> named(StationSelector station) {
+    String network = stored(station.network());
+    return ids(station)
+        .flatMap(id -> byId.getOrDefault(id, Set.of()).stream())
+        .filter(key -> network.isEmpty() || network.equals(key.network()));
+  }
+
+  private boolean isSelected(StationKey key) {
+    return asked.networks().isEmpty()
+        || asked.networks().stream().map(this::stored).anyMatch(key.network()::equals);
+  }
+
+  private List<StationSelector> absentStations() {
+    return asked.stations().stream()
+        .distinct()
+        .filter(station -> named(station).noneMatch(this::isSelected))
+        .toList();
+  }
+
+  /**
+   * Includes the networks of stations if they are partners', since those may be no longer shared.
+   */
+  private List<String> absentNetworks() {
+    Stream<String> ofStations =
+        asked.stations().stream()
+            .map(StationSelector::network)
+            .filter(name -> QualifiedName.isQualified(stored(name)));
+    return Stream.concat(asked.networks().stream(), ofStations)
+        .distinct()
+        .filter(name -> !networks.contains(stored(name)))
+        .sorted()
+        .toList();
+  }
+
+  private Future<?> reportAbsent() {
+    var absentNetworks = new ArrayList<>(absentNetworks());
+    var absentStations = new ArrayList<>(absentStations());
+    if (absentNetworks.isEmpty() && absentStations.isEmpty()) {
+      return Future.succeededFuture();
+    }
+    for (String name : unshared(absentNetworks)) {
+      absentNetworks.remove(name);
+      absentStations.removeIf(
+          station -> station.network().equals(name) || asked.networks().contains(name));
+    }
+    absentNetworks.retainAll(asked.networks());
+    if (!isSearched || (context.scope() != Scope.LOCAL && peers.hasUnlisted())) {
+      return Future.succeededFuture();
+    }
+    if (lookups.isComplete()) {
+      return reportUnknown(absentNetworks, absentStations);
+    }
+    List<String> names =
+        Stream.concat(absentNetworks.stream(), absentStations.stream().map(UnknownNames::spelling))
+            .toList();
+    if (!names.isEmpty()) {
+      context
+          .notices()
+          .add(
+              ReadCode.UNCONFIRMED_NAME.of(
+                  names, lookups.failures().stream().map(PeerOutcome::cluster).toList()));
+    }
+    return Future.succeededFuture();
+  }
+
+  /** Records a failure of the owner of each network that is not shared, and returns their names. */
+  private List<String> unshared(List<String> absent) {
+    if (context.scope() == Scope.LOCAL) {
+      return List.of();
+    }
+    // The lookup has confirmed the digests.
+    PeerStations now = context.peerStations();
+    List<String> names =
+        absent.stream()
+            .filter(name -> QualifiedName.isQualified(stored(name)) && !now.mayOffer(stored(name)))
+            .toList();
+    context.record(names.stream().map(this::stored).map(SelectionResolver::unshared).toList());
+    return names;
+  }
+
+  private static PeerOutcome unshared(String network) {
+    Notice cause = ReadCode.UNSHARED_NETWORK.of(new Argument.Network(network));
+    return new PeerOutcome(
+        QualifiedName.owner(network),
+        PeerOutcome.State.REFUSED,
+        0,
+        cause.text(),
+        List.of(),
+        0,
+        List.of(cause));
+  }
+
+  private Future<?> reportUnknown(
+      List<String> absentNetworks, List<StationSelector> absentStations) {
+    var unknown = new UnknownNames(context);
+    var notices = new ArrayList<Future<Notice>>();
+    var others = new ArrayList<String>();
+    for (String name : absentNetworks) {
+      if (notices.size() < EXPLAINED_MAX) {
+        notices.add(unknown.network(name));
+      } else {
+        others.add(name);
+      }
+    }
+    for (StationSelector station : absentStations) {
+      if (notices.size() >= EXPLAINED_MAX) {
+        others.add(UnknownNames.spelling(station));
+      } else if (named(station).findAny().isEmpty()) {
+        notices.add(unknown.station(station));
+      } else {
+        notices.add(
+            Future.succeededFuture(
+                UnknownNames.inOtherNetwork(station, asked.networks(), named(station))));
+      }
+    }
+    if (!others.isEmpty()) {
+      notices.add(Future.succeededFuture(ReadCode.MORE_UNKNOWN.of(others)));
+    }
+    return Future.all(notices)
+        .map(
+            all -> {
+              context.notices().addAll(all.list());
+              return all;
+            });
+  }
+
+  private List<StationInfo> selectedOwn() {
+    return asked.stations().stream()
+        .flatMap(this::named)
+        .distinct()
+        .filter(this::isSelected)
+        .flatMap(key -> Stream.ofNullable(own.get(key)))
+        .toList();
+  }
+
+  /** By bare id, the networks to which it is confined. */
+  private Map<String, Set<String>> ownIds() {
+    if (!mayHaveNamesakes()) {
+      return Map.of();
+    }
+    var confined = new HashMap<String, Set<String>>();
+    Set<StationKey> namedInFull =
+        asked.stations().stream()
+            .filter(one -> !one.network().isEmpty())
+            .flatMap(this::named)
+            .collect(Collectors.toSet());
+    for (StationSelector station : asked.stations()) {
+      List<StationKey> namesakes =
+          named(station).filter(SelectionResolver::isPartners).distinct().toList();
+      List<StationKey> stations =
+          named(station).filter(key -> !isPartners(key)).distinct().toList();
+      // A peer without a list may have the id in any network, which only a bare id reaches.
+      if (station.network().isEmpty()
+          && hasOwnRows(stations)
+          && !(namesakes.isEmpty() && peers.hasUnlisted())) {
+        confined.put(
+            station.station(),
+            Stream.concat(stations.stream().map(StationKey::network), peers.unlistedJointNetworks())
+                .collect(Collectors.toCollection(TreeSet::new)));
+        if (!namedInFull.containsAll(namesakes)) {
+          context.notices().add(ReadCode.NAMESAKE.of(station.station(), stations, namesakes));
+        }
+      }
+    }
+    return confined;
+  }
+
+  private static boolean isPartners(StationKey station) {
+    return QualifiedName.isQualified(station.network());
+  }
+
+  private boolean hasOwnRows(List<StationKey> stations) {
+    return stations.stream()
+        .flatMap(key -> Stream.ofNullable(own.get(key)))
+        .anyMatch(one -> one.rows() > 0);
+  }
+}

@@ -1,0 +1,115 @@
+package org.mesohub.statistics;
+
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
+import org.mesohub.statistics.time.Bound;
+import org.mesohub.statistics.time.Every;
+import org.mesohub.statistics.time.Micros;
+import org.mesohub.statistics.time.Periods;
+
+/** States the defaults of a request for statistics that are likely to surprise. */
+@Internal(shared = true)
+public final class Assumptions {
+  private static final Set<String> REPORTED_EXTREMES =
+      Set.of("air_temperature_maximum", "air_temperature_minimum");
+
+  /**
+   * What is known of a selected station.
+   *
+   * @param variables empty if they are not known
+   */
+  @Internal(shared = true)
+  public record Station(StationKey key, RecordHistory history, List<String> variables) {}
+
+  private Assumptions() {}
+
+  /**
+   * The notes on a request for statistics, but not for indices, whose defaults follow their
+   * standard.
+   */
+  public static List<Notice> of(
+      StatisticsOptions options, StatisticsRequest request, List<Station> stations) {
+    Timing timing = request.timing();
+    var notes = new ArrayList<Notice>();
+    if (!timing.zoneStated() && dependsOnDays(timing)) {
+      stations.stream().flatMap(Assumptions::utcDays).findFirst().ifPresent(notes::add);
+    }
+    notes.addAll(cuts(timing));
+    if (options.variables.contains("air_temperature")
+        && dependsOnDays(timing)
+        && request.has(one -> one == Measure.MAX || one == Measure.MIN)) {
+      stations.stream()
+          .filter(one -> !Collections.disjoint(one.variables, REPORTED_EXTREMES))
+          .findFirst()
+          .ifPresent(one -> notes.add(ReadCode.REPORTED_EXTREMES.of(one.key)));
+    }
+    if (options.base.isEmpty()
+        && options.units.startsWith("metric")
+        && request.has(one -> one == Measure.HDD || one == Measure.CDD)) {
+      notes.add(ReadCode.DEFAULT_BASE.of());
+    }
+    return notes;
+  }
+
+  private static boolean dependsOnDays(Timing timing) {
+    return switch (timing.every().unit()) {
+      case SECONDS -> false;
+      case DAYS, MONTHS, SEASON -> true;
+      case ALL ->
+          timing.isDailyCycle()
+              || timing.from().kind() == Bound.Kind.DATE
+              || timing.to().kind() == Bound.Kind.DATE;
+    };
+  }
+
+  private static Stream<Notice> utcDays(Station station) {
+    return station.history.periods().stream()
+        .map(Period::timeZone)
+        .filter(zone -> !zone.isEmpty())
+        .filter(
+            zone ->
+                !StationZones.recordedOrUtc(station.key, zone).normalized().equals(ZoneOffset.UTC))
+        .map(zone -> ReadCode.UTC_DAYS.of(station.key, zone));
+  }
+
+  /**
+   * The periods that a date or a clock time cuts. These have the same names in every zone; an
+   * instant such as now-6h is meant to cut.
+   */
+  public static List<Notice> cuts(Timing timing) {
+    if (timing.every().unit() == Every.Unit.ALL) {
+      return List.of();
+    }
+    Periods periods = timing.in(Objects.requireNonNullElse(timing.zone().fixed(), ZoneOffset.UTC));
+    TimeRange range = periods.range();
+    var notes = new ArrayList<Notice>();
+    if (timing.from().kind() != Bound.Kind.INSTANT && !range.isEmpty()) {
+      cut(ReadCode.CUT_AT_START, periods, range.fromMicros()).ifPresent(notes::add);
+    }
+    if (timing.to().kind() != Bound.Kind.INSTANT && !range.isEmpty()) {
+      cut(ReadCode.CUT_AT_END, periods, range.toMicros()).ifPresent(notes::add);
+    }
+    return notes;
+  }
+
+  private static Optional<Notice> cut(ReadCode code, Periods periods, long bound) {
+    TimeRange period = periods.at(bound);
+    String clock = Micros.local(bound, periods.zone()).toLocalDateTime().toString();
+    return period.fromMicros() == bound
+        ? Optional.empty()
+        : Optional.of(code.of(periods.label(period), clock));
+  }
+}

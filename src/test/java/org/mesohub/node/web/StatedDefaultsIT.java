@@ -1,0 +1,107 @@
+package org.mesohub.node.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.node.HttpProbe;
+import org.mesohub.node.federation.Organisations;
+
+/** A default that is likely to surprise is stated, in a URL's headers as on the command line. */
+class StatedDefaultsIT {
+  private static final Pattern CODE = Pattern.compile("\"code\":\"(\\w+)\"");
+
+  private static Organisations all;
+  private static HttpProbe http;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    all = new Organisations(folder);
+    http = new HttpProbe(all.start("one").port());
+    all.put(
+        "one",
+        "network,station,time,air_temperature[Cel],wind_speed_of_gust[m/s],surface_air_pressure[hPa]",
+        "n,MAST,2020-01-01T00:00Z,1,9,1005",
+        "n,MAST,2020-01-01T01:00Z,2,12,1005",
+        "n,MAST,2020-01-01T02:00Z,3,16,1005");
+    all.put(
+        "one",
+        "network,station,time,air_temperature[Cel],air_temperature_maximum[Cel]",
+        "n,PORT,2020-01-01T00:00Z,1,4");
+    all.run("one", "station set n/PORT --time-zone America/New_York");
+  }
+
+  @AfterAll
+  static void stop() {
+    all.close();
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      station=MAST&var=temp                                               |
+      station=PORT&var=temp&stat=mean                                     | utc_days
+      network=n&var=temp&stat=mean                                        | utc_days
+      station=PORT&var=temp&stat=mean&every=hour                          |
+      station=PORT&var=temp&stat=mean&zone=UTC                            |
+      station=PORT&var=temp&stat=max&zone=station                         | reported_extremes
+      station=MAST&var=temp&every=year&from=2020-01-01&to=2020-12-31      | cut_at_end
+      station=MAST&var=temp&every=year&from=2020-01-01&to=2021-01-01      |
+      station=MAST&var=temp&every=month&from=2019-12-15                   | cut_at_start
+      station=MAST&var=temp&every=year&from=2019-10-01&to=2020-10-01&from-start |
+      station=MAST&var=temp&stat=hdd&units=metric                         | default_base
+      station=MAST&var=temp&stat=hdd&units=metric&base=18C                |
+      station=MAST&var=gust&stat=count&where=gust%3E15                    | threshold_in_other_unit
+      station=MAST&var=gust&stat=count&where=gust%3E15%20m/s              |
+      station=MAST&var=temp&stat=count&where=surface_air_pressure%3E1020  | threshold_unit
+      """)
+  void statisticsStateWhatTheyAssume(String query, String expected) {
+    // The second response comes from the result cache.
+    for (int repeat = 0; repeat < 2; repeat++) {
+      String header = http.get("/stats.csv?" + query).expect(200).header("mesohub-notices");
+      assertThat(CODE.matcher(header).results().map(one -> one.group(1)))
+          .containsExactlyElementsOf(Stream.ofNullable(expected).toList());
+    }
+  }
+
+  @Test
+  void eachInterfaceWordsTheRemedy() {
+    assertThat(http.get("/stats.csv?station=PORT&var=temp").header("mesohub-notices"))
+        .contains("add zone=station", "\"network\":\"n\",\"station\":\"PORT\"");
+    assertThat(all.attempt("one", "stats -s PORT -v temp".split(" ")).err())
+        .contains("n/PORT has the time zone America/New_York", "add --zone station");
+    assertThat(all.attempt("one", "stats -s PORT -v temp -q".split(" ")).err()).isEmpty();
+  }
+
+  @Test
+  void aThresholdInAnotherUnitIsReportedOnceOnEveryInterface() {
+    String words = "'gust>15' compares in [kn_i], but the values are in m/s";
+    assertThat(
+            http.get("/stats.csv?station=MAST&var=gust&where=gust%3E15").header("mesohub-warning"))
+        .contains(words);
+    assertThat(all.attempt("one", "stats -s MAST -v gust --where gust>15".split(" ")).err())
+        .containsOnlyOnce(words);
+    String request =
+        "{\"selection\":{\"where\":[{\"variable\":\"gust\",\"op\":\"GT\",\"values\":[\"15\"]}]}}";
+    assertThat(http.send(http.json("Query", request)).expect(200).text())
+        .contains("threshold_in_other_unit");
+  }
+
+  @Test
+  void aLimitHidesNoVariableThatTheStationLacks() {
+    assertThat(
+            all.attempt("one", "get -s MAST -v dew_point_temperature --limit 2".split(" ")).err())
+        .contains("no values of dew_point_temperature");
+    assertThat(all.attempt("one", "get -s MAST,PORT -v temp --limit 1".split(" ")).err())
+        .doesNotContain("no rows", "no values");
+  }
+}
