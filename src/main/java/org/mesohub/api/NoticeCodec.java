@@ -1,5 +1,7 @@
 package org.mesohub.api;
 
+import io.vertx.core.json.JsonObject;
+
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import java.util.Base64;
@@ -114,7 +116,8 @@ public final class NoticeCodec {
 
   private static String json(org.mesohub.proto.v1.Notice message) {
     try {
-      return PRINTER.print(message);
+      // The printer escapes apostrophes and equals signs, which people read in these sentences.
+ return new JsonObject(PRINTER.print(message)).encode();
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("a notice cannot be written as JSON", e);
     }

@@ -228,7 +228,7 @@ class OneSelectionIT {
         .containsExactly("namesake");
     Reply edr =
         hub.get(
-                "/edr/collections/all/locations/ROOF?datetime=2020-01-01T00:00:00Z/2020-01-02T00:00:00Z")
+                "/edr/collections/insitu-observations/locations/ROOF?datetime=2020-01-01T00:00:00Z/2020-01-02T00:00:00Z")
             .expect(200);
     assertThat(stationsWithValues(edr.text())).containsExactly("uni/ROOF");
     assertThat(hub.get("/v2/stations/timeseries?" + SPAN + "&stid=roof").text())
@@ -245,7 +245,7 @@ class OneSelectionIT {
             "/report.json?station=MSAT",
             "/plot.png?station=MSAT",
             "/workbook.xlsx?station=MSAT",
-            "/edr/collections/all/locations/MSAT",
+            "/edr/collections/insitu-observations/locations/MSAT",
             "/erddap/tabledap/observations.csv?time&station=%22MSAT%22")) {
       Reply reply = hub.get(url);
       assertThat(reply.status()).as(url).isIn(400, 404);

@@ -4,6 +4,10 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.util.stream.Stream;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -44,7 +48,7 @@ class PeerCallFailuresIT {
           "/erddap/tabledap/observations.csv?station,air_temperature&orderByMax(%22station,air_temperature%22)",
           "/v2/stations/timeseries?stid=OWN,FAR&output=json&" + SPAN,
           "/v2/stations/precip?stid=OWN,FAR&" + SPAN,
-          "/edr/collections/all/locations/FAR?datetime=2020-01-02T00:00:00Z/2020-01-03T00:00:00Z",
+          "/edr/collections/insitu-observations/locations/FAR?datetime=2020-01-02T00:00:00Z/2020-01-03T00:00:00Z",
           "/stats.csv?var=temp&zone=station,UTC&" + DAYS,
           "/stats.csv?station=OWN,FAR&var=precipitation&" + DAYS,
           "/stats.csv?var=wind_speed&where=temp%3E2&" + DAYS,
@@ -71,13 +75,15 @@ class PeerCallFailuresIT {
   private static Organisations all;
   private static FailingRelay relay;
   private static HttpProbe hub;
+ private static Path scratch;
 
   /** What a client sees of a response. */
   private record Seen(String content, boolean isMarkedOrRefused) {}
 
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
-    all = new Organisations(folder);
+    scratch = folder;
+ all = new Organisations(folder);
     hub = new HttpProbe(all.start("hub").port());
     relay = new FailingRelay(all.start("lab").port());
     put("hub", "uni", "OWN");
@@ -165,13 +171,15 @@ class PeerCallFailuresIT {
 
   private static Seen get(String url) {
     Reply reply = hub.get(url, "cache-control", "no-cache");
-    assertThat(reply.status()).as(reply::text).isIn(200, 503);
+    if (reply.status() != 200) {
+ assertThat(reply.header("mesohub-incomplete")).as(reply::text).startsWith("lab: ");
+}
     // The overview is asked for a name that is unknown, so it always has that warning.
     String notices = reply.header("mesohub-notices");
     boolean warns =
         !reply.header("mesohub-warning").isEmpty() && !notices.contains("\"unknown_station\"");
     boolean marked =
-        reply.status() == 503 || !reply.header("mesohub-incomplete").isEmpty() || warns;
+         !reply.header("mesohub-incomplete").isEmpty() || warns;
     String body =
         url.startsWith("/workbook") && reply.status() == 200 ? sheets(reply.bytes()) : reply.text();
     return new Seen(notices + "\n" + withoutClock(body), marked);
@@ -179,9 +187,9 @@ class PeerCallFailuresIT {
 
   private static Seen run(String command) {
     Output output = all.attempt("hub", command.split(" "));
-    assertThat(output.code())
-        .as(output.toString())
-        .isIn(ExitCode.OK, ExitCode.PARTIAL, ExitCode.UNAVAILABLE);
+    if (output.code() != ExitCode.OK) {
+ assertThat(output.err()).contains(" lab ");
+}
     return new Seen(
         withoutClock(output.out()),
         output.code() != ExitCode.OK || output.err().contains("cluster lab did not"));
@@ -193,11 +201,10 @@ class PeerCallFailuresIT {
 
   private static String sheets(byte[] workbook) {
     var text = new StringBuilder();
-    try (var zip = new ZipInputStream(new ByteArrayInputStream(workbook))) {
-      for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
-        if (entry.getName().startsWith("xl/")) {
-          text.append(new String(zip.readAllBytes(), UTF_8));
-        }
+    try (FileSystem zip = FileSystems.newFileSystem(Files.write(scratch.resolve("workbook.zip"), workbook));
+        Stream<Path> parts = Files.walk(zip.getPath("xl"))) {
+      for (Path part : parts.filter(Files::isRegularFile).sorted().toList()) {
+        text.append(Files.readString(part));
       }
     } catch (IOException e) {
       throw new UncheckedIOException(e);
