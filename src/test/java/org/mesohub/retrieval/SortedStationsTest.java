@@ -1,0 +1,43 @@
+package org.mesohub.retrieval;
+
+import java.util.Random;
+import java.util.stream.Collectors;
+import org.mesohub.observation.StationSelector;
+import java.util.List;
+import java.util.function.Supplier;
+import org.junit.jupiter.api.Test;
+import org.mesohub.observation.StationKey;
+import java.util.Set;
+import java.util.HashSet;
+import org.mesohub.station.RecordHistory;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import org.mesohub.query.Selection;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.NodeApi.ListedPlace;
+import org.mesohub.station.Description;
+import java.util.stream.Stream;
+
+class SortedStationsTest {
+  private static StationInfo station(StationKey key) {
+    return new StationInfo(key, Description.NONE, 0, 0, 1, "", List.of(), List.of(), ListedPlace.NONE, RecordHistory.NONE);
+  }
+
+  @Test
+  void findsWhatAScanFinds() {
+    for (int seed = 0; seed < 200; seed++) {
+      var random = new Random(seed);
+      Supplier<String> network = () -> "n" + random.nextInt(5);
+      Supplier<String> id = () -> "S" + random.nextInt(12);
+      List<StationKey> keys = Stream.generate(() -> new StationKey(network.get(), id.get())).limit(random.nextInt(40)).distinct().sorted().toList();
+      List<StationSelector> named = Stream.generate(() -> new StationSelector(random.nextBoolean() ? "" : network.get(), id.get())).limit(random.nextInt(4)).toList();
+      Set<String> networks = Stream.generate(network).limit(random.nextInt(3)).collect(Collectors.toSet());
+      Selection selection = Selection.ALL.withStations(named).withNetworks(networks);
+      var seen = new HashSet<String>();
+      List<StationKey> expected = keys.stream().filter(selection::covers).filter(key -> !named.isEmpty() || seen.add(key.network())).toList();
+
+      assertThat(SortedStations.find(keys.stream().map(SortedStationsTest::station).toList(), selection))
+          .as("seed %d", seed).extracting(StationInfo::key).containsExactlyInAnyOrderElementsOf(expected);
+    }
+  }
+}
