@@ -138,11 +138,12 @@ const OPTIONS = {
   },
   report: {
     ...byKinds("month year"),
+    network: { untimed: "another way to write NETWORK/STATION" },
     zone: timed(ZONES),
     "day-starts": timed(DAY_STARTS),
     "base-period": { ...minor(({ data }) => [years(data)]), needs: "years" },
   },
-  workbook: { network: NETWORK_OF_STATION },
+  workbook: { network: NETWORK_OF_STATION, zone: { untimed: "the workbook takes its days from the indices, whose zones are timed" } },
   overview: {
     ...byKinds("wait"),
     station: timed(({ data }) => [[data.lasting.slice(0, 5).join(), { stations: data.lasting.slice(0, 5) }]]),
@@ -150,6 +151,7 @@ const OPTIONS = {
     search: minor(({ data }) => [data.network]),
     var: minor(({ data }) => [data.variables.map(({ name }) => name).join()]),
     variables: { untimed: "another name of var" },
+    name: { untimed: "another name of search" },
     sort: minor(["-time"]),
     offset: timed([["10", { stations: [], parameters: { limit: "50" }, outer: (sql) => `${sql} LIMIT 50 OFFSET 10` }]]),
     limit: {},

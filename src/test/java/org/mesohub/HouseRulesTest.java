@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -24,6 +25,25 @@ class HouseRulesTest {
   private static final Pattern LISTENER = Pattern.compile("\\.onSuccess\\(");
   private static final Pattern STEP =
       Pattern.compile("\\s*\\.(map|mapEmpty|compose|transform|recover|otherwise|andThen)\\(");
+
+  /** The files that may match the wording of messages, because no code comes with those. */
+  private static final Set<String> MESSAGE_ADAPTERS =
+      Set.of(
+          "api/OlderReleases", // nodes and peers up to 0.4.0
+          "cache/MemcachedServer", // memcached
+          "cli/Console", // the operating system
+          "cli/client/NodeClient", // Vert.x gRPC
+          "cluster/LogStop", // Ratis and the operating system
+          "config/ConfigFile", // SnakeYAML
+          "coordination/ClusterMonitor", // the operating system of another member
+          "format/binary/netcdf/Hdf5Datasets", // jHDF
+          "node/StartupChecks", // the operating system
+          "store/mongo/MongoErrors"); // the MongoDB driver
+
+  /**
+   * The files that still match the product's own wording. Remove those that get codes; add none.
+   */
+  private static final Set<String> MESSAGES_WITHOUT_CODES = Set.of();
 
   @Test
   void everyPackageSaysWhatItIsAndIsNullMarked() throws IOException {
@@ -86,6 +106,38 @@ class HouseRulesTest {
   private static boolean measuresSharedHeap(String source) {
     return HEAP_MEASUREMENT.matcher(source).find()
         && (!source.contains("static void main(") || TEST_METHOD.matcher(source).find());
+  }
+
+  /** Act on the type of an exception, a status or the code of a notice. */
+  @Test
+  void onlyAdaptersMatchTheWordingOfMessages() throws IOException {
+    List<String> wrong = new ArrayList<>();
+    for (Path file : sources()) {
+      String name = MAIN.resolve("org/mesohub").relativize(file).toString().replace(".java", "");
+      if (!MESSAGE_ADAPTERS.contains(name) && !MESSAGES_WITHOUT_CODES.contains(name)) {
+        MessageMatches.lines(Files.readString(file)).forEach(line -> wrong.add(name + ":" + line));
+      }
+    }
+    assertThat(wrong).isEmpty();
+  }
+
+  @Test
+  void theMessageRuleTellsMatchingFromFormatting() {
+    assertThat(
+            List.of(
+                "String.valueOf(e.getMessage())\n.contains(\"no unit\")",
+                "String said = e.getMessage(); return said.startsWith(Store.OUTAGE);",
+                "warning.endsWith(NO_INTERVALS)",
+                "OPTION.matcher(String.valueOf(e.getMessage()))",
+                "e.getMessage().replace(\"DENIED: \", \"\")",
+                "end.getNoticesList().stream().anyMatch(line -> line.matches(\"not checked.*\"))"))
+        .allMatch(code -> !MessageMatches.lines(code).isEmpty());
+    assertThat(
+            List.of(
+                "e.getMessage().replace(\"\\n\", \"; \")",
+                "e.getMessage().equals(reported)",
+                "name.startsWith(\"network_\")"))
+        .allMatch(code -> MessageMatches.lines(code).isEmpty());
   }
 
   @Test

@@ -112,7 +112,7 @@ public final class ReportQuery {
     try {
       return step.get();
     } catch (ReportRequest.NoDataException e) {
-      throw new ApiException(ApiException.Reason.NOT_FOUND, String.valueOf(e.getMessage()));
+      throw new ApiException(ApiException.Reason.NOT_FOUND, e.notice());
     }
   }
 

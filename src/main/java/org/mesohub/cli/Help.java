@@ -3,14 +3,19 @@ package org.mesohub.cli;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.Resources;
 import picocli.CommandLine;
+import picocli.CommandLine.Help.Ansi.Text;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /** Renders {@code --help} from a command's annotations and its section of {@code help.txt}. */
 final class Help {
+  /** Where the text of an option begins. */
+  private static final int TEXT_COLUMN = 26;
+
   private Help() {}
 
   static String page(CommandLine.Help help) {
@@ -19,18 +24,73 @@ final class Help {
     List<OptionSpec> main =
         Stream.of(section.group(1).split(" ")).skip(1).map(command::findOption).toList();
     List<OptionSpec> other =
-        command.options().stream().filter(o -> !o.hidden() && !main.contains(o)).toList();
-    return ("Usage: " + help.abbreviatedSynopsis() + help.description())
+        command.options().stream()
+            .filter(o -> !o.hidden() && !main.contains(o))
+            .sorted(help.createDefaultOptionSort())
+            .toList();
+    int width = command.usageMessage().width();
+    String description = String.join(" ", command.usageMessage().description());
+    return ("Usage: " + help.abbreviatedSynopsis() + wrap(description, 0, width))
         + part("", section.group(2).stripTrailing() + "\n")
         + part("Commands:\n", command.parent() == null ? "" : help.commandList())
-        + part("Arguments:\n", help.parameterList())
-        + part(
-            "Main options:\n",
-            help.optionListExcludingGroups(
-                main, help.createDefaultLayout(), null, help.parameterLabelRenderer()))
-        + part(
-            main.isEmpty() ? "Options:\n" : "Other options:\n",
-            help.optionListExcludingGroups(other));
+        + part("Arguments:\n", arguments(help, width))
+        + part("Main options:\n", options(help, main, width))
+        + part(main.isEmpty() ? "Options:\n" : "Other options:\n", options(help, other, width));
+  }
+
+  private static String arguments(CommandLine.Help help, int width) {
+    var renderer = help.createDefaultParameterRenderer();
+    return help.commandSpec().positionalParameters().stream()
+        .filter(one -> !one.hidden())
+        .map(
+            one ->
+                entry(
+                    renderer.render(one, help.parameterLabelRenderer(), help.colorScheme()), width))
+        .collect(Collectors.joining());
+  }
+
+  private static String options(CommandLine.Help help, List<OptionSpec> options, int width) {
+    var renderer = help.createDefaultOptionRenderer();
+    return options.stream()
+        .map(
+            one ->
+                entry(
+                    renderer.render(one, help.parameterLabelRenderer(), help.colorScheme()), width))
+        .collect(Collectors.joining());
+  }
+
+  /**
+   * Lays out an option or argument. Picocli's own layout would also break lines within words, such
+   * as {@code -07:00}.
+   *
+   * @param rows whose cells are a marker, the short name, a comma, the other names and the text
+   */
+  private static String entry(Text[][] rows, int width) {
+    Text[] cells = rows[0];
+    Text names = cells[1].concat(cells[2]).concat(" ").concat(cells[3]);
+    int shortLength = cells[1].plainString().length() + cells[2].plainString().length();
+    String indent = " ".repeat(Math.max(2, "  -s,".length() - shortLength));
+    int end = indent.length() + names.plainString().length();
+    String gap =
+        end + 2 <= TEXT_COLUMN ? " ".repeat(TEXT_COLUMN - end) : "\n" + " ".repeat(TEXT_COLUMN);
+    String text = Stream.of(rows).map(row -> row[4].plainString()).collect(Collectors.joining(" "));
+    return indent + names + gap + wrap(text, TEXT_COLUMN, width);
+  }
+
+  /** Breaks a text that begins in a column at blanks, and indents its further lines to there. */
+  private static String wrap(String text, int column, int width) {
+    var lines = new StringBuilder();
+    int length = 0;
+    for (String word : text.strip().split(" +", -1)) {
+      if (length > 0) {
+        boolean fits = column + length + 1 + word.length() < width;
+        lines.append(fits ? " " : "\n" + " ".repeat(column));
+        length = fits ? length + 1 : 0;
+      }
+      lines.append(word);
+      length += word.length();
+    }
+    return lines + "\n";
   }
 
   private static String part(String heading, String text) {

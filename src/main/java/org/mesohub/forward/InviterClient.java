@@ -52,12 +52,8 @@ public record InviterClient(Vertx vertx, Invitation invitation, PartnerLink link
       return SingleResponseCalls.await(
           new SingleResponseCalls(vertx, client).begin(LinkServiceGrpcClient.Redeem, request));
     } catch (PeerFailure e) {
-      String text =
-          "cannot join "
-              + cluster
-              + ": "
-              + String.valueOf(e.getMessage()).replace("PERMISSION_DENIED: ", "");
-      throw e.state() == PeerOutcome.State.REFUSED || PeerClient.isDenied(e)
+      String text = "cannot join " + cluster + ": " + e.withoutDenial();
+      throw e.state() == PeerOutcome.State.REFUSED || e.isDenied()
           ? ApiException.invalid(text)
           : ApiException.unavailable(text + "; the command can be repeated" + advice);
     } finally {

@@ -15,6 +15,7 @@ import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.FederationApi.Reachable;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PeerSettings;
+import org.mesohub.api.RangeCodec;
 import org.mesohub.api.RelayedList;
 import org.mesohub.api.RelayedQuery;
 import org.mesohub.grpc.wire.DigestBacklog;
@@ -385,7 +386,7 @@ public final class FederationCodec {
   static org.mesohub.proto.v1.Selection write(Selection selection) {
     var message = org.mesohub.proto.v1.Selection.newBuilder();
     if (!selection.range().equals(TimeRange.ALL)) {
-      message.setFromUs(selection.range().fromMicros()).setToUs(selection.range().toMicros());
+      RangeCodec.write(selection.range(), message);
     }
     for (StationSelector station : selection.stations()) {
       message.addStations(

@@ -33,6 +33,7 @@ import org.mesohub.grpc.web.CallTranscoder;
 import org.mesohub.grpc.web.InfluxTranscoder;
 import org.mesohub.grpc.web.UploadTranscoder;
 import org.mesohub.grpc.wire.GrpcTimeout;
+import org.mesohub.http.RowsHint;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -252,7 +253,7 @@ public final class GrpcServerVerticle extends VerticleBase {
     }
     var hosts =
         new HostGuard(services.principals().requiresTokens() ? AllowedHosts.ANY : options.hosts());
-    boolean isUpload = UploadTranscoder.handles(request);
+    boolean isUpload = UploadTranscoder.handles(request) && !RowsHint.applies(request);
     if ((isUpload || InfluxTranscoder.handles(request.path())) && !options.contractOnly()) {
       guard.connections().arrived(request);
       if (hosts.admits(request)) {

@@ -10,6 +10,7 @@ import org.mesohub.Internal;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.ObjectApi.Part;
 import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.RangeCodec;
 import org.mesohub.api.RelayedObject;
 import org.mesohub.api.RelayedObjects;
 import org.mesohub.grpc.service.ObjectResponses;
@@ -63,7 +64,7 @@ public final class ObjectCodec {
         ListObjectsRequest.newBuilder().setPrefix(filter.prefix()).setMediaType(filter.mediaType());
     TimeRange range = filter.range();
     if (range != null) {
-      list.setFromUs(range.fromMicros()).setToUs(range.toMicros());
+      RangeCodec.write(range, list);
     }
     return org.mesohub.proto.v1.RelayedObjects.newBuilder()
         .setTicket(FederationCodec.write(request.ticket()))

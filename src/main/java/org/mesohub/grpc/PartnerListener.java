@@ -17,6 +17,7 @@ import org.mesohub.grpc.call.HeaderOverrideRequest;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.proxy.LeaderProxy;
+import org.mesohub.notice.FailureCode;
 import org.mesohub.tls.PinnedKey;
 
 /**
@@ -52,11 +53,7 @@ final class PartnerListener extends VerticleBase {
   }
 
   static ApiException notInvited(String detail) {
-    return new ApiException(
-        ApiException.Reason.FORBIDDEN,
-        "it has removed this cluster, or has no invitation for it"
-            + detail
-            + ": ask its operator for a new invitation");
+    return new ApiException(ApiException.Reason.FORBIDDEN, FailureCode.NOT_INVITED.of(detail));
   }
 
   int port() {

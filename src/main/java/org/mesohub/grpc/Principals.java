@@ -24,6 +24,7 @@ import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.hash.Sha256;
 import org.mesohub.http.Credentials;
+import org.mesohub.notice.FailureCode;
 import org.mesohub.proto.v1.TokenInfo;
 import org.mesohub.settings.StoredAccess;
 
@@ -342,7 +343,7 @@ public final class Principals implements Authenticator {
     Principal principal = authenticate(authorization);
     if (principal.equals(Principal.STRANGER)
         || (principal.isAnonymous() && !principal.rights().contains(right))) {
-      throw unauthenticated("this node wants a token: send authorization metadata, Bearer <token>");
+      throw new ApiException(ApiException.Reason.UNAUTHENTICATED, FailureCode.NO_CREDENTIALS.of());
     }
     demand(principal, right);
     return principal;

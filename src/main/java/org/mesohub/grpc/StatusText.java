@@ -6,6 +6,8 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.api.NoticeCodec;
+import org.mesohub.notice.Notice;
 
 /** Decodes the status message ({@code grpc-message}) of a call, for clients. */
 public final class StatusText {
@@ -13,7 +15,24 @@ public final class StatusText {
   @Internal(shared = true)
   public static final String FAILED_FILE = "mesohub-failed-file";
 
+  /** Trailer of INVALID_ARGUMENT: the request is valid, but its input or result is too large. */
+  @Internal(shared = true)
+  public static final String TOO_LARGE = "mesohub-too-large";
+
   private StatusText() {}
+
+  /** The notice of a failed call; null if it has none. Call it after the response has ended. */
+  @Internal(shared = true)
+  public static @Nullable Notice notice(GrpcClientResponse<?, ?> response) {
+    return NoticeCodec.ofTrailer(trailer(response, NoticeCodec.TRAILER));
+  }
+
+  /** A trailer, which a response without messages has among its headers; null for none. */
+  @Internal(shared = true)
+  public static @Nullable String trailer(GrpcClientResponse<?, ?> response, String name) {
+    String value = response.trailers().get(name);
+    return value == null ? response.headers().get(name) : value;
+  }
 
   /**
    * Returns the server's status message, or an empty string; call it after the response has ended.

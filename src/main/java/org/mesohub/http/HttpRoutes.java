@@ -137,10 +137,22 @@ public final class HttpRoutes {
     getOrHead(router, "/health/live").handler(routes::live);
     getOrHead(router, "/health/ready").handler(routes::ready);
     getOrHead(router, "/metrics").handler(routes::metrics);
-    router.errorHandler(404, rc -> error(rc, 404, "no such path; GET / lists the available paths"));
+    router.errorHandler(404, HttpRoutes::notFound);
     router.errorHandler(405, rc -> error(rc, 405, "this path supports only GET"));
     router.errorHandler(500, rc -> error(rc, 500, "internal error; the node's log has the cause"));
     return router;
+  }
+
+  private static void notFound(RoutingContext rc) {
+    if (!RowsHint.applies(rc.request())) {
+      error(rc, 404, "no such path; GET / lists the available paths");
+      return;
+    }
+    int status = RowsHint.status(rc.request());
+    if (status == 405) {
+      rc.response().putHeader("allow", "POST, PUT");
+    }
+    error(rc, status, RowsHint.text(rc.request()));
   }
 
   private void live(RoutingContext rc) {

@@ -6,20 +6,25 @@ import java.time.ZoneId;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
 import org.mesohub.Internal;
 
 /**
- * Parses times as people type them: {@code 2018-03-16}, {@code 2018-03-16 22:15}, ISO 8601 (UTC
- * unless an offset is given), {@code now}, {@code now-6h}, or milliseconds since 1970.
+ * Parses times as people type them: {@code 2018-03-16}, {@code 20180316}, {@code 2018-03-16 22:15},
+ * ISO 8601 (UTC unless an offset is given), {@code today}, {@code yesterday}, {@code tomorrow},
+ * {@code now}, {@code now-6h}, or milliseconds since 1970.
  */
 public final class TimeExpression {
   /** Completes "expected ..." in the message for a text that is not a time. */
   public static final String EXPECTED =
-      "a time from 1800 to 2200 such as 2018-03-16, '2018-03-16 22:15', 2018-03-16T22:15:00Z, now"
-          + " or now-6h";
+      "a time from 1800 to 2200 such as 2018-03-16, '2018-03-16 22:15', 2018-03-16T22:15:00Z, yesterday, now or now-6h";
 
+  private static final Map<String, Integer> DAYS_FROM_TODAY =
+      Map.of("yesterday", -1, "today", 0, "tomorrow", 1);
+
+  private static final Pattern DATE = Pattern.compile("([0-9]{4})(-?)([0-9]{2})\\2([0-9]{2})");
   private static final Pattern RELATIVE = Pattern.compile("now(?:([+ -])(.+))?");
   private static final Pattern DURATION = Pattern.compile("([0-9]{1,10}) *([A-Za-z]+)");
 
@@ -37,8 +42,14 @@ public final class TimeExpression {
 
   /** Microseconds since 1970; empty unless the text is a time that the store accepts. */
   public static OptionalLong micros(String text, long nowMicros) {
+    OptionalInt days = daysFromToday(text);
+    if (days.isPresent()) {
+      return OptionalLong.of((Math.floorDiv(nowMicros, Day.MICROS) + days.getAsInt()) * Day.MICROS);
+    }
     var relative = RELATIVE.matcher(text);
-    long micros = relative.matches() ? nowMicros : Timestamps.parse(text);
+    var date = DATE.matcher(text);
+    String written = date.matches() ? date.replaceFirst("$1-$3-$4") : text;
+    long micros = relative.matches() ? nowMicros : Timestamps.parse(written);
     if (EPOCH_MILLIS.matcher(text).matches()) {
       micros = Long.parseLong(text) * 1_000;
     } else if (relative.matches() && relative.group(1) != null) {
@@ -52,6 +63,19 @@ public final class TimeExpression {
     return micros < TimeRange.TIME_MIN_MICROS || micros > TimeRange.TIME_END_MICROS
         ? OptionalLong.empty()
         : OptionalLong.of(micros);
+  }
+
+  /** Whether a text names a whole day, which {@link #micros} takes as a UTC day. */
+  @Internal(shared = true)
+  public static boolean isDate(String text) {
+    return DATE.matcher(text).matches() || daysFromToday(text).isPresent();
+  }
+
+  /** -1 for {@code yesterday}; empty unless the text is such a word. */
+  @Internal(shared = true)
+  public static OptionalInt daysFromToday(String text) {
+    Integer days = DAYS_FROM_TODAY.get(text.toLowerCase(Locale.ROOT));
+    return days == null ? OptionalInt.empty() : OptionalInt.of(days);
   }
 
   /** The seconds of a {@link #duration}; empty for other texts, and for fractions of a second. */

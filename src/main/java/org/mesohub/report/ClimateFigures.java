@@ -191,7 +191,8 @@ final class ClimateFigures {
     this.request = request;
     if (statistics.isEmpty()) {
       throw new NoDataException(
-          "station: %s has no temperature, precipitation or wind; use 'mesohub stats' for other variables"
+          "station",
+          "%s has no temperature, precipitation or wind; use 'mesohub stats' for other variables"
               .formatted(station));
     }
     this.figures = request.figures();
@@ -227,8 +228,9 @@ final class ClimateFigures {
     String last = Collections.max(statistics, byTime).period();
     if (last.compareTo(period) < 0 || first.compareTo(period + "~") > 0) {
       throw new NoDataException(
-          "%s: station %s has no values in %s; its record is from %s to %s"
-              .formatted(request.unitOfTime(), station, period, first, last));
+          request.unitOfTime(),
+          "station %s has no values in %s; its record is from %s to %s"
+              .formatted(station, period, first, last));
     }
   }
 
@@ -245,8 +247,8 @@ final class ClimateFigures {
     List<Period> all = compute(request.withNormals("all", period, base));
     if (all.isEmpty()) {
       throw new NoDataException(
-          "%s: no day of %s has ended yet; choose an earlier one, or last"
-              .formatted(request.unitOfTime(), period));
+          request.unitOfTime(),
+          "no day of %s has ended yet; choose an earlier one, or last".formatted(period));
     }
     return new Period(period, all.get(0).row);
   }

@@ -10,6 +10,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.Noticed;
+import org.mesohub.notice.Severity;
 import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -47,12 +50,43 @@ public record ReportRequest(
 
   /** The station is unknown, or has no values in the period. */
   @Internal(shared = true)
-  public static final class NoDataException extends RuntimeException {
+  public static final class NoDataException extends RuntimeException implements Noticed {
     private static final long serialVersionUID = 1;
 
-    NoDataException(String message) {
-      super(message);
+    private final transient Notice notice;
+
+    /**
+     * @param option the one to change
+     */
+    NoDataException(String option, String text) {
+      this(Notice.plain(Severity.ERROR, text).at(option));
     }
+
+    private NoDataException(Notice notice) {
+      super(notice.text());
+      this.notice = notice;
+    }
+
+    @Override
+    public Notice notice() {
+      return notice;
+    }
+  }
+
+  /**
+   * The option {@code station}, with the option {@code network} as its prefix. Throws {@link
+   * InvalidQueryException} if it has another one.
+   */
+  public static String inNetwork(String station, String network) {
+    StationSelector named = StationSelector.parse(station);
+    if (network.isEmpty() || named.network().equals(network)) {
+      return station;
+    }
+    refuse(network.contains(","), "network: a report is of one station; name one network");
+    refuse(
+        !named.network().isEmpty(),
+        "network: '%s' is not that of station %s; remove it".formatted(network, station));
+    return network + "/" + named.station();
   }
 
   /** Throws {@link InvalidQueryException} that says what would work. */
@@ -87,17 +121,16 @@ public record ReportRequest(
   public ReportStation only(List<ReportStation> sites, boolean isListed) {
     if (sites.isEmpty()) {
       throw new NoDataException(
-          "station: '%s' %s; 'mesohub stations' lists the stations and their periods of record"
+          "station",
+          "'%s' %s; 'mesohub stations' lists the stations and their periods of record"
               .formatted(station, isListed ? "has no rows" : "is unknown"));
     }
-    refuse(
-        sites.size() > 1,
-        "station: '%s' is in several networks; name one of %s"
-            .formatted(
-                station,
-                sites.stream()
-                    .map(site -> site.key().toString())
-                    .collect(Collectors.joining(", "))));
+    if (sites.size() > 1) {
+      String keys =
+          sites.stream().map(site -> site.key().toString()).collect(Collectors.joining(", "));
+      String text = "'%s' is in several networks; name one of %s".formatted(station, keys);
+      throw new InvalidQueryException(Notice.plain(Severity.ERROR, text).at("station"));
+    }
     return sites.get(0);
   }
 

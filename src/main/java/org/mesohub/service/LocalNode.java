@@ -402,14 +402,14 @@ public final class LocalNode implements NodeApi {
         parts.retrieval.pinned(state -> parts.stations.networksListedAs(state, names)));
   }
 
-  /** Null if a manifest cannot be read because MongoDB is down. */
+  /** Null if a manifest cannot be read because the store is unavailable. */
   private @Nullable Inventory inventory(CatalogueState state, boolean failsOnLoss) {
     try {
       return failsOnLoss
           ? Inventory.ofRows(state, parts.chunks)
           : Inventory.readableRows(state, parts.chunks);
     } catch (StoreException e) {
-      if (!String.valueOf(e.getMessage()).contains(StoreException.OUTAGE)) {
+      if (e.reason() != StoreException.Reason.UNAVAILABLE) {
         throw e;
       }
       return null;

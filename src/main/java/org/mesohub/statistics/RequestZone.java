@@ -24,14 +24,24 @@ public final class RequestZone {
     if (text.isEmpty()) {
       return ZoneOffset.UTC;
     }
-    ZoneChoice choice = ZoneChoice.parse(text);
-    ZoneId fixed = choice.fixed();
-    if (fixed == null || choice.dependsOnStation()) {
+    if (ZoneChoice.dependsOnStation(text)) {
       throw new InvalidQueryException(
-          "zone: '%s' depends on the station, which only stats supports; name one zone, such as America/Denver or -07:00"
+          "zone: '%s' depends on the station, which does not apply here; name one zone, such as America/Denver or -07:00"
               .formatted(text));
     }
-    return fixed.normalized();
+    return ZoneChoice.parseFixed(text).normalized();
+  }
+
+  /** Validates a zone that may be {@code station} or {@code solar}, and returns whether it is. */
+  public static boolean needsStations(String text) {
+    return !text.isEmpty() && ZoneChoice.parse(text).dependsOnStation();
+  }
+
+  /** Contains the range of {@code from} and {@code to} in every zone; an empty text is open. */
+  public static TimeRange widest(String from, String to, long nowMicros) {
+    Bound start = from.isEmpty() ? Bound.EARLIEST : Bound.parse("from", from, nowMicros);
+    Bound end = to.isEmpty() ? Bound.LATEST : Bound.parse("to", to, nowMicros);
+    return new TimeRange(start.earliest(LocalTime.MIDNIGHT), end.latest(LocalTime.MIDNIGHT));
   }
 
   /**

@@ -48,7 +48,7 @@ public record Timing(
   Periods in(ZoneId chosen, boolean isFallback) {
     // A spreadsheet takes a bare -07:00 for a formula.
     ZoneId named = chosen instanceof ZoneOffset offset ? ZoneId.ofOffset("UTC", offset) : chosen;
-    return new Periods(every, named, dayStart, range(chosen, chosen), fromStart)
+    return new Periods(every, named, dayStart, range(chosen), fromStart)
         .asRequested(zoneStated && !isFallback, now);
   }
 
@@ -82,15 +82,15 @@ public record Timing(
   public TimeRange widest() {
     ZoneId fixed = zone.fixed();
     return fixed == null || zone.dependsOnStation()
-        ? range(ZoneOffset.MAX, ZoneOffset.MIN)
-        : range(fixed, fixed);
+        ? new TimeRange(from.earliest(dayStart), to.latest(dayStart)).intersect(within)
+        : range(fixed);
   }
 
   boolean isEmpty() {
-    return widest().isEmpty() || (from.kind() == to.kind() && from.micros() >= to.micros());
+    return widest().isEmpty() || from.isNeverBefore(to);
   }
 
-  private TimeRange range(ZoneId ofFrom, ZoneId ofTo) {
-    return new TimeRange(from.in(ofFrom, dayStart), to.in(ofTo, dayStart)).intersect(within);
+  private TimeRange range(ZoneId in) {
+    return new TimeRange(from.in(in, dayStart), to.in(in, dayStart)).intersect(within);
   }
 }

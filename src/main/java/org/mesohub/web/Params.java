@@ -84,7 +84,10 @@ public final class Params {
       if (!known.contains(name.equals("max-copy-age") ? "partial" : name)) {
         throw new InvalidQueryException(
             "%s: no such parameter; the closest matches are %s"
-                .formatted(name, String.join(", ", Suggestions.nearest(name, List.copyOf(known)))));
+                .formatted(
+                    name,
+                    String.join(
+                        ", ", Suggestions.nearest(name, known.stream().sorted().toList()))));
       }
     }
   }

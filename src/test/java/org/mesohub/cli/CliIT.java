@@ -277,7 +277,7 @@ class CliIT {
 
   @Test
   void wrong_usage_and_unreachable_nodes_have_their_own_codes() {
-    assertThat(run("get", "--from", "yesterday")).isEqualTo(2);
+    assertThat(run("get", "--from", "yesteryear")).isEqualTo(2);
     assertThat(run("get", "--from", "2018-03-17", "--to", "2018-03-16")).isEqualTo(2);
     assertThat(run("get", "--nonsense")).isEqualTo(2);
     assertThat(run("nonsense")).isEqualTo(2);

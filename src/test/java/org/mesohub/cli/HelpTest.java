@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -76,6 +77,57 @@ class HelpTest {
 
     assertThat(help).containsSubsequence("Examples:", "Main options:", "Other options:", "--as-of");
     assertThat(options(help)).startsWith("--station", "--network", "--from", "--to", "--var");
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "get | --units | source",
+        "check | --units | dictionary",
+        "indices | --units | metric",
+        "report | --units | metric",
+        "stats | --zone | UTC",
+        "indices | --zone | station,solar,UTC",
+        "workbook | --zone | station,solar,UTC",
+        "get | --qc | keep",
+        "stats | --qc | remove",
+        "get | --var | all",
+        "export | --format | parquet",
+      })
+  void a_shared_option_states_the_default_of_its_command(
+      String command, String option, String value) {
+    assertThat(matches("\\(default: (.*?)\\)", entry(command, option))).containsExactly(value);
+  }
+
+  @Test
+  void a_shared_option_lists_only_the_values_of_its_command() {
+    assertThat(entry("stats", "--var")).contains("(required)").doesNotContain("default");
+    assertThat(entry("stats", "--qc")).doesNotContain("mark");
+    assertThat(entry("stats", "--format")).contains("xlsx").doesNotContain("wis2box");
+    assertThat(entry("indices", "--units")).doesNotContain("source");
+    assertThat(entry("delete", "--zone")).doesNotContain("solar");
+  }
+
+  @Test
+  void lines_break_only_at_blanks() {
+    for (int width = 55; width <= 100; width++) {
+      String page =
+          parser("stats")
+              .getSubcommands()
+              .get("stats")
+              .setUsageHelpAutoWidth(false)
+              .setUsageHelpWidth(width)
+              .getUsageMessage();
+
+      assertThat(page).contains(" -07:00", " ID.max,", " metric,air_temperature=degF,SKNT=km/h");
+    }
+  }
+
+  /** The help of one option, on one line. */
+  private static String entry(String command, String option) {
+    String regex = "(?m)^ {2}(?:-\\w, | {4})" + option + "=(.*(?:\\n {8,}.*)*)";
+    return matches(regex, help("mesohub " + command)).get(0).replaceAll("\\s+", " ");
   }
 
   static Stream<String> commands() {

@@ -5,9 +5,9 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.proto.v1.ListAccessRequest;
 import org.mesohub.proto.v1.PublishRequest;
@@ -35,9 +35,9 @@ public record AccessCommand(Console console) implements Runnable {
       description = "List the readers of each network that is stored here or shared by a partner.")
   int list(
       @Mixin ConnectionOptions connection,
-      @Mixin ListFormat format,
+      @Mixin OutputOption output,
       @Mixin FormulaGuardOption guard) {
-    var list = new ListOutput(format.value(console), "network,access,principals,clusters");
+    var list = new ListOutput(output.format(console), "network,access,principals,clusters");
     try (NodeClient client = connection.connect(console)) {
       var request = ListAccessRequest.getDefaultInstance();
       for (var row : client.call(SettingsServiceGrpcClient.ListAccess, request).getNetworksList()) {
@@ -48,7 +48,7 @@ public record AccessCommand(Console console) implements Runnable {
             String.join(" ", row.getClustersList().stream().map(one -> one.getCluster()).toList()));
       }
     }
-    list.print(console, guard.value());
+    output.write(console, list.render(guard.value()));
     return ExitCode.OK;
   }
 

@@ -10,8 +10,8 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.config.Units;
 import org.mesohub.config.UsageException;
@@ -43,7 +43,7 @@ import picocli.CommandLine.Parameters;
         "List the alert rules with their firing stations and undelivered messages, set or remove a rule, or send a test message.")
 public final class AlertsCommand extends ClientCommand {
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
-  @Mixin ListFormat format = new ListFormat();
+  @Mixin OutputOption output = new OutputOption();
 
   @Parameters(arity = "0..1", paramLabel = "NAME", description = "Only this rule.")
   String name = "";
@@ -61,6 +61,9 @@ public final class AlertsCommand extends ClientCommand {
 
   @ArgGroup(exclusive = false)
   @Nullable Definition definition;
+
+  /** Chosen when the command runs. */
+  private OutputFormat format = OutputFormat.table;
 
   /** The keys of a rule. */
   static final class Definition {
@@ -139,8 +142,8 @@ public final class AlertsCommand extends ClientCommand {
     if (remove || (definition != null && !definition.dryRun)) {
       return change();
     }
-    format.applyJson(json);
-    json = format.value(console) == OutputFormat.json;
+    output.applyJson(json);
+    format = output.format(console);
     try (NodeClient client = connection.connect(console)) {
       return test ? test(client) : definition == null ? list(client) : replay(client, definition);
     }
@@ -162,8 +165,8 @@ public final class AlertsCommand extends ClientCommand {
     ListAlertsResponse response =
         client.call(
             AlertServiceGrpcClient.List, ListAlertsRequest.newBuilder().setName(name).build());
-    if (json) {
-      console.line(MessageJson.object(response).toString());
+    if (format == OutputFormat.json) {
+      output.print(console, MessageJson.object(response) + "\n");
     } else {
       boolean peers =
           response.getRulesList().stream()
@@ -171,11 +174,11 @@ public final class AlertsCommand extends ClientCommand {
               .anyMatch(FiringStation::hasCluster);
       ListOutput list =
           new ListOutput(
-              format.value(console),
+              format,
               "alert,when,for,state,network,station,since:time,pending:number,failed"
                   + (peers ? ",cluster" : ""));
       response.getRulesList().forEach(rule -> addRows(list, rule, peers));
-      list.print(console, guard.value());
+      output.write(console, list.render(guard.value()));
     }
     if (response.getRulesCount() == 0) {
       console.message("there are no alert rules; add one with --set, or in the configuration");
@@ -230,15 +233,15 @@ public final class AlertsCommand extends ClientCommand {
 
   private int replay(NodeClient client, Definition draft) {
     AlertReplay replay = client.call(AlertServiceGrpcClient.Replay, draft.named(name));
-    if (json) {
-      console.line(MessageJson.object(replay).toString());
+    if (format == OutputFormat.json) {
+      output.print(console, MessageJson.object(replay) + "\n");
     } else {
-      var list = new ListOutput(format.value(console), "network,station,time:time,value,unit");
+      var list = new ListOutput(format, "network,station,time:time,value,unit");
       for (var one : replay.getLatestList()) {
         String time = Timestamps.format(one.getTimeUs());
         list.row(one.getNetwork(), one.getStation(), time, one.getValue(), one.getUnit());
       }
-      list.print(console, guard.value());
+      output.write(console, list.render(guard.value()));
     }
     console.message(
         replay.getTestedStations() == 0
@@ -257,15 +260,15 @@ public final class AlertsCommand extends ClientCommand {
             ? client.call(AlertServiceGrpcClient.TestDraft, definition.named(name))
             : client.call(
                 AlertServiceGrpcClient.Test, TestAlertsRequest.newBuilder().setName(name).build());
-    if (json) {
-      console.line(MessageJson.object(response).toString());
+    if (format == OutputFormat.json) {
+      output.print(console, MessageJson.object(response) + "\n");
     } else {
-      ListOutput list = new ListOutput(format.value(console), "alert,destination,result,cause");
+      ListOutput list = new ListOutput(format, "alert,destination,result,cause");
       for (AlertTestResult one : response.getResultsList()) {
         String result = one.getFailure().isEmpty() ? "delivered" : "failed";
         list.row(one.getAlert(), one.getDestination(), result, one.getFailure());
       }
-      list.print(console, guard.value());
+      output.write(console, list.render(guard.value()));
     }
     return response.getResultsList().stream().allMatch(one -> one.getFailure().isEmpty())
         ? ExitCode.OK

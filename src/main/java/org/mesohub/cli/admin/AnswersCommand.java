@@ -7,9 +7,9 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.proto.v1.AnswerServiceGrpcClient;
 import org.mesohub.proto.v1.ForgetAnswerRequest;
@@ -35,7 +35,7 @@ public record AnswersCommand(Console console) implements Runnable {
   @Command(name = "list", mixinStandardHelpOptions = true, description = "List the answers.")
   int list(
       @Mixin ConnectionOptions connection,
-      @Mixin ListFormat format,
+      @Mixin OutputOption output,
       @Mixin FormulaGuardOption guard,
       @Option(
               names = "--network",
@@ -43,7 +43,7 @@ public record AnswersCommand(Console console) implements Runnable {
               defaultValue = "",
               description = "Only those of this network.")
           String network) {
-    var list = new ListOutput(format.value(console), "id,network,answer,headings");
+    var list = new ListOutput(output.format(console), "id,network,answer,headings");
     try (NodeClient client = connection.connect(console)) {
       var request = ListAnswersRequest.newBuilder().setNetwork(network).build();
       for (var one : client.call(AnswerServiceGrpcClient.List, request).getAnswersList()) {
@@ -53,7 +53,7 @@ public record AnswersCommand(Console console) implements Runnable {
         lines.forEach(line -> list.row(one.getId(), one.getNetwork(), line, headings));
       }
     }
-    list.print(console, guard.value());
+    output.write(console, list.render(guard.value()));
     return ExitCode.OK;
   }
 

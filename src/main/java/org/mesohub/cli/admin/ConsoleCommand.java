@@ -6,9 +6,9 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.proto.v1.ConsoleServiceGrpcClient;
@@ -52,9 +52,9 @@ public record ConsoleCommand(Console console) implements Runnable {
   @Command(name = "list", mixinStandardHelpOptions = true, description = "List the stored keys.")
   int list(
       @Mixin ConnectionOptions connection,
-      @Mixin ListFormat format,
+      @Mixin OutputOption output,
       @Mixin FormulaGuardOption guard) {
-    var list = new ListOutput(format.value(console), "id,network,station,created:time,created_by");
+    var list = new ListOutput(output.format(console), "id,network,station,created:time,created_by");
     try (NodeClient client = connection.connect(console)) {
       var request = ListConsolesRequest.getDefaultInstance();
       for (var one : client.call(ConsoleServiceGrpcClient.List, request).getConsolesList()) {
@@ -62,7 +62,7 @@ public record ConsoleCommand(Console console) implements Runnable {
         list.row(one.getId(), one.getNetwork(), one.getStation(), created, one.getCreatedBy());
       }
     }
-    list.print(console, guard.value());
+    output.write(console, list.render(guard.value()));
     return ExitCode.OK;
   }
 

@@ -45,13 +45,13 @@ public record PeerCommand(Console console) implements Runnable {
       name = "status",
       mixinStandardHelpOptions = true,
       description = "Show the state of each peer as this node sees it.")
-  int status(
-      @Mixin ConnectionOptions connection,
-      @Option(names = "--json", description = "Print one JSON object.") boolean json) {
+  int status(@Mixin ConnectionOptions connection, @Mixin StatusOutput output) {
+    boolean json = output.isJson(console);
     try (NodeClient client = connection.connect(console)) {
       PeersResponse peers =
           client.call(FederationServiceGrpcClient.Peers, PeersRequest.getDefaultInstance());
-      console.print(json ? MessageJson.object(peers) + "\n" : PeerStatusText.of(peers));
+      output.target.print(
+          console, json ? MessageJson.object(peers) + "\n" : PeerStatusText.of(peers));
       return ExitCode.OK;
     }
   }

@@ -27,7 +27,7 @@ import org.mesohub.proto.v1.PeersResponse;
 import org.mesohub.proto.v1.StatusRequest;
 import org.mesohub.proto.v1.StatusResponse;
 import picocli.CommandLine.Command;
-import picocli.CommandLine.Option;
+import picocli.CommandLine.Mixin;
 
 /**
  * The {@code status} command: shows the identity and health of a node and of its cluster's members.
@@ -37,8 +37,7 @@ public final class StatusCommand extends ClientCommand {
   /** The silence after which a direct peer reports trouble too. */
   private static final long SILENT_MS = 3_000;
 
-  @Option(names = "--json", description = "Print one JSON object.")
-  boolean json;
+  @Mixin StatusOutput output = new StatusOutput();
 
   public StatusCommand(Console console) {
     super(console);
@@ -46,6 +45,7 @@ public final class StatusCommand extends ClientCommand {
 
   @Override
   public Integer call() {
+    boolean json = output.isJson(console);
     try (NodeClient client = connection.connect(console)) {
       StatusResponse status =
           client.call(ObservationServiceGrpcClient.Status, StatusRequest.getDefaultInstance());
@@ -62,9 +62,10 @@ public final class StatusCommand extends ClientCommand {
         var peersDown = new JsonObject();
         down.forEach(peersDown::addProperty);
         object.add("peersDown", peersDown);
-        console.line(object.toString());
+        output.target.print(console, object + "\n");
       } else {
-        console.print(
+        output.target.print(
+            console,
             human(status, down)
                 + DamageText.details(status.getDamage())
                 + (cluster.getMembersCount() > 1 ? ClusterTable.render(cluster) : "")

@@ -8,9 +8,9 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.proto.v1.IssuedSecret;
 import org.mesohub.proto.v1.ListTokensRequest;
@@ -75,11 +75,11 @@ public record TokenCommand(Console console) implements Runnable {
       description = "List the stored tokens and those in the leader's file, without their secrets.")
   int list(
       @Mixin ConnectionOptions connection,
-      @Mixin ListFormat format,
+      @Mixin OutputOption output,
       @Mixin FormulaGuardOption guard) {
     var list =
         new ListOutput(
-            format.value(console), "id,principal,rights,networks,source,created:time,created_by");
+            output.format(console), "id,principal,rights,networks,source,created:time,created_by");
     try (NodeClient client = connection.connect(console)) {
       var request = ListTokensRequest.getDefaultInstance();
       for (TokenInfo token :
@@ -95,7 +95,7 @@ public record TokenCommand(Console console) implements Runnable {
             token.getCreatedBy());
       }
     }
-    list.print(console, guard.value());
+    output.write(console, list.render(guard.value()));
     return ExitCode.OK;
   }
 

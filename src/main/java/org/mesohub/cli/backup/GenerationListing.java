@@ -7,9 +7,9 @@ import org.mesohub.backup.folder.BackupLabel;
 import org.mesohub.backup.folder.Generation;
 import org.mesohub.backup.folder.Generations;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.format.FormulaGuard;
@@ -21,20 +21,20 @@ final class GenerationListing {
   @Option(names = "--list", description = "Only list the folder's generations; needs no node.")
   boolean list;
 
-  @Mixin ListFormat format = new ListFormat();
+  @Mixin OutputOption output = new OutputOption();
 
   boolean isRequested() {
-    if (format.given != null && !list) {
-      throw CliException.usage("--format requires --list");
+    if ((output.given() != null || output.path() != null) && !list) {
+      throw CliException.usage((output.given() != null ? "--format" : "-o") + " requires --list");
     }
     return list;
   }
 
   /** Returns the exit code. */
   int print(Console console, Path folder) {
-    var output =
+    var generations =
         new ListOutput(
-            format.value(console),
+            output.format(console),
             "generation:number,taken:time,cluster,commit:number,chunks:number,bytes:number,complete:bool");
     int exitCode = ExitCode.OK;
     try {
@@ -43,13 +43,13 @@ final class GenerationListing {
           console.message("generation " + entry.number() + " is damaged: " + entry.fault());
           exitCode = ExitCode.USAGE;
         } else {
-          add(output, entry.generation());
+          add(generations, entry.generation());
         }
       }
     } catch (IOException e) {
       throw CliException.usage(folder + ": cannot be read: " + e);
     }
-    output.print(console, FormulaGuard.ON);
+    output.write(console, generations.render(FormulaGuard.ON));
     return exitCode;
   }
 

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
+import org.mesohub.api.RangeCodec;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.observation.Day;
@@ -74,7 +75,7 @@ record BenchTargets(List<Long> days, List<String> stations, List<String> network
 
   QueryRequest query(BenchMix.Op op, Random random) {
     TimeRange times = times(op, days, random);
-    var selection = Selection.newBuilder().setFromUs(times.fromMicros()).setToUs(times.toMicros());
+    var selection = RangeCodec.write(times, Selection.newBuilder());
     if (op == BenchMix.Op.station) {
       selection.addStations(any(stations, random));
     } else if (op == BenchMix.Op.range) {

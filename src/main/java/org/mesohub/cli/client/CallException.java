@@ -1,12 +1,17 @@
 package org.mesohub.cli.client;
 
+import io.vertx.grpc.client.GrpcClientResponse;
 import io.vertx.grpc.common.GrpcStatus;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.grpc.StatusText;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.Noticed;
 
 /** A failed call, classified by what the failure means for the caller. */
-public final class CallException extends RuntimeException {
+public final class CallException extends RuntimeException implements Noticed {
   private static final long serialVersionUID = 1;
 
   private static final Set<String> OF_REQUEST =
@@ -48,14 +53,35 @@ public final class CallException extends RuntimeException {
   /** Name of the status for statistics, such as UNAVAILABLE. */
   private final String status;
 
+  private final transient @Nullable Notice notice;
+  private final boolean tooLarge;
+
   public CallException(Kind kind, String status, String message) {
+    this(kind, status, message, null, false);
+  }
+
+  private CallException(
+      Kind kind, String status, String message, @Nullable Notice notice, boolean tooLarge) {
     super(message);
+    this.notice = notice;
+    this.tooLarge = tooLarge;
     this.kind = kind;
     this.status = status;
   }
 
   /** A failure that the node stated. */
   static CallException of(GrpcStatus status, String text) {
+    return of(status, text, null, false);
+  }
+
+  /** The failure that ended a response, with what its trailers say. */
+  static CallException of(GrpcStatus status, GrpcClientResponse<?, ?> response) {
+    boolean tooLarge = StatusText.trailer(response, StatusText.TOO_LARGE) != null;
+    return of(status, StatusText.of(response), StatusText.notice(response), tooLarge);
+  }
+
+  private static CallException of(
+      GrpcStatus status, String text, @Nullable Notice notice, boolean tooLarge) {
     Kind kind =
         switch (status) {
           case UNAVAILABLE, RESOURCE_EXHAUSTED, ABORTED -> Kind.UNAVAILABLE;
@@ -63,7 +89,11 @@ public final class CallException extends RuntimeException {
           default -> Kind.REFUSED;
         };
     return new CallException(
-        kind, status.name(), text.isEmpty() ? "the node returned " + status.name() : text);
+        kind,
+        status.name(),
+        text.isEmpty() ? "the node returned " + status.name() : text,
+        notice,
+        tooLarge);
   }
 
   /** The connection broke, or nothing came in time, after something had been sent. */
@@ -79,6 +109,16 @@ public final class CallException extends RuntimeException {
   /** Whether no request of this caller will do until its token or its rights have changed. */
   public boolean isCallerRefused() {
     return OF_CALLER.contains(status);
+  }
+
+  /** Whether the request is valid, but its input or result exceeds a limit of the node. */
+  public boolean isTooLarge() {
+    return tooLarge;
+  }
+
+  @Override
+  public @Nullable Notice notice() {
+    return notice;
   }
 
   public Kind kind() {

@@ -400,7 +400,7 @@ public final class NodeClient implements AutoCloseable {
     return status == null
         ? CallException.lost(
             "the connection to " + node() + " closed before the response was complete")
-        : CallException.of(status, StatusText.of(response));
+        : CallException.of(status, response);
   }
 
   /** What a broken call means once something was sent. */

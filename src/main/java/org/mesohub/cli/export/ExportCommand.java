@@ -2,6 +2,7 @@ package org.mesohub.cli.export;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicLong;
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.option.ReadDefaults;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.read.ReadNotices;
 import org.mesohub.cli.read.ReadOptions;
@@ -41,7 +43,7 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
 
   private final Console console;
 
-  @Mixin ReadOptions read = new ReadOptions();
+  @Mixin ReadOptions read = new ReadOptions(ReadDefaults.EXPORT);
 
   @Parameters(
       paramLabel = "DIR",
@@ -92,7 +94,8 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
   @Override
   public Integer call() {
     Path root = root();
-    QueryRequest.Builder query = read.query().setScope(Scope.SCOPE_LOCAL);
+    ZoneId zone = read.zone(console);
+    QueryRequest.Builder query = read.query(zone).setScope(Scope.SCOPE_LOCAL);
     if (query.getQuality() == Quality.QUALITY_KEEP) {
       query.clearQuality(); // the default adds nothing to the basis that manifests record
     }
@@ -117,21 +120,24 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
       }
       return outcome.rows() > 0
           ? ExitCode.OK
-          : new ReadNotices(
-                  console, client, query.build(), read.filter.keys.zone(), read.output.quiet)
+          : new ReadNotices(console, client, query.build(), zone, read.output.quiet)
               .print(QueryEnd.getDefaultInstance(), new ResultContents(query.build()), "");
     }
   }
 
   private Path root() {
-    Path output = read.output.path;
+    Path output = read.output.target.path();
     Path root = output == null ? folder : output;
     if (root == null || (output != null && folder != null)) {
       throw CliException.usage("name the folder of the data set once, as DIR or with -o");
     }
-    OutputFormat format = read.output.format;
+    OutputFormat format = read.output.target.given();
     if (format == null && output != null) {
-      format = OutputFormat.ofFile(output.toString()).orElse(null);
+      // Existing data sets may have folders that end in .html or .arrow.
+      format =
+          OutputFormat.ofFile(output.toString())
+              .filter(one -> one != OutputFormat.html && one != OutputFormat.arrow)
+              .orElse(null);
     }
     if (format != null && format != OutputFormat.parquet) {
       throw CliException.usage("export writes a folder of Parquet files, not " + format + USE_GET);

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.mesohub.api.RangeCodec;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
@@ -40,25 +41,20 @@ final class ExportSource {
 
   /** The selected times. */
   TimeRange range() {
-    Selection selection = query.getSelection();
-    return selection.getFromUs() == 0 && selection.getToUs() == 0
-        ? TimeRange.ALL
-        : new TimeRange(selection.getFromUs(), selection.getToUs()).intersect(TimeRange.ALL);
+    return RangeCodec.read(query.getSelection());
   }
 
   /** Everything else that decides the rows and their values, unambiguously. */
   String options() {
     return query.toBuilder()
-        .setSelection(query.getSelection().toBuilder().clearFromUs().clearToUs())
+        .setSelection(query.getSelection().toBuilder().clearFromUs().clearToUs().clearRange())
         .toString();
   }
 
   /** The days of a range at the latest commit. */
   Snapshot snapshot(TimeRange range) {
     DaysRequest request =
-        DaysRequest.newBuilder()
-            .setFromUs(range.fromMicros())
-            .setToUs(range.toMicros())
+        RangeCodec.write(range, DaysRequest.newBuilder())
             .setScope(Scope.SCOPE_LOCAL)
             .setFingerprints(true)
             .build();
@@ -163,7 +159,7 @@ final class ExportSource {
 
   private QueryResultReader openAsOf(long commit, TimeRange range) {
     QueryRequest.Builder request = query.toBuilder();
-    request.getSelectionBuilder().setFromUs(range.fromMicros()).setToUs(range.toMicros());
+    RangeCodec.write(range, request.getSelectionBuilder());
     try {
       return open(request.setAsOfCommit(commit));
     } catch (CallException e) {

@@ -1,24 +1,27 @@
 package org.mesohub.cli.object;
 
 import com.google.gson.JsonObject;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.mesohub.api.RangeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RangeOptions;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.StaleOption;
-import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.grpc.MessageJson;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.ListObjectsRequest;
 import org.mesohub.proto.v1.ListObjectsResponse;
@@ -38,7 +41,7 @@ import picocli.CommandLine.Parameters;
         "List objects (files stored unparsed). Ordered by day when a time range is given.")
 public final class ObjectsCommand extends ClientCommand implements RefusesOptions {
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
-  @Mixin ListFormat format = new ListFormat();
+  @Mixin OutputOption output = new OutputOption();
   @Mixin StaleOption stale = new StaleOption();
   @Mixin ScopeOption scope = new ScopeOption();
   @Mixin RangeOptions range = new RangeOptions();
@@ -66,23 +69,32 @@ public final class ObjectsCommand extends ClientCommand implements RefusesOption
 
   @Override
   public Integer call() {
-    TimeRange bounds = range.bounds();
+
     var request =
         ListObjectsRequest.newBuilder()
             .setPrefix(prefix)
             .setMediaType(mediaType)
             .setMaxStalenessMs(stale.millis())
             .setScope(scope.value());
-    request.setFromUs(bounds.fromMicros()).setToUs(bounds.toMicros());
+    range.bounds().ifPresent(bounds -> RangeCodec.write(bounds, request));
+    OutputFormat format = output.format(console);
+    List<PeerOutcome> peers = output.write(console, out -> write(request.build(), format, out));
+    return PeerOutcomeText.tell(console, peers, true);
+  }
+
+  /** Returns the outcomes of peers. Only ndjson is written as it arrives. */
+  private List<PeerOutcome> write(ListObjectsRequest request, OutputFormat format, OutputStream out)
+      throws IOException {
     var listing =
-        new ListOutput(format.value(console), "time:time,bytes:number,type,id,tree_hash,cluster");
+        new ListOutput(
+            format, "time:time,bytes:number,type,id,tree_hash,cluster", range.zone.fixed());
     List<ObjectInfo> objects = new ArrayList<>();
     List<PeerOutcome> peers = new ArrayList<>();
     try (NodeClient client = connection.connect(console);
-        var answer = ResponseReader.open(client, ObjectServiceGrpcClient.List, request.build())) {
+        var answer = ResponseReader.open(client, ObjectServiceGrpcClient.List, request)) {
       for (ListObjectsResponse some = answer.next(); some != null; some = answer.next()) {
-        if (format.given == OutputFormat.ndjson) {
-          console.print(listing.json(some.getObjectsList().stream().map(ObjectsCommand::json)));
+        if (format == OutputFormat.ndjson) {
+          out.write(json(some.getObjectsList(), listing));
         } else {
           objects.addAll(some.getObjectsList());
         }
@@ -90,12 +102,18 @@ public final class ObjectsCommand extends ClientCommand implements RefusesOption
       }
     }
     if (listing.isJson()) {
-      console.print(listing.json(objects.stream().map(ObjectsCommand::json)));
+      out.write(json(objects, listing));
     } else {
       objects.forEach(object -> row(listing, object));
-      listing.print(console, guard.value());
+      out.write(listing.render(guard.value()));
     }
-    return PeerOutcomeText.tell(console, peers, true);
+    return peers;
+  }
+
+  private static byte[] json(List<ObjectInfo> objects, ListOutput listing) {
+    return listing
+        .json(objects.stream().map(ObjectsCommand::json))
+        .getBytes(StandardCharsets.UTF_8);
   }
 
   private static void row(ListOutput listing, ObjectInfo object) {

@@ -1,7 +1,9 @@
 package org.mesohub.cli.option;
 
+import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.proto.v1.Quality;
@@ -13,7 +15,7 @@ import picocli.CommandLine.Option;
  * Which rows, by key and value, and which of their columns; mixed into the commands that read rows.
  */
 public final class FilterOptions {
-  @Mixin public SelectionOptions keys = new SelectionOptions();
+  @Mixin public SelectionOptions keys;
 
   @Option(
       names = "--bbox",
@@ -29,30 +31,9 @@ public final class FilterOptions {
               + " match.")
   List<String> where = new ArrayList<>();
 
-  @Option(
-      names = {"--var", "-v"},
-      paramLabel = "NAME",
-      split = ",",
-      description =
-          "Variables, by source name (TMPF) or dictionary id (default: all). stats requires them,"
-              + " and also takes wind, daily_temperature, and a day's ID.max, .min or .mean.")
-  public List<String> variables = new ArrayList<>();
-
-  @Option(
-      names = "--units",
-      paramLabel = "UNITS",
-      description =
-          "source (as stored, the default), dictionary (the default of check), metric, metric-kmh, english or english-mph;"
-              + " for single variables: metric,air_temperature=degF,SKNT=km/h.")
-  @Nullable String units;
-
-  @Option(
-      names = "--qc",
-      paramLabel = "WAY",
-      description =
-          "Values that fail a check (out of range, or flagged by their source or as bad): keep (the"
-              + " default), mark in a separate column, or remove (the default of stats).")
-  @Nullable Way qc;
+  @Mixin public UnitsOption units;
+  @Mixin SharedOption<List<String>> variables;
+  @Mixin SharedOption<Way> qc;
 
   @Option(
       names = "--derive",
@@ -72,6 +53,25 @@ public final class FilterOptions {
       description = "Read the snapshot as of this commit.")
   long asOf;
 
+  private final ReadDefaults.Qc qcUse;
+
+  public FilterOptions(ReadDefaults defaults) {
+    keys = new SelectionOptions(new ZoneOption(defaults.zoneUse(), defaults.zone()));
+    units = new UnitsOption(defaults.unitChoice(), defaults.units());
+    variables =
+        new SharedOption<>(
+            SharedOption.of(List.class, "NAME", defaults.variables(), "--var", "-v")
+                .auxiliaryTypes(String.class)
+                .splitRegex(","));
+    qcUse = defaults.qc();
+    String help =
+        SharedOption.help(
+            "Values that are out of range, or flagged by their source or as bad",
+            qcUse.canMark ? "keep, mark in a separate column, or remove" : "keep or remove",
+            qcUse.byDefault.name());
+    qc = new SharedOption<>(SharedOption.of(Way.class, "WAY", help, "--qc"));
+  }
+
   /** What becomes of values that fail a check, as it is typed. */
   enum Way {
     keep,
@@ -81,11 +81,11 @@ public final class FilterOptions {
 
   /** Whether every row is meant, with all it has. */
   public boolean isEmpty() {
-    return keys.isEmpty() && bbox == null && where.isEmpty() && variables.isEmpty();
+    return keys.isEmpty() && bbox == null && where.isEmpty() && variables().isEmpty();
   }
 
-  public String units(String byDefault) {
-    return units == null ? byDefault : units;
+  public List<String> variables() {
+    return Objects.requireNonNullElse(variables.value(), List.of());
   }
 
   /** 0 for the latest commit. */
@@ -97,30 +97,23 @@ public final class FilterOptions {
   }
 
   public Quality quality() {
-    return quality(Quality.QUALITY_KEEP);
-  }
-
-  private Quality quality(Quality byDefault) {
-    return qc == null
-        ? byDefault
-        : switch (qc) {
-          case keep -> Quality.QUALITY_KEEP;
-          case mark -> Quality.QUALITY_MARK;
-          case remove -> Quality.QUALITY_REMOVE;
-        };
-  }
-
-  /** For a result that does not consist of observations, and so cannot mark them. */
-  public Quality summaryQuality(Quality byDefault) {
-    if (qc == Way.mark) {
+    Way way = Objects.requireNonNullElse(qc.value(), qcUse.byDefault);
+    if (way == Way.mark && !qcUse.canMark) {
       throw CliException.usage(
           "--qc mark does not apply: the result has no single values to mark; use keep or remove");
     }
-    return quality(byDefault);
+    return switch (way) {
+      case keep -> Quality.QUALITY_KEEP;
+      case mark -> Quality.QUALITY_MARK;
+      case remove -> Quality.QUALITY_REMOVE;
+    };
   }
 
-  public Selection selection() {
-    return filtered(keys.selection(SelectionOptions.nowMicros()));
+  /**
+   * @param zone of the range
+   */
+  public Selection selection(ZoneId zone) {
+    return filtered(keys.selection(zone, SelectionOptions.nowMicros()));
   }
 
   public Selection selectionOfAllTimes() {
@@ -131,7 +124,7 @@ public final class FilterOptions {
     if (bbox != null) {
       selection.setBbox(BboxArgument.parse(bbox));
     }
-    where.forEach(text -> selection.addWhere(WhereArgument.parse(text, units(""))));
+    where.forEach(text -> selection.addWhere(WhereArgument.parse(text, units.text())));
     return selection.build();
   }
 }

@@ -1,9 +1,14 @@
 package org.mesohub.cli.option;
 
 import java.time.ZoneId;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.RangeCodec;
+import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.Selection;
+import org.mesohub.query.InvalidQueryException;
+import org.mesohub.statistics.RequestZone;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
@@ -13,7 +18,7 @@ public final class SelectionOptions {
       names = "--from",
       paramLabel = "TIME",
       description =
-          "Start, inclusive: 1991, 2018-03, 2018-03-16, '2018-03-16 22:15', ISO 8601, now-6h; in"
+          "Start, inclusive: 1991, 2018-03, 2018-03-16, '2018-03-16 22:15', ISO 8601, yesterday, now-6h; in"
               + " --zone unless it has an offset (default: unbounded).")
   public @Nullable String from;
 
@@ -23,16 +28,13 @@ public final class SelectionOptions {
       description = "End time, exclusive; same formats as --from (default: unbounded).")
   public @Nullable String to;
 
-  @Option(
-      names = "--zone",
-      paramLabel = "ZONE",
-      description =
-          "Time zone of --from, --to, periods and the times shown: UTC (the default),"
-              + " America/Denver, -07:00. For stats also station (from its station list), solar"
-              + " (by longitude), or fallbacks such as station,solar.")
-  public String zone = "";
+  @Mixin public ZoneOption zone;
 
   @Mixin StationOptions stations = new StationOptions();
+
+  public SelectionOptions(ZoneOption zone) {
+    this.zone = zone;
+  }
 
   public boolean isEmpty() {
     return from == null && to == null && stations.isEmpty();
@@ -41,25 +43,25 @@ public final class SelectionOptions {
   /**
    * The selection on the wire.
    *
+   * @param in the zone of the range
    * @param nowMicros what {@code now} means
    */
-  public Selection.Builder selection(long nowMicros) {
-    return selection(zone(), nowMicros);
-  }
-
-  /** The one zone of all stations. */
-  public ZoneId zone() {
-    return TimeArgument.zone(zone);
-  }
-
-  /** The selection with its range in another zone. */
   public Selection.Builder selection(ZoneId in, long nowMicros) {
     var selection = stations.selection();
     if (from != null || to != null) {
-      TimeRange range = TimeArgument.range(from, to, in, nowMicros);
-      selection.setFromUs(range.fromMicros()).setToUs(range.toMicros());
+      RangeCodec.write(TimeArgument.range(from, to, in, nowMicros), selection);
     }
     return selection;
+  }
+
+  /** Contains the range in every zone. */
+  public TimeRange widest(long nowMicros) {
+    try {
+      return RequestZone.widest(
+          Objects.requireNonNullElse(from, ""), Objects.requireNonNullElse(to, ""), nowMicros);
+    } catch (InvalidQueryException e) {
+      throw CliException.usage("--" + e.getMessage());
+    }
   }
 
   public static long nowMicros() {

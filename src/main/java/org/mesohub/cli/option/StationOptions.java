@@ -12,16 +12,16 @@ public final class StationOptions {
       paramLabel = "ID",
       split = ",",
       description = "Station: KSLC in any network, 1/KSLC in one. Repeatable or comma-separated.")
-  List<String> stations = new ArrayList<>();
+  public List<String> stations = new ArrayList<>();
 
   @Option(
       names = {"--network", "-n"},
       paramLabel = "ID",
       split = ",",
       description = "Network id. Repeatable or comma-separated.")
-  List<String> networks = new ArrayList<>();
+  public List<String> networks = new ArrayList<>();
 
-  boolean isEmpty() {
+  public boolean isEmpty() {
     return stations.isEmpty() && networks.isEmpty();
   }
 

@@ -13,9 +13,12 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.BboxArgument;
 import org.mesohub.cli.option.ClientCommand;
+import org.mesohub.cli.option.Formats;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.option.ScopeOption;
+import org.mesohub.cli.option.SearchOption;
 import org.mesohub.cli.option.StationOptions;
+import org.mesohub.cli.option.UnitsOption;
 import org.mesohub.cli.read.OutputOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
@@ -44,7 +47,11 @@ import picocli.CommandLine.Option;
 public final class OverviewCommand extends ClientCommand implements RefusesOptions {
   @Mixin StationOptions stations = new StationOptions();
   @Mixin ScopeOption scope = new ScopeOption();
-  @Mixin OutputOptions output = new OutputOptions();
+  @Mixin OutputOptions output = new OutputOptions(Formats.TABLES);
+  @Mixin SearchOption search = new SearchOption();
+
+  @Mixin
+  UnitsOption units = new UnitsOption(UnitsOption.Choice.ANY, "source; metric if stations differ");
 
   @Option(
       names = "--bbox",
@@ -60,25 +67,11 @@ public final class OverviewCommand extends ClientCommand implements RefusesOptio
   List<String> states = new ArrayList<>();
 
   @Option(
-      names = "--search",
-      paramLabel = "TEXT",
-      description = "Only stations whose network, id or name contains each of these words.")
-  String search = "";
-
-  @Option(
       names = {"--var", "-v"},
       paramLabel = "NAME",
       split = ",",
       description = "The current values to show (default: temperature, humidity, wind, pressure).")
   List<String> variables = new ArrayList<>();
-
-  @Option(
-      names = "--units",
-      paramLabel = "UNITS",
-      description =
-          "source (the default; metric if stations differ), dictionary, metric, metric-kmh, english or english-mph; for"
-              + " single variables: metric,air_temperature=degF.")
-  String units = "";
 
   @Option(
       names = "--sort",
@@ -112,7 +105,7 @@ public final class OverviewCommand extends ClientCommand implements RefusesOptio
 
   @Override
   public Integer call() {
-    OutputFormat format = output.summaryFormat(console);
+    OutputFormat format = output.target.format(console);
     OverviewRequest request = request();
     Overview overview;
     try (NodeClient client = connection.connect(console)) {
@@ -135,9 +128,9 @@ public final class OverviewCommand extends ClientCommand implements RefusesOptio
         OverviewRequest.newBuilder()
             .setSelection(selection)
             .addAllStates(states)
-            .setSearch(search)
+            .setSearch(search.words)
             .addAllVariables(variables)
-            .setUnits(units)
+            .setUnits(units.text())
             .setSort(sort)
             .setScope(scope.value());
     if (limit != null) {

@@ -1,5 +1,6 @@
 package org.mesohub.cli.read;
 
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -10,6 +11,7 @@ import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.option.PeerOutcomeText;
+import org.mesohub.cli.option.ReadDefaults;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
@@ -18,7 +20,6 @@ import org.mesohub.format.RowStyle;
 import org.mesohub.grpc.CheckCodec;
 import org.mesohub.proto.v1.CheckRequest;
 import org.mesohub.proto.v1.CheckResponse;
-import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.quality.check.Event;
@@ -41,7 +42,7 @@ import picocli.CommandLine.Option;
 public final class CheckCommand implements Callable<Integer>, RefusesOptions {
   private final Console console;
 
-  @Mixin ReadOptions read = new ReadOptions();
+  @Mixin ReadOptions read = new ReadOptions(ReadDefaults.CHECK);
 
   @Option(
       names = "--unchecked",
@@ -88,14 +89,11 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
   public Integer call() {
     requireChecks();
     Grade flagged = grade();
-    QueryRequest query =
-        read.query()
-            .setUnits(read.filter.units("dictionary"))
-            .setQuality(read.filter.summaryQuality(Quality.QUALITY_KEEP))
-            .build();
+    ZoneId zone = read.zone(console);
+    QueryRequest query = read.query(zone).build();
     OutputOptions output = read.output;
-    OutputFormat format = output.summaryFormat(console);
-    RowStyle style = output.style(format, read.filter.keys.zone());
+    OutputFormat format = output.target.format(console);
+    RowStyle style = output.style(format, zone);
     try (NodeClient client = read.connect(console, query)) {
       CheckResponse result = StationCalls.check(client, request(query, style));
       List<Event> events = result.getEventsList().stream().map(CheckCodec::read).toList();
@@ -106,7 +104,7 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
               : table(events, format, style);
       var listing = new ListOutput(format, table.heading());
       table.rows().forEach(listing::row);
-      output.write(console, listing.renderLikeStatistics(style, output.guard()));
+      output.target.write(console, listing.renderLikeStatistics(style, output.guard()));
       result.getWarningsList().forEach(console::message);
       QueryEnd end = result.getEnd();
       if (!output.quiet) {
@@ -123,8 +121,7 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
       int code = PeerOutcomeText.tell(console, end.getPeersList(), output.quiet);
       return result.getFailuresCount() == 0 ? code : ExitCode.PARTIAL;
     } catch (CallException e) {
-      String message = String.valueOf(e.getMessage());
-      throw message.contains(CheckQuery.TOO_LARGE) ? CliException.usage(message) : e;
+      throw e.isTooLarge() ? CliException.usage(String.valueOf(e.getMessage())) : e;
     }
   }
 
@@ -180,7 +177,7 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
 
   private void requireChecks() {
     try {
-      CheckQuery.variables(read.filter.variables);
+      CheckQuery.variables(read.filter.variables());
     } catch (InvalidQueryException e) {
       throw CliException.usage("--" + e.getMessage());
     }

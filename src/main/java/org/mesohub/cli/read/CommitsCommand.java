@@ -9,12 +9,13 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
+import org.mesohub.cli.option.ZoneOption;
 import org.mesohub.cli.station.CommitEdits;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.grpc.MessageJson;
 import org.mesohub.observation.Timestamps;
@@ -38,7 +39,9 @@ public final class CommitsCommand extends ClientCommand {
           + "unchanged:number,rejected:number,deleted:number,put,reverts,reverted_by:number";
 
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
-  @Mixin ListFormat format = new ListFormat();
+  @Mixin OutputOption output = new OutputOption();
+
+  @Mixin ZoneOption zone = new ZoneOption(ZoneOption.Use.FIXED);
 
   @Option(names = "--commit", paramLabel = "N", description = "Only this commit.")
   @Nullable Long commit;
@@ -61,7 +64,10 @@ public final class CommitsCommand extends ClientCommand {
       description = "Only this principal's commits.")
   String principal = "";
 
-  @Option(names = "--network", paramLabel = "ID", description = "Only changes to this network.")
+  @Option(
+      names = {"--network", "-n"},
+      paramLabel = "ID",
+      description = "Only changes to this network.")
   String network = "";
 
   @Option(names = "--skip-feeds", description = "Omit consoles, feeds, peers and objects.")
@@ -85,8 +91,8 @@ public final class CommitsCommand extends ClientCommand {
     if ((limit != null && limit < 0) || (commit != null && commit < 1)) {
       throw CliException.usage("--limit and --commit: expected a positive number");
     }
-    format.applyJson(json);
-    OutputFormat chosen = format.value(console);
+    output.applyJson(json);
+    OutputFormat chosen = output.format(console);
     long wanted = limit != null ? limit : chosen == OutputFormat.table ? 50 : 0;
     CommitsRequest request = request();
     List<CommitInfo> commits = new ArrayList<>();
@@ -119,10 +125,10 @@ public final class CommitsCommand extends ClientCommand {
     }
     long now = SelectionOptions.nowMicros();
     if (from != null) {
-      request.setFromUs(TimeArgument.bound("--from", from, now));
+      request.setFromUs(TimeArgument.bound("--from", from, zone.fixed(), now));
     }
     if (to != null) {
-      request.setToUs(TimeArgument.bound("--to", to, now));
+      request.setToUs(TimeArgument.bound("--to", to, zone.fixed(), now));
     }
     if (request.hasFromUs() && request.hasToUs() && request.getFromUs() >= request.getToUs()) {
       throw CliException.usage("--from must be before --to, which is excluded");
@@ -131,9 +137,9 @@ public final class CommitsCommand extends ClientCommand {
   }
 
   private void print(List<CommitInfo> commits, OutputFormat chosen, Map<Long, String> edits) {
-    var list = new ListOutput(chosen, HEADING + (edits.isEmpty() ? "" : ",edits"));
+    var list = new ListOutput(chosen, HEADING + (edits.isEmpty() ? "" : ",edits"), zone.fixed());
     if (list.isJson()) {
-      console.print(list.json(commits.stream().map(CommitsCommand::json)));
+      output.print(console, list.json(commits.stream().map(one -> json(one, list))));
       return;
     }
     for (CommitInfo one : commits) {
@@ -153,12 +159,12 @@ public final class CommitsCommand extends ClientCommand {
           one.getRevertedBy() == 0 ? "" : Long.toString(one.getRevertedBy()),
           edits.getOrDefault(one.getCommit(), ""));
     }
-    list.print(console, guard.value());
+    output.write(console, list.render(guard.value()));
   }
 
-  private static JsonObject json(CommitInfo commit) {
+  private static JsonObject json(CommitInfo commit, ListOutput list) {
     JsonObject object = MessageJson.object(commit);
-    object.addProperty("time", Timestamps.format(commit.getTimeUs()));
+    object.addProperty("time", list.time(commit.getTimeUs()));
     return object;
   }
 }

@@ -1,69 +1,94 @@
 package org.mesohub.cli.read;
 
 import java.time.ZoneOffset;
-import java.util.List;
+import java.util.Map;
+import org.mesohub.api.RangeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.RangeOptions;
+import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.StaleOption;
-import org.mesohub.cli.terminal.ListFormat;
+import org.mesohub.cli.option.StationOptions;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.DayInfo;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DaysResponse;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
-import org.mesohub.proto.v1.PeerOutcome;
 import org.mesohub.proto.v1.QueryRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** Lists days. */
 @Command(name = "days", description = "List UTC days with rows.")
-public final class DaysCommand extends ClientCommand {
+public final class DaysCommand extends ClientCommand implements RefusesOptions {
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
-  @Mixin ListFormat format = new ListFormat();
+  @Mixin OutputOption output = new OutputOption();
   @Mixin StaleOption stale = new StaleOption();
   @Mixin ScopeOption scope = new ScopeOption();
   @Mixin RangeOptions range = new RangeOptions();
+  @Mixin StationOptions selected = new StationOptions();
 
   public DaysCommand(Console console) {
     super(console);
   }
 
   @Override
+  public Map<String, String> refusedOptions() {
+    return Map.of(
+        "--zone",
+        "rows are stored by UTC day; 'mesohub stats --stat count' counts the values of local days");
+  }
+
+  @Override
   public Integer call() {
-    TimeRange bounds = range.bounds();
-    var request = DaysRequest.newBuilder();
-    request.setFromUs(bounds.fromMicros()).setToUs(bounds.toMicros());
-    var listing = new ListOutput(format.value(console), "day,rows:number,version:number,networks");
-    try (NodeClient client = connection.connect(console);
-        var answer =
-            ResponseReader.open(
-                client,
-                ObservationServiceGrpcClient.Days,
-                request.setMaxStalenessMs(stale.millis()).setScope(scope.value()).build())) {
-      List<PeerOutcome> peers = List.of();
-      for (DaysResponse some = answer.next(); some != null; some = answer.next()) {
-        some.getDaysList().forEach(day -> add(listing, day));
-        peers = some.getPeersList();
+    var request =
+        DaysRequest.newBuilder().setMaxStalenessMs(stale.millis()).setScope(scope.value());
+    var rows = QueryRequest.newBuilder().setMaxStalenessMs(stale.millis()).setScope(scope.value());
+    rows.setSelection(selected.selection());
+    range
+        .bounds()
+        .ifPresent(
+            bounds -> {
+              RangeCodec.write(bounds, request);
+              RangeCodec.write(wholeDays(bounds), rows.getSelectionBuilder());
+            });
+    var listing = new ListOutput(output.format(console), "day,rows:number,version:number,networks");
+    try (NodeClient client = connection.connect(console)) {
+      var contents = new ResultContents(rows.build());
+      DaysResponse days = list(client, request.build());
+      if (!selected.isEmpty()) {
+        days = SelectedDays.read(client, rows.build(), days, contents);
       }
-      listing.print(console, guard.value());
-      if (listing.isEmpty() && !PeerOutcomeText.isIncomplete(peers)) {
-        var rows =
-            QueryRequest.newBuilder().setMaxStalenessMs(stale.millis()).setScope(scope.value());
-        rows.getSelectionBuilder().setFromUs(request.getFromUs()).setToUs(request.getToUs());
-        new ResultContents(rows.build())
-            .explain(client, rows.build(), ZoneOffset.UTC, "")
-            .forEach(console::message);
+      days.getDaysList().forEach(day -> add(listing, day));
+      output.write(console, listing.render(guard.value()));
+      if ((listing.isEmpty() || !selected.isEmpty())
+          && !PeerOutcomeText.isIncomplete(days.getPeersList())) {
+        contents.explain(client, rows.build(), ZoneOffset.UTC, "").forEach(console::message);
       }
-      return PeerOutcomeText.tell(console, peers, true);
+      return PeerOutcomeText.tell(console, days.getPeersList(), true);
     }
+  }
+
+  /** A day that the range touches is listed with all its rows. */
+  private static TimeRange wholeDays(TimeRange range) {
+    return range.isEmpty()
+        ? range
+        : new TimeRange(range.firstDay().startMicros(), range.lastDay().endMicros());
+  }
+
+  private static DaysResponse list(NodeClient client, DaysRequest request) {
+    var all = DaysResponse.newBuilder();
+    client.forEach(
+        ObservationServiceGrpcClient.Days,
+        request,
+        some -> all.addAllDays(some.getDaysList()).clearPeers().addAllPeers(some.getPeersList()));
+    return all.build();
   }
 
   private static void add(ListOutput listing, DayInfo day) {

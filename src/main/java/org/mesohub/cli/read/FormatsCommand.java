@@ -7,8 +7,8 @@ import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.format.profile.Profiles;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
@@ -20,7 +20,7 @@ import picocli.CommandLine.Mixin;
 @Command(name = "formats", description = "List the file formats that put reads.")
 public final class FormatsCommand extends ClientCommand {
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
-  @Mixin ListFormat format = new ListFormat();
+  @Mixin OutputOption output = new OutputOption();
 
   public FormatsCommand(Console console) {
     super(console);
@@ -28,14 +28,14 @@ public final class FormatsCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    var listing = new ListOutput(format.value(console), "name,kind,description");
+    var listing = new ListOutput(output.format(console), "name,kind,description");
     Map<String, String> own = ownProfiles();
     Profiles.READERS.forEach((name, about) -> listing.row(name, "built-in", about));
     Map<String, String> shipped = Profiles.SHIPPED.descriptions();
     shipped.keySet().removeAll(own.keySet());
     shipped.forEach((name, about) -> listing.row(name, "profile", about));
     new TreeMap<>(own).forEach((name, about) -> listing.row(name, "own profile", about));
-    listing.print(console, guard.value());
+    output.write(console, listing.render(guard.value()));
     return ExitCode.OK;
   }
 

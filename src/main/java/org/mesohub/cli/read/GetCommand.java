@@ -1,7 +1,6 @@
 package org.mesohub.cli.read;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -11,7 +10,9 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.object.ObjectGet;
 import org.mesohub.cli.option.ExplainOption;
+import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.option.PeerOutcomeText;
+import org.mesohub.cli.option.ReadDefaults;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
@@ -46,7 +47,7 @@ public final class GetCommand implements Callable<Integer> {
   private final Console console;
 
   @Spec @Nullable CommandSpec spec;
-  @Mixin ReadOptions read = new ReadOptions();
+  @Mixin ReadOptions read = new ReadOptions(ReadDefaults.ROWS);
   @Mixin ExplainOption explain = new ExplainOption();
   @Mixin ObjectGet object = new ObjectGet();
 
@@ -90,18 +91,19 @@ public final class GetCommand implements Callable<Integer> {
     String id = object.id;
     if (id != null) {
       try (NodeClient client = read.connection.connect(console)) {
-        return object.run(client, console, id, read.scope.value(), output.path, output.quiet);
+        return object.run(
+            client, console, id, read.scope.value(), output.target.path(), output.quiet);
       }
     }
+    ZoneId zone = read.zone(console);
     QueryRequest query =
-        read.query()
+        read.query(zone)
             .setHistory(history)
             .setDeletions(deletions)
             .setLimit(limit)
             .setCountOnly(count)
             .build();
-    ZoneId zone = read.filter.keys.zone();
-    OutputFormat format = output.format(console);
+    OutputFormat format = format();
     RowStyle style = output.style(format, zone);
     if (format.has(Trait.BINARY) && (count || rejects)) {
       throw CliException.usage(
@@ -109,11 +111,9 @@ public final class GetCommand implements Callable<Integer> {
     }
     try (NodeClient client = read.connect(console, query)) {
       if (rejects) {
-        OutputFormat listed =
-            output.format == null ? OutputFormat.csv : output.summaryFormat(console);
-        output.write(
+        output.target.write(
             console,
-            RejectsListing.of(client, console, putId, limit, listed).render(output.guard()));
+            RejectsListing.of(client, console, putId, limit, format).render(output.guard()));
         return ExitCode.OK;
       }
       var notices = new ReadNotices(console, client, query, zone, output.quiet);
@@ -144,8 +144,21 @@ public final class GetCommand implements Callable<Integer> {
     }
   }
 
+  private OutputFormat format() {
+    OutputOption target = read.output.target;
+    // A count is a bare number, and rejected rows are CSV even on a terminal.
+    if (count || (rejects && target.given() == null && target.path() == null)) {
+      return target.requested().orElse(OutputFormat.csv);
+    }
+    OutputFormat format = target.format(console);
+    if (rejects && format.has(Trait.FIXED)) {
+      throw CliException.usage("--format " + format + " holds only observations; use csv");
+    }
+    return format;
+  }
+
   private void checkCombination() {
-    OutputFormat format = read.output.format;
+    OutputFormat format = read.output.target.given();
     if (limit < 0) {
       throw CliException.usage("--limit: expected a positive number");
     }
@@ -181,13 +194,13 @@ public final class GetCommand implements Callable<Integer> {
   }
 
   private void print(String text) {
-    read.output.write(console, text.getBytes(StandardCharsets.UTF_8));
+    read.output.target.print(console, text);
   }
 
   private QueryEnd write(
       NodeClient client, QueryRequest query, ResultWriter writer, ResultContents contents)
       throws IOException {
-    boolean showProgress = !read.output.isTerminal(console) && !read.output.quiet;
+    boolean showProgress = !read.output.target.isTerminal(console) && !read.output.quiet;
     try (QueryResultReader answer = QueryResultReader.query(client, query);
         var meter =
             new ProgressMeter(

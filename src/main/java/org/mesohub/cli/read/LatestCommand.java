@@ -1,11 +1,13 @@
 package org.mesohub.cli.read;
 
 import java.io.IOException;
+import java.time.ZoneId;
 import java.util.concurrent.Callable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.option.ExplainOption;
+import org.mesohub.cli.option.ReadDefaults;
 import org.mesohub.format.RowStyle;
 import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
@@ -23,7 +25,7 @@ import picocli.CommandLine.Mixin;
 public final class LatestCommand implements Callable<Integer> {
   private final Console console;
 
-  @Mixin ReadOptions read = new ReadOptions();
+  @Mixin ReadOptions read = new ReadOptions(ReadDefaults.ROWS);
   @Mixin ExplainOption explain = new ExplainOption();
 
   public LatestCommand(Console console) {
@@ -32,10 +34,11 @@ public final class LatestCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    QueryRequest query = read.query().build();
+    ZoneId zone = read.zone(console);
+    QueryRequest query = read.query(zone).build();
     OutputOptions output = read.output;
-    OutputFormat format = output.format(console);
-    RowStyle style = output.style(format, read.filter.keys.zone());
+    OutputFormat format = output.target.format(console);
+    RowStyle style = output.style(format, zone);
     var contents = new ResultContents(query);
     try (NodeClient client = read.connect(console, query)) {
       var stations = StationTimelines.of(format, client, query);

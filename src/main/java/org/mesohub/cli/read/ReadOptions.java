@@ -1,15 +1,22 @@
 package org.mesohub.cli.read;
 
+import java.time.ZoneId;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.CacheOption;
 import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.FilterOptions;
+import org.mesohub.cli.option.ReadDefaults;
 import org.mesohub.cli.option.ScopeOption;
+import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.StaleOption;
 import org.mesohub.cli.option.WhereArgument;
+import org.mesohub.cli.option.ZoneOption;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.Selection;
+import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Mixin;
 
@@ -18,12 +25,39 @@ import picocli.CommandLine.Mixin;
  * share.
  */
 public final class ReadOptions {
-  @Mixin public FilterOptions filter = new FilterOptions();
-  @Mixin public OutputOptions output = new OutputOptions();
+  @Mixin public FilterOptions filter;
+  @Mixin public OutputOptions output;
   @Mixin ConnectionOptions connection = new ConnectionOptions();
   @Mixin StaleOption stale = new StaleOption();
   @Mixin ScopeOption scope = new ScopeOption();
   @Mixin CacheOption cache = new CacheOption();
+
+  public ReadOptions(ReadDefaults defaults) {
+    filter = new FilterOptions(defaults);
+    output = new OutputOptions(defaults.formats());
+  }
+
+  /** The one zone of the range and of the times shown. Connects if it depends on the station. */
+  public ZoneId zone(Console console) {
+    ZoneOption zone = filter.keys.zone;
+    if (!zone.needsStations()) {
+      return zone.fixed();
+    }
+    TimeRange range = filter.keys.widest(SelectionOptions.nowMicros());
+    Selection rows = filter.selectionOfAllTimes();
+    var stations =
+        StationsRequest.newBuilder()
+            .addAllStations(rows.getStationsList())
+            .addAllNetworks(rows.getNetworksList())
+            .setMaxStalenessMs(stale.millis())
+            .setScope(scope.value());
+    if (rows.hasBbox()) {
+      stations.setBbox(rows.getBbox());
+    }
+    try (NodeClient client = connection.connect(console)) {
+      return zone.common(client, stations.build(), range, filter.asOf());
+    }
+  }
 
   /** Connects, and checks the conditions of the rows that will be read. */
   public NodeClient connect(Console console, QueryRequest rows) {
@@ -47,20 +81,20 @@ public final class ReadOptions {
     }
   }
 
-  /** The query of the selected rows. */
-  public QueryRequest.Builder query() {
-    return queryOfAllTimes().setSelection(filter.selection());
+  /** The query of the selected rows, with its range in a {@link #zone}. */
+  public QueryRequest.Builder query(ZoneId zone) {
+    return queryOfAllTimes().setSelection(filter.selection(zone));
   }
 
   /** As {@link #query}, without {@code --from}, {@code --to} and {@code --zone}. */
   public QueryRequest.Builder queryOfAllTimes() {
-    if (output.format == OutputFormat.wis2box && !filter.units("").isEmpty()) {
+    if (output.target.given() == OutputFormat.wis2box && !filter.units.text().isEmpty()) {
       throw CliException.usage("--format wis2box has fixed units; remove --units, or use csv");
     }
     return QueryRequest.newBuilder()
         .setSelection(filter.selectionOfAllTimes())
-        .addAllVariables(filter.variables)
-        .setUnits(filter.units("source"))
+        .addAllVariables(filter.variables())
+        .setUnits(filter.units.orDefault())
         .setQuality(filter.quality())
         .setDerive(filter.derive)
         .setRaw(filter.raw)

@@ -1,5 +1,6 @@
 package org.mesohub.cli.read;
 
+import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,12 +13,15 @@ import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.BboxArgument;
 import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.ScopeOption;
+import org.mesohub.cli.option.SearchOption;
 import org.mesohub.cli.option.StaleOption;
+import org.mesohub.cli.option.StationOptions;
+import org.mesohub.cli.option.ZoneOption;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.grpc.ListCodec;
 import org.mesohub.observation.TimeRange;
@@ -33,6 +37,7 @@ import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.query.StationPositions;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Period;
+import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -45,23 +50,13 @@ import picocli.CommandLine.Option;
             + " of record, row count and metadata.")
 public final class StationsCommand extends ClientCommand {
   @Mixin FormulaGuardOption guard = new FormulaGuardOption();
-  @Mixin ListFormat format = new ListFormat();
+  @Mixin OutputOption output = new OutputOption();
   @Mixin StaleOption stale = new StaleOption();
   @Mixin ScopeOption scope = new ScopeOption();
 
-  @Option(
-      names = {"--network", "-n"},
-      paramLabel = "ID",
-      split = ",",
-      description = "Only stations of these networks.")
-  List<String> networks = new ArrayList<>();
-
-  @Option(
-      names = {"--station", "-s"},
-      paramLabel = "ID",
-      split = ",",
-      description = "Only these stations.")
-  List<String> stations = new ArrayList<>();
+  @Mixin StationOptions selected = new StationOptions();
+  @Mixin SearchOption search = new SearchOption();
+  @Mixin ZoneOption zone = new ZoneOption(ZoneOption.Use.COMMON);
 
   @Option(
       names = "--bbox",
@@ -90,13 +85,6 @@ public final class StationsCommand extends ClientCommand {
   List<String> countries = new ArrayList<>();
 
   @Option(
-      names = "--name",
-      paramLabel = "TEXT",
-      description =
-          "Only stations that have each of these words in their ids, name or network name.")
-  String name = "";
-
-  @Option(
       names = {"--var", "-v"},
       paramLabel = "NAME",
       split = ",",
@@ -121,11 +109,14 @@ public final class StationsCommand extends ClientCommand {
 
   @Override
   public Integer call() {
-    var request = StationsRequest.newBuilder().addAllNetworks(networks).addAllStations(stations);
+    var request =
+        StationsRequest.newBuilder()
+            .addAllNetworks(selected.networks)
+            .addAllStations(selected.stations);
     request
         .addAllStates(states)
         .addAllCountries(countries)
-        .setName(name)
+        .setName(search.words)
         .addAllVariables(variables)
         .setUnplaced(unplaced);
     if (near != null) {
@@ -134,15 +125,19 @@ public final class StationsCommand extends ClientCommand {
     if (bbox != null) {
       request.setBbox(BboxArgument.parse(bbox));
     }
-    var listing =
-        new ListOutput(
-            format.value(console),
-            moves
-                ? "network,station,since:time,latitude:number,longitude:number"
-                : "network,station,latitude:number,longitude:number,elevation_m:number,first:time,"
-                    + "last:time,rows:number,name,state,country,source,variables,time_zone");
     request.setMaxStalenessMs(stale.millis()).setScope(scope.value());
+    OutputFormat format = output.format(console);
+    String heading =
+        moves
+            ? "network,station,since:time,latitude:number,longitude:number"
+            : "network,station,latitude:number,longitude:number,elevation_m:number,first:time,"
+                + "last:time,rows:number,name,state,country,source,variables,time_zone";
     try (NodeClient client = connection.connect(console)) {
+      ZoneId shown =
+          zone.needsStations()
+              ? zone.common(client, request.build(), TimeRange.ALL, 0)
+              : zone.fixed();
+      var listing = new ListOutput(format, heading, shown);
       try {
         return list(client, request.build(), listing);
       } catch (CallException e) {
@@ -161,7 +156,7 @@ public final class StationsCommand extends ClientCommand {
       if (!e.status().equals("DATA_LOSS")) {
         throw e;
       }
-      listing.print(console, guard.value());
+      output.write(console, listing.render(guard.value()));
       console.message(
           "INCOMPLETE: only intact chunks of this cluster are listed; " + e.getMessage());
       return ExitCode.PARTIAL;
@@ -177,7 +172,7 @@ public final class StationsCommand extends ClientCommand {
         some.getStationsList().forEach(changes::add);
         peers = some.getPeersList();
       }
-      listing.print(console, guard.value());
+      output.write(console, listing.render(guard.value()));
       if (!moves) {
         changes.notices().forEach(console::message);
       }
@@ -193,11 +188,11 @@ public final class StationsCommand extends ClientCommand {
         QueryRequest.newBuilder()
             .setMaxStalenessMs(request.getMaxStalenessMs())
             .setScope(request.getScope());
-    named.getSelectionBuilder().addAllStations(stations).addAllNetworks(networks);
+    named.getSelectionBuilder().addAllStations(selected.stations).addAllNetworks(selected.networks);
     String fallback = "no stored station matches";
     QueryRequest keys = named.build();
     List<String> lines =
-        stations.isEmpty() && networks.isEmpty()
+        selected.isEmpty()
             ? List.of(fallback)
             : new ResultContents(keys).explain(client, keys, ZoneOffset.UTC, fallback);
     // Reasons for missing rows do not apply to a list of stations.

@@ -2,33 +2,37 @@ package org.mesohub.cli.report;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.ClientCommand;
+import org.mesohub.cli.option.Formats;
+import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.ScopeOption;
 import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.cli.option.StaleOption;
+import org.mesohub.cli.option.UnitsOption;
+import org.mesohub.cli.option.ZoneOption;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cli.terminal.OutputFile;
 import org.mesohub.cli.terminal.TextTable;
 import org.mesohub.grpc.ReportCodec;
+import org.mesohub.notice.Notice;
 import org.mesohub.proto.v1.ReportResponse;
 import org.mesohub.proto.v1.ReportServiceGrpcClient;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.report.Report;
 import org.mesohub.report.ReportJson;
 import org.mesohub.report.ReportRequest;
+import org.mesohub.statistics.index.IndexRequest;
 import org.mesohub.web.report.ReportHtml;
 import org.mesohub.web.report.ReportXlsx;
+import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,19 +43,17 @@ import picocli.CommandLine.Option;
     description =
         "A printable climate summary of one station for a month or a year: daily values, totals, departures, records, coverage and flags.")
 public final class ReportCommand extends ClientCommand {
-  /** Named as on the command line. */
-  enum Format {
-    table,
-    html,
-    xlsx,
-    json
-  }
-
   @Option(
       names = {"--station", "-s"},
       paramLabel = "ID",
       description = "KSLC, or 1/KSLC with its network.")
   String station = "";
+
+  @Option(
+      names = {"--network", "-n"},
+      paramLabel = "ID",
+      description = "The station's network.")
+  String network = "";
 
   @Option(
       names = "--month",
@@ -64,18 +66,6 @@ public final class ReportCommand extends ClientCommand {
       paramLabel = "YEAR",
       description = "2024, or last; with a row for each month.")
   String year = "";
-
-  @Option(
-      names = "--units",
-      paramLabel = "UNITS",
-      description = "metric (the default), metric-kmh, english or english-mph.")
-  String units = "";
-
-  @Option(
-      names = "--zone",
-      paramLabel = "ZONE",
-      description = "Time zone of the days (default: station,solar,UTC).")
-  String zone = "";
 
   @Option(
       names = "--day-starts",
@@ -95,19 +85,10 @@ public final class ReportCommand extends ClientCommand {
       description = "Days that a month and a year may lack (default: 3,15).")
   String maxMissing = "";
 
-  @Option(
-      names = {"--format", "-f"},
-      paramLabel = "FORMAT",
-      description =
-          "html, xlsx, json or table (default: by the extension of -o, else table on a terminal and html elsewhere).")
-  @Nullable Format format;
-
-  @Option(
-      names = {"--output", "-o"},
-      paramLabel = "PATH",
-      description = "Write to this file instead of to standard output.")
-  @Nullable Path path;
-
+  @Mixin UnitsOption units = new UnitsOption(UnitsOption.Choice.SYSTEM, "metric");
+  @Mixin ZoneOption zone = new ZoneOption(ZoneOption.Use.EACH, IndexRequest.DEFAULT_ZONE);
+  @Mixin OutputOption output = new OutputOption(Formats.REPORT);
+  @Mixin StaleOption stale = new StaleOption();
   @Mixin ScopeOption scope = new ScopeOption();
 
   public ReportCommand(Console console) {
@@ -116,20 +97,12 @@ public final class ReportCommand extends ClientCommand {
 
   @Override
   public Integer call() throws IOException {
-    Format chosen = format();
-    long now = SelectionOptions.nowMicros();
-    var request =
-        new ReportRequest(
-            station, month, year, units, zone, dayStarts, basePeriod, maxMissing, now);
-    try {
-      request.validate();
-    } catch (InvalidQueryException e) {
-      throw CliException.usage("--" + e.getMessage());
-    }
+    OutputFormat chosen = output.format(console);
+    ReportRequest request = request();
     var response = ReportResponse.newBuilder();
     int exitCode;
     try (NodeClient client = connection.connect(console)) {
-      read(client, response);
+      read(client, request, response);
     } catch (CallException e) {
       throw explained(e);
     } finally {
@@ -139,21 +112,43 @@ public final class ReportCommand extends ClientCommand {
       throw CallException.lost("the response ended before its last message; try again");
     }
     Report report = ReportCodec.read(response.getReport());
-    write(
+    output.write(
+        console,
         switch (chosen) {
           case html -> ReportHtml.of(report);
           case xlsx -> ReportXlsx.of(report);
           case json -> ReportJson.of(report);
-          case table -> text(report).getBytes(StandardCharsets.UTF_8);
+          default -> text(report).getBytes(StandardCharsets.UTF_8);
         });
-    if (path != null || !console.outTerminal()) {
+    if (!output.isTerminal(console)) {
       report.warnings().forEach(console::message);
     }
     return exitCode;
   }
 
-  private void read(NodeClient client, ReportResponse.Builder response) {
-    try (var messages = ResponseReader.open(client, ReportServiceGrpcClient.Report, message())) {
+  private ReportRequest request() {
+    try {
+      var request =
+          new ReportRequest(
+              ReportRequest.inNetwork(station, network),
+              month,
+              year,
+              units.text(),
+              zone.text(),
+              dayStarts,
+              basePeriod,
+              maxMissing,
+              SelectionOptions.nowMicros());
+      request.validate();
+      return request;
+    } catch (InvalidQueryException e) {
+      throw CliException.usage("--" + e.getMessage());
+    }
+  }
+
+  private void read(NodeClient client, ReportRequest request, ReportResponse.Builder response) {
+    try (var messages =
+        ResponseReader.open(client, ReportServiceGrpcClient.Report, message(request))) {
       for (ReportResponse next = messages.next(); next != null; next = messages.next()) {
         response.mergeFrom(next);
       }
@@ -167,58 +162,26 @@ public final class ReportCommand extends ClientCommand {
     }
   }
 
-  private org.mesohub.proto.v1.ReportRequest message() {
+  private org.mesohub.proto.v1.ReportRequest message(ReportRequest request) {
     return org.mesohub.proto.v1.ReportRequest.newBuilder()
-        .setStation(station)
+        .setStation(request.station())
         .setMonth(month)
         .setYear(year)
-        .setUnits(units)
-        .setZone(zone)
+        .setUnits(request.units())
+        .setZone(request.zone())
         .setDayStarts(dayStarts)
         .setBasePeriod(basePeriod)
         .setMaxMissing(maxMissing)
         .setScope(scope.value())
+        .setMaxStalenessMs(stale.millis())
         .build();
   }
 
   private static RuntimeException explained(CallException e) {
 
-    boolean namesOption = String.valueOf(e.getMessage()).matches("(station|month|year|zone): .*");
+    Notice notice = e.notice();
+    boolean namesOption = notice != null && !notice.field().isEmpty();
     return namesOption ? new CliException(e.exitCodeOfRead(), "--" + e.getMessage()) : e;
-  }
-
-  private Format format() {
-    if (format == Format.xlsx && path == null && console.outTerminal()) {
-      throw CliException.usage(
-          "--format xlsx is binary and is not written to a terminal; add -o FILE.xlsx");
-    }
-    if (format != null) {
-      return format;
-    }
-    if (path == null) {
-      return console.outTerminal() ? Format.table : Format.html;
-    }
-    return switch (path.toString().toLowerCase(Locale.ROOT).replaceFirst(".*\\.", "")) {
-      case "html", "htm" -> Format.html;
-      case "xlsx" -> Format.xlsx;
-      case "json" -> Format.json;
-      case "txt" -> Format.table;
-      default ->
-          throw CliException.usage(
-              "-o %s: expected a name that ends in .html, .xlsx, .json or .txt, or --format; for a PDF, print the HTML in a browser"
-                  .formatted(path));
-    };
-  }
-
-  private void write(byte[] bytes) throws IOException {
-    if (path != null) {
-      try (OutputFile file = OutputFile.create(path)) {
-        file.stream().write(bytes);
-        file.commit();
-      }
-      return;
-    }
-    console.write(bytes);
   }
 
   private static String text(Report report) {

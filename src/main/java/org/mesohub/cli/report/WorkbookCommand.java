@@ -1,18 +1,26 @@
 package org.mesohub.cli.report;
 
 import java.io.IOException;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
+import java.io.OutputStream;
 import org.mesohub.Internal;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.ClientCommand;
+import org.mesohub.cli.option.Formats;
+import org.mesohub.cli.option.OutputOption;
+import org.mesohub.cli.option.ScopeOption;
+import org.mesohub.cli.option.StaleOption;
+import org.mesohub.cli.option.StationOptions;
+import org.mesohub.cli.option.UnitsOption;
+import org.mesohub.cli.option.ZoneOption;
+import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.cli.terminal.OutputFile;
 import org.mesohub.proto.v1.ReportServiceGrpcClient;
+import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.WorkbookRequest;
+import org.mesohub.statistics.index.IndexRequest;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Saves the workbook of daily values that the node makes. */
@@ -21,52 +29,54 @@ import picocli.CommandLine.Option;
     name = "workbook",
     description = "An Excel file with the high, low and rain of each station and local day.")
 public final class WorkbookCommand extends ClientCommand {
-  @Option(
-      names = {"--network", "-n"},
-      split = ",",
-      paramLabel = "ID",
-      description = "All stations of these networks.")
-  List<String> networks = new ArrayList<>();
+  @Mixin StationOptions selected = new StationOptions();
+  @Mixin UnitsOption units = new UnitsOption(UnitsOption.Choice.SYSTEM, "metric");
+  @Mixin ZoneOption zone = new ZoneOption(ZoneOption.Use.EACH, IndexRequest.DEFAULT_ZONE);
+  @Mixin OutputOption output = new OutputOption(Formats.WORKBOOK);
+  @Mixin ScopeOption scope = new ScopeOption();
+  @Mixin StaleOption stale = new StaleOption();
 
   @Option(
-      names = {"--station", "-s"},
-      split = ",",
-      paramLabel = "ID",
-      description = "KSLC, or 1/KSLC with its network.")
-  List<String> stations = new ArrayList<>();
-
-  @Option(names = "--from", paramLabel = "DATE", description = "The first day.")
+      names = "--from",
+      paramLabel = "DATE",
+      description = "The first day, such as 2024-05 or yesterday.")
   String from = "";
 
   @Option(names = "--to", paramLabel = "DATE", description = "The day after the last.")
   String to = "";
-
-  @Option(names = "--units", paramLabel = "UNITS", description = "metric (the default) or english.")
-  String units = "";
-
-  @Option(
-      names = {"--output", "-o"},
-      required = true,
-      paramLabel = "PATH",
-      description = "The file to write.")
-  Path path = Path.of("");
 
   public WorkbookCommand(Console console) {
     super(console);
   }
 
   @Override
-  public Integer call() throws IOException {
-    var request = WorkbookRequest.newBuilder().addAllNetworks(networks).addAllStations(stations);
-    request.setLocalFrom(from).setLocalTo(to).setUnits(units);
+  public Integer call() {
+    var unused = output.format(console);
+    WorkbookRequest request =
+        WorkbookRequest.newBuilder()
+            .addAllNetworks(selected.networks)
+            .addAllStations(selected.stations)
+            .setLocalFrom(from)
+            .setLocalTo(to)
+            .setUnits(units.text())
+            .setZone(zone.text())
+            .setScope(scope.value())
+            .setMaxStalenessMs(stale.millis())
+            .build();
+    return output.write(console, out -> copy(request, out));
+  }
+
+  private int copy(WorkbookRequest request, OutputStream out) throws IOException {
+    boolean isPlain = request.getZone().isEmpty() && request.getScope() == Scope.SCOPE_AUTO;
     try (var client = connection.connect(console);
-        var file = OutputFile.create(path);
-        var parts =
-            ResponseReader.open(client, ReportServiceGrpcClient.Workbook, request.build())) {
+        var parts = ResponseReader.open(client, ReportServiceGrpcClient.Workbook, request)) {
       for (var part = parts.next(); part != null; part = parts.next()) {
-        part.getData().writeTo(file.stream());
+        if (!isPlain && !part.getAppliesZoneAndScope()) {
+          throw CliException.refused(
+              "the node's release ignores --zone and --scope of a workbook; upgrade it, or remove them");
+        }
+        part.getData().writeTo(out);
       }
-      file.commit();
     }
     return ExitCode.OK;
   }

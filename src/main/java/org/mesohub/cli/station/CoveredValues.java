@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.stream.Stream;
+import org.mesohub.api.RangeCodec;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.option.PeerOutcomeText;
@@ -56,11 +57,8 @@ final class CoveredValues {
                 edit.period().fromMicros() - Day.MICROS, edit.period().toMicros() + Day.MICROS)
             .intersect(TimeRange.ALL);
     var request = QueryRequest.newBuilder().setRaw(true).setUnits("source");
-    request
-        .getSelectionBuilder()
-        .addStations(StationArguments.selector(edit.station()))
-        .setFromUs(read.fromMicros())
-        .setToUs(read.toMicros());
+    RangeCodec.write(read, request.getSelectionBuilder())
+        .addStations(StationArguments.selector(edit.station()));
     var covered = new CoveredValues(edit, run.text());
     try (var result = QueryResultReader.query(run.client(), request.build())) {
       for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {

@@ -2,7 +2,7 @@ package org.mesohub.cli.station;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.mesohub.catalog.EditCodec;
+import org.mesohub.api.RangeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.grpc.CheckCodec;
@@ -76,7 +76,7 @@ final class DismissOptions {
             OverviewRequest.newBuilder().setSelection(rows).setScope(Scope.SCOPE_ALL).build(),
             page -> page.getRowsList().forEach(row -> events.addAll(row.getEventsList())));
     if (times.from != null) {
-      EditCodec.bounds(times.period(), rows::setFromUs, rows::setToUs);
+      RangeCodec.write(times.period(), rows);
       run.client()
           .forEach(
               CheckServiceGrpcClient.Check,

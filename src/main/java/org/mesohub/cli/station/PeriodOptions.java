@@ -4,13 +4,14 @@ import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
+import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import picocli.CommandLine.Option;
 
 /** The period of an edit, written as the range of {@code get}. */
 abstract class PeriodOptions {
   private static final String TIMES =
-      " 2018-03-16, '2018-03-16 22:15', 2018-03, ISO 8601, now-6h; in --zone unless it has an offset";
+      " 2018-03-16, '2018-03-16 22:15', 2018-03, ISO 8601, yesterday, now-6h; in --zone unless it has an offset";
 
   /** A period that may have no start. */
   static final class Span extends PeriodOptions {
@@ -41,7 +42,7 @@ abstract class PeriodOptions {
 
     /** Whether it begins on a date, and no zone is given. */
     boolean isBareDate() {
-      return zone.isEmpty() && from != null && from.matches("[0-9]{4}-[0-9]{2}-[0-9]{2}");
+      return zone.isEmpty() && from != null && TimeExpression.isDate(from);
     }
 
     /** The period, from now unless it has a bound. */

@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.option.FormulaGuardOption;
+import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ListFormat;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.format.RowStyle;
 import org.mesohub.observation.StationKey;
@@ -28,7 +28,7 @@ final class RecordList {
   /** The options of a command that lists. */
   static final class Options {
     @Mixin FormulaGuardOption guard = new FormulaGuardOption();
-    @Mixin ListFormat format = new ListFormat();
+    @Mixin OutputOption output = new OutputOption();
 
     @Option(
         names = "--as-of",
@@ -102,7 +102,7 @@ final class RecordList {
 
   /** A table omits its empty columns. */
   void print(Console console, Options options) {
-    OutputFormat format = options.format.value(console);
+    OutputFormat format = options.output.format(console);
     int[] shown =
         IntStream.range(0, COLUMNS.size())
             .filter(
@@ -113,7 +113,7 @@ final class RecordList {
             .toArray();
     var list = new ListOutput(format, String.join(",", pick(COLUMNS, shown)));
     rows.forEach(row -> list.row(pick(row, shown)));
-    list.print(console, options.guard.value());
+    options.output.write(console, list.render(options.guard.value()));
   }
 
   private static String[] pick(List<String> row, int[] columns) {

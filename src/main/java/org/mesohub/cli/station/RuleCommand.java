@@ -85,7 +85,7 @@ abstract class RuleCommand implements Callable<Integer> {
       list();
       return ExitCode.OK;
     }
-    refuse("it needs --list", "--withdrawn --as-of --format");
+    refuse("it needs --list", "--withdrawn --as-of --format --output");
     if (ids.isEmpty()) {
       add();
       return ExitCode.OK;

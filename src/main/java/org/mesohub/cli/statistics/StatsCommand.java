@@ -31,7 +31,7 @@ public final class StatsCommand implements Callable<Integer>, RefusesOptions {
 
   @Override
   public Integer call() {
-    if (call.read.filter.variables.isEmpty()) {
+    if (call.read.filter.variables().isEmpty()) {
       throw CliException.usage("--var is required, as in --var air_temperature,precipitation,wind");
     }
     return call.run(call.request(), NO_PERIOD);

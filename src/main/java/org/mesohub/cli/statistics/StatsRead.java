@@ -9,11 +9,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.RangeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.option.ExplainOption;
+import org.mesohub.cli.option.ReadDefaults;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.read.ReadNotices;
@@ -49,7 +51,7 @@ import picocli.CommandLine.Model.OptionSpec;
 final class StatsRead {
   private final Console console;
 
-  @Mixin ReadOptions read = new ReadOptions();
+  @Mixin ReadOptions read;
   @Mixin ExplainOption explain = new ExplainOption();
 
   /** The flags of the declared options. The node validates their values. */
@@ -59,6 +61,7 @@ final class StatsRead {
 
   StatsRead(Console console, boolean ofIndices) {
     this.console = console;
+    this.read = new ReadOptions(ofIndices ? ReadDefaults.INDICES : ReadDefaults.STATS);
     this.declared =
         StatisticsOption.of(ofIndices).stream().filter(one -> !one.declared().common()).toList();
     for (StatisticsOption option : declared) {
@@ -74,10 +77,7 @@ final class StatsRead {
   }
 
   private QueryRequest rows() {
-    return read.queryOfAllTimes()
-        .setUnits(read.filter.units(""))
-        .setQuality(read.filter.summaryQuality(Quality.QUALITY_REMOVE))
-        .build();
+    return read.queryOfAllTimes().setUnits(read.filter.units.text()).build();
   }
 
   /** The node resolves the range in each station's zone. */
@@ -101,7 +101,7 @@ final class StatsRead {
         .setMaxStalenessMs(rows.getMaxStalenessMs())
         .setAsOfCommit(rows.getAsOfCommit())
         .setScope(rows.getScope())
-        .setZone(keys.zone)
+        .setZone(keys.zone.text())
         .setLocalFrom(Objects.requireNonNullElse(keys.from, ""))
         .setLocalTo(Objects.requireNonNullElse(keys.to, ""))
         .build();
@@ -113,7 +113,7 @@ final class StatsRead {
    * @param unexplained why the result may be empty although rows match
    */
   int run(StatsRequest request, String unexplained) {
-    OutputFormat format = read.output.summaryFormat(console);
+    OutputFormat format = read.output.target.format(console);
     var contents = new ResultContents(rows());
     QueryRequest tested = withImpliedDerive(rows());
     try (NodeClient client = read.connect(console, tested);
@@ -143,18 +143,14 @@ final class StatsRead {
   /** Notices take the range in UTC where each station has its own zone. */
   private ReadNotices notices(NodeClient client, QueryRequest rows) {
     SelectionOptions keys = read.filter.keys;
-    ZoneId zone = ZoneOffset.UTC;
+    ZoneId zone = keys.zone.needsStations() ? ZoneOffset.UTC : keys.zone.fixed();
     QueryRequest.Builder ranged = rows.toBuilder();
-    try {
-      zone = keys.zone();
-    } catch (CliException perStation) {
-      // The node has accepted the zone.
-    }
     long now = SelectionOptions.nowMicros();
-    ranged
-        .getSelectionBuilder()
-        .setFromUs(bound(keys.from, TimeRange.TIME_MIN_MICROS, zone, now))
-        .setToUs(bound(keys.to, TimeRange.TIME_END_MICROS, zone, now));
+    var range =
+        new TimeRange(
+            bound(keys.from, TimeRange.TIME_MIN_MICROS, zone, now),
+            bound(keys.to, TimeRange.TIME_END_MICROS, zone, now));
+    RangeCodec.write(range, ranged.getSelectionBuilder());
     return new ReadNotices(console, client, ranged.build(), zone, read.output.quiet);
   }
 
@@ -209,7 +205,7 @@ final class StatsRead {
     header.getNoticesList().forEach(console::message);
     if (header.getRemovedValues() > 0 && !read.output.quiet) {
       console.message(
-          (read.filter.summaryQuality(Quality.QUALITY_REMOVE) == Quality.QUALITY_KEEP
+          (read.filter.quality() == Quality.QUALITY_KEEP
                   ? "flags removed %d bad %s; --raw ignores flags and adjustments"
                   : "quality checks removed %d %s; --qc keep leaves all values in, except those flagged as bad")
               .formatted(

@@ -3,6 +3,8 @@ package org.mesohub.cli.terminal;
 import com.google.gson.JsonObject;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -10,9 +12,9 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.cli.Console;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
+import org.mesohub.observation.Timestamps;
 import org.mesohub.web.table.OutputFormat;
 import org.mesohub.web.table.OutputFormat.Trait;
 import org.mesohub.web.table.TypedTable;
@@ -28,6 +30,7 @@ public final class ListOutput {
 
   private final OutputFormat format;
   private final String heading;
+  private final RowStyle style;
   private final List<String> names = new ArrayList<>();
   private final List<Type> types = new ArrayList<>();
   private final List<String[]> rows = new ArrayList<>();
@@ -36,6 +39,12 @@ public final class ListOutput {
    * @param heading the columns, as in {@code id,rows:number,first:time,complete:bool}
    */
   public ListOutput(OutputFormat format, String heading) {
+    this(format, heading, ZoneOffset.UTC);
+  }
+
+  /** Shows the columns of times in a zone. */
+  public ListOutput(OutputFormat format, String heading, ZoneId zone) {
+    this.style = new RowStyle(RowStyle.DEFAULT.headings(), zone);
     this.format = format;
     this.heading = heading;
     for (String column : heading.split(",", -1)) {
@@ -59,11 +68,18 @@ public final class ListOutput {
 
   /** Adds a row. Times are in ISO 8601; cells beyond the heading are ignored. */
   public void row(String... cells) {
-    rows.add(Arrays.copyOf(cells, names.size()));
+    String[] row = Arrays.copyOf(cells, names.size());
+    for (int at = 0; at < row.length && !style.isUtc(); at++) {
+      if (types.get(at) == Type.time && !row[at].isEmpty()) {
+        row[at] = time(Timestamps.parse(row[at]));
+      }
+    }
+    rows.add(row);
   }
 
-  public void print(Console console, FormulaGuard guard) {
-    console.write(render(guard));
+  /** A time as the columns show it. */
+  public String time(long micros) {
+    return style.time(micros);
   }
 
   public byte[] render(FormulaGuard guard) {
@@ -71,11 +87,7 @@ public final class ListOutput {
       case table -> table().getBytes(StandardCharsets.UTF_8);
       case csv -> csv(guard).getBytes(StandardCharsets.UTF_8);
       case json, ndjson -> json(rows.stream().map(this::object)).getBytes(StandardCharsets.UTF_8);
-      default ->
-          write(
-              format.has(Trait.UNTYPED) ? String.join(",", names) : heading,
-              RowStyle.DEFAULT,
-              guard);
+      default -> write(format.has(Trait.UNTYPED) ? String.join(",", names) : heading, style, guard);
     };
   }
 

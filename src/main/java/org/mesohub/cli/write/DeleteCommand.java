@@ -6,6 +6,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.OlderReleases;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
@@ -15,6 +16,7 @@ import org.mesohub.cli.object.ObjectPuts;
 import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.IdempotencyOptions;
 import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.cli.option.ZoneOption;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ConfirmationPrompt;
 import org.mesohub.cli.terminal.ExitCode;
@@ -44,7 +46,7 @@ public final class DeleteCommand extends ClientCommand {
   /** A purge responds when it has rewritten its days, which can take hours. */
   private static final Duration PURGE_PATIENCE = Duration.ofHours(24);
 
-  @Mixin SelectionOptions keys = new SelectionOptions();
+  @Mixin SelectionOptions keys = new SelectionOptions(new ZoneOption(ZoneOption.Use.FIXED));
   @Mixin IdempotencyOptions tokens = new IdempotencyOptions();
 
   @Option(
@@ -94,7 +96,7 @@ public final class DeleteCommand extends ClientCommand {
       throw CliException.usage(
           "no terminal for confirmation: pass --yes, or --dry-run to count the rows");
     }
-    var selection = keys.selection(SelectionOptions.nowMicros());
+    var selection = keys.selection(keys.zone.fixed(), SelectionOptions.nowMicros());
     DeleteRequest.Builder request = DeleteRequest.newBuilder();
     try (NodeClient client = connection.connect(console)) {
       if (purge) {
@@ -270,8 +272,7 @@ public final class DeleteCommand extends ClientCommand {
       return client.await(
           client.unary(ObservationServiceGrpcClient.Delete, request), PURGE_PATIENCE);
     } catch (CallException e) {
-      // An older release ignores the purge field, and so finds no selection.
-      if (String.valueOf(e.getMessage()).contains("selection: specify")) {
+      if (OlderReleases.lacksPurge(e)) {
         throw new CliException(
             e.kind().exitCode(),
             "the node or its leader is of a release without --purge; nothing was deleted, upgrade"

@@ -72,7 +72,7 @@ final class FollowDestination implements FeedTarget {
       }
       boolean ofContent = e.status().equals("INVALID_ARGUMENT");
       String reason = String.valueOf(e.getMessage());
-      if (ofContent && upload.contextBytes() > 0 && reason.contains("--mapping")) {
+      if (ofContent && upload.contextBytes() > 0) {
         // A comment, because the reason may end with a mapping to be saved.
         reason +=
             "\n# The earlier lines stay as they were read; if that is wrong, " + remedy(upload);

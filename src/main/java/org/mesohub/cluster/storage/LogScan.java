@@ -100,7 +100,7 @@ public final class LogScan {
     try {
       latest = SnapshotFile.read(file);
     } catch (SnapshotFile.Damaged e) {
-      damage.add(e.problem.contains("is damaged") ? e.problem : e.problem + ", so it is damaged");
+      damage.add(e.diagnosis);
       return;
     }
     if (damage.isEmpty() && !LogFiles.matchesChecksum(file)) {

@@ -52,10 +52,10 @@ public record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
       int format = in.getInt();
       if (format != FORMAT) {
         if (!endsWithChecksum(file)) {
-          throw damaged(
-              file,
-              "is damaged, unless it has format " + format + " and needs a newer release",
-              null);
+          String problem =
+              "snapshot %s is damaged, unless it has format %d and needs a newer release"
+                  .formatted(file, format);
+          throw new Damaged(problem, "", null);
         }
         throw new IllegalStateException(
             "snapshot %s has format %d, this release reads format %d: start a newer release on this folder"
@@ -99,18 +99,18 @@ public record SnapshotFile(long opIndex, long timeMicros, byte[] state) {
   static final class Damaged extends IllegalStateException {
     private static final long serialVersionUID = 1;
 
-    /** The message without the advice on recovery. */
-    final String problem;
+    /** What was found and what that means, without the advice on recovery. */
+    final String diagnosis;
 
-    Damaged(String problem, @Nullable Throwable cause) {
+    Damaged(String problem, String conclusion, @Nullable Throwable cause) {
       super(problem + ": " + RaftFolder.RECOVER, cause);
-      this.problem = problem;
+      this.diagnosis = problem + conclusion;
     }
   }
 
   private static IllegalStateException damaged(
       Path file, String problem, @Nullable Throwable cause) {
-    return new Damaged("snapshot %s %s".formatted(file, problem), cause);
+    return new Damaged("snapshot %s %s".formatted(file, problem), ", so it is damaged", cause);
   }
 
   private static int crc(List<ByteBuffer> parts) {

@@ -12,13 +12,16 @@ import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.InputTable;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.OwnNames;
 import org.mesohub.format.table.heading.SenderNames;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Variable;
 
 /**
@@ -194,15 +197,19 @@ final class RecordTable {
 
   private FormatException explained(FormatException refusal) {
     String message = String.valueOf(refusal.getMessage());
+    InputTable table = refusal.table();
     boolean hasTableNames =
-        lacksUnits
-            && names.stream()
-                .anyMatch(
-                    name ->
-                        OwnNames.variable(name).isPresent()
-                            && message.contains("'" + name + "' has no unit"));
+        lacksUnits && table != null && table.columns().stream().anyMatch(RecordTable::lacksOwnUnit);
     String hint = hasTableNames ? NO_UNITS + ", if the file is one of them" : advice;
     return hint.isEmpty() ? refusal : new FormatException(hint + "; " + message, 0, refusal);
+  }
+
+  /** Whether a column is named as in Mesohub's tables, and its unit must be asked for. */
+  private static boolean lacksOwnUnit(InputTable.Source column) {
+    Column target = column.target();
+    return OwnNames.variable(column.heading()).isPresent()
+        && target != null
+        && target.unit().equals(HeadingVocabulary.UNKNOWN_UNIT);
   }
 
   boolean isStationList() {

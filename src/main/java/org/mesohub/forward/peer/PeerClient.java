@@ -59,14 +59,6 @@ public final class PeerClient {
 
   private static final String NO_TUNNEL =
       "it has no usable reverse tunnel: see mesohub peer status";
-  private static final String UNREACHABLE_PREFIX = "nothing answers at ";
-
-  /** Prefix of a node's error for a caller with neither a token nor a trusted certificate. */
-  private static final String NO_CREDENTIALS = "this node wants a token";
-
-  private static final String NO_CREDENTIALS_ADVICE =
-      "it received no token and no client certificate that it accepts; set tokenFile for this peer, or check that tls.public here has not expired and matches the tls.authority or tls.fingerprint configured there for this cluster";
-
   private final Peer peer;
   private final @Nullable PublicTls identity;
   private final int windowBytes;
@@ -223,27 +215,20 @@ public final class PeerClient {
 
   /** An endpoint that is down must not hide the TLS problem of another. */
   private static Throwable moreSpecific(Throwable earlier, Throwable later) {
-    return String.valueOf(earlier.getMessage()).startsWith(UNREACHABLE_PREFIX) || isDenied(later)
-        ? later
-        : earlier;
+    return failure(earlier).hasNoListener() || failure(later).isDenied() ? later : earlier;
   }
 
   private <T> Future<T> openAt(Function<Endpoint, Future<T>> opener, Endpoint endpoint) {
-    return opener
-        .apply(endpoint)
-        .recover(
-            e ->
-                explain(endpoint, e)
-                    .compose(text -> Future.failedFuture(PeerFailure.connectFailed(text))));
+    return opener.apply(endpoint).recover(e -> explain(endpoint, e).compose(Future::failedFuture));
   }
 
-  private Future<String> explain(Endpoint endpoint, Throwable failure) {
+  private Future<PeerFailure> explain(Endpoint endpoint, Throwable failure) {
     LinkForwarder forwarder = forwarders.get(endpoint);
     if (forwarder != null) {
-      return Future.succeededFuture(forwarder.explain(failure));
+      return Future.succeededFuture(PeerFailure.connectFailed(forwarder.explain(failure)));
     }
     if (peer.dial() == Dial.IN && peer.tls() != null && TlsDiagnosis.isDisconnect(failure)) {
-      return Future.succeededFuture(NO_TUNNEL);
+      return Future.succeededFuture(PeerFailure.connectFailed(NO_TUNNEL));
     }
     String where = peer.dial() == Dial.IN ? "through its tunnel" : "to " + endpoint;
     return TlsDiagnosis.PEER
@@ -251,11 +236,12 @@ public final class PeerClient {
         .map(
             problem ->
                 problem
-                    .map(text -> "cannot connect " + where + ": " + text)
+                    .map(text -> PeerFailure.connectFailed("cannot connect " + where + ": " + text))
                     .orElse(
                         peer.dial() == Dial.IN
-                            ? NO_TUNNEL
-                            : UNREACHABLE_PREFIX + endpoint + ": " + failure.getMessage()));
+                            ? PeerFailure.connectFailed(NO_TUNNEL)
+                            : PeerFailure.noListener(
+                                "nothing answers at " + endpoint + ": " + failure.getMessage())));
   }
 
   private Future<AnswerCall> query(Endpoint endpoint) {
@@ -310,7 +296,9 @@ public final class PeerClient {
   /** The failure of an ended response; null if its status is OK. */
   public static @Nullable PeerFailure failure(GrpcClientResponse<?, ?> response) {
     GrpcStatus status = response.status();
-    return ended(status, status == null ? "" : StatusText.of(response));
+    return status == null || status == GrpcStatus.OK
+        ? ended(status, "")
+        : PeerFailure.stated(status, StatusText.of(response), StatusText.notice(response));
   }
 
   /**
@@ -325,7 +313,7 @@ public final class PeerClient {
     return status == null
         ? new PeerFailure(
             State.UNREACHABLE, "the connection closed before the response was complete")
-        : failure(status, text);
+        : PeerFailure.stated(status, text, null);
   }
 
   public static PeerFailure failure(Throwable e) {
@@ -341,30 +329,12 @@ public final class PeerClient {
           "it sent a message of %d bytes, which exceeds the limit".formatted(large.messageSize()));
     }
     if (e instanceof InvalidStatusException ended) {
-      return failure(ended.actualStatus(), "it ended the call");
+      return PeerFailure.stated(ended.actualStatus(), "it ended the call", null);
     }
     return e instanceof GrpcErrorException reset
-        ? failure(reset.status(), "it reset the call")
+        ? PeerFailure.stated(reset.status(), "it reset the call", null)
         : new PeerFailure(
             State.UNREACHABLE,
             "the connection was lost: " + TlsDiagnosis.PEER.explain(e).orElse(e.getMessage()));
-  }
-
-  private static PeerFailure failure(GrpcStatus status, String text) {
-    State state =
-        switch (status) {
-          case UNAVAILABLE -> State.UNREACHABLE;
-          case DEADLINE_EXCEEDED -> State.TIMEOUT;
-          case ALREADY_EXISTS -> State.DUPLICATE;
-          default -> State.REFUSED;
-        };
-    boolean anonymous = status == GrpcStatus.UNAUTHENTICATED && text.startsWith(NO_CREDENTIALS);
-    return new PeerFailure(
-        state, status.name() + ": " + (anonymous ? NO_CREDENTIALS_ADVICE : text));
-  }
-
-  /** Whether the peer has denied a call, or the link that would carry it. */
-  public static boolean isDenied(Throwable failure) {
-    return String.valueOf(failure.getMessage()).contains(GrpcStatus.PERMISSION_DENIED.name());
   }
 }

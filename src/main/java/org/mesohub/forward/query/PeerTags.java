@@ -2,7 +2,6 @@ package org.mesohub.forward.query;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.grpc.common.GrpcStatus;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -160,7 +159,7 @@ final class PeerTags {
           .map(state -> state.getTag().length() > TAG_LENGTH_MAX ? "" : state.getTag())
           .recover(
               e ->
-                  String.valueOf(e.getMessage()).startsWith(GrpcStatus.UNIMPLEMENTED.name())
+                  PeerClient.failure(e).isOfOlderRelease()
                       ? Future.succeededFuture("")
                       : Future.failedFuture(e))
           .andThen(

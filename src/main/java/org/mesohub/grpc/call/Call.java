@@ -27,6 +27,7 @@ import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.Refusal;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.Principal;
+import org.mesohub.grpc.StatusText;
 import org.mesohub.grpc.Statuses;
 import org.mesohub.grpc.wire.Messages;
 import org.mesohub.http.Outflow;
@@ -48,7 +49,7 @@ public final class Call {
   public static final String RETRY_AFTER = "grpc-retry-pushback-ms";
 
   /** Trailer of a request that is too large, for which gRPC has no status of its own. */
-  public static final String TOO_LARGE = "mesohub-too-large";
+  public static final String TOO_LARGE = StatusText.TOO_LARGE;
 
   /** A message of this length fits any client's headers, however it is encoded. */
   private static final int SHORT_MESSAGE_CHARS = 300;

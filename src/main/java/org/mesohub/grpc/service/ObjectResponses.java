@@ -9,6 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Caller;
 import org.mesohub.api.ObjectApi;
+import org.mesohub.api.RangeCodec;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
@@ -62,11 +63,17 @@ public final class ObjectResponses {
   }
 
   public static ObjectApi.Filter filter(ListObjectsRequest request) {
-    boolean any = request.getFromUs() == 0 && request.getToUs() == 0;
-    return new ObjectApi.Filter(
-        any ? null : new TimeRange(request.getFromUs(), request.getToUs()).intersect(TimeRange.ALL),
-        request.getPrefix(),
-        request.getMediaType());
+    return new ObjectApi.Filter(range(request), request.getPrefix(), request.getMediaType());
+  }
+
+  /** Null for any time. Unlike in a selection, a plain end of 0 is never open. */
+  private static @Nullable TimeRange range(ListObjectsRequest request) {
+    if (request.hasRange()) {
+      return RangeCodec.read(request.getRange());
+    }
+    return request.getFromUs() == 0 && request.getToUs() == 0
+        ? null
+        : new TimeRange(request.getFromUs(), request.getToUs()).intersect(TimeRange.ALL);
   }
 
   static GetObjectResponse object(ObjectApi.Item object) {

@@ -139,7 +139,7 @@ public final class ObservationApi {
           "selection: specify times, stations or networks; to select all rows, give a range"
               + " [from_us, to_us) that covers all times");
     }
-    Selection selection = RequestCodec.selection(requested);
+    Selection selection = RequestCodec.deletion(requested);
     if (selection.bbox() != null || !selection.where().isEmpty()) {
       throw invalid("selection: rows are deleted by times, stations and networks only");
     }

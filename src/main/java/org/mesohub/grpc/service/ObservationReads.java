@@ -19,6 +19,7 @@ import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.RangeCodec;
 import org.mesohub.api.StationSearch;
 import org.mesohub.cache.Form;
 import org.mesohub.cache.Pages;
@@ -234,12 +235,12 @@ public final class ObservationReads {
     if (request.getFingerprints()) {
       allowing(node, request.getMaxStalenessMs())
           .calledBy(call.caller())
-          .fingerprints(RequestCodec.range(request.getFromUs(), request.getToUs()))
+          .fingerprints(RangeCodec.read(request))
           .onComplete(snapshot -> writeFingerprints(call, snapshot), call::fail);
       return;
     }
     reading(call, request.getMaxStalenessMs(), request.getScope())
-        .listDays(RequestCodec.range(request.getFromUs(), request.getToUs()))
+        .listDays(RangeCodec.read(request))
         .onComplete(days -> writeDays(call, days), call::fail);
   }
 

@@ -31,7 +31,6 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.ReportResponse;
 import org.mesohub.proto.v1.ReportServiceGrpcService;
-import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.WorkbookRequest;
 import org.mesohub.proto.v1.WorkbookResponse;
 import org.mesohub.query.Selection;
@@ -61,7 +60,10 @@ public record ReportApi(
             Right.READ,
             WorkbookRequest.parser(),
             (call, message) ->
-                workbook(call, reads.reading(call, 0, Scope.SCOPE_UNSPECIFIED), message))
+                workbook(
+                    call,
+                    reads.reading(call, message.getMaxStalenessMs(), message.getScope()),
+                    message))
         .build();
   }
 
@@ -74,6 +76,7 @@ public record ReportApi(
     options.from = message.getLocalFrom();
     options.to = message.getLocalTo();
     options.units = message.getUnits();
+    options.zone = message.getZone();
     NetworkView view = NetworkView.of(call.caller().scope(), federation);
     Supplier<Workspace> spaces = () -> guard.workspace(call.caller().name());
     long now = System.currentTimeMillis() * 1_000;
@@ -83,7 +86,7 @@ public record ReportApi(
     Outbound.<ByteString>pumpEach(
         call,
         () -> query.next(ByteString::copyFrom),
-        data -> WorkbookResponse.newBuilder().setData(data).build());
+        data -> WorkbookResponse.newBuilder().setData(data).setAppliesZoneAndScope(true).build());
   }
 
   private void serve(

@@ -12,9 +12,12 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Answering;
 import org.mesohub.api.OptionGuard;
 import org.mesohub.api.PutOptions;
+import org.mesohub.api.RangeCodec;
 import org.mesohub.api.StationSearch;
 import org.mesohub.format.Answers.Mode;
 import org.mesohub.format.ReadSettings;
+import org.mesohub.notice.FailureCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeExpression;
@@ -54,7 +57,7 @@ public final class RequestCodec {
   private RequestCodec() {}
 
   public static Selection selection(org.mesohub.proto.v1.Selection selection) {
-    TimeRange range = range(selection.getFromUs(), selection.getToUs());
+    TimeRange range = RangeCodec.read(selection);
     count("selection.stations", selection.getStationsCount(), LIST_MAX);
     count("selection.networks", selection.getNetworksCount(), LIST_MAX);
     count("selection.where", selection.getWhereCount(), CONDITIONS_MAX);
@@ -70,16 +73,34 @@ public final class RequestCodec {
         List.copyOf(where));
   }
 
-  /**
-   * Decodes a time range. Two zeros mean all times; a positive start with an end of 0 is
-   * open-ended.
-   */
-  public static TimeRange range(long fromMicros, long toMicros) {
-    if (fromMicros == 0 && toMicros == 0) {
-      return TimeRange.ALL;
+  /** Warns where a 0 in {@code from_us} or {@code to_us} is taken as 1970, but may be omitted. */
+  public static List<Notice> notices(org.mesohub.proto.v1.Selection selection) {
+    if (selection.hasRange()) {
+      return List.of();
     }
-    boolean open = fromMicros > 0 && toMicros == 0;
-    return new TimeRange(fromMicros, open ? Long.MAX_VALUE : toMicros).intersect(TimeRange.ALL);
+    if (selection.getFromUs() < 0 && selection.getToUs() == 0) {
+      return List.of(FailureCode.RANGE_ENDS_IN_1970.of().at("selection.to_us"));
+    }
+    if (selection.getFromUs() == 0 && selection.getToUs() != 0) {
+      return List.of(FailureCode.RANGE_STARTS_IN_1970.of().at("selection.from_us"));
+    }
+    return List.of();
+  }
+
+  /**
+   * The rows of a deletion. One that relies on {@code range} is refused, because the same request
+   * would delete more at a node that ignores the field.
+   */
+  public static Selection deletion(org.mesohub.proto.v1.Selection rows) {
+    Selection selection = selection(rows);
+    boolean hasPlain = rows.getFromUs() != 0 || rows.getToUs() != 0;
+    TimeRange plain = RangeCodec.readPlain(rows.getFromUs(), rows.getToUs());
+    if (rows.hasRange() && !(hasPlain && plain.equals(selection.range()))) {
+      throw invalid(
+          "selection.range: releases up to 0.4.0 ignore it and would delete other rows; state the same times in from_us and to_us, with %d for an open start and %d for an open end"
+              .formatted(TimeRange.TIME_MIN_MICROS, TimeRange.TIME_END_MICROS));
+    }
+    return selection;
   }
 
   public static List<StationSelector> stations(List<String> texts) {

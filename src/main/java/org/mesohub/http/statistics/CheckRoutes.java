@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.CheckQuery;
 import org.mesohub.api.Caller;
+import org.mesohub.api.CommonZone;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.format.FormulaGuard;
@@ -65,12 +66,23 @@ public final class CheckRoutes {
   }
 
   private void serve(Exchange exchange) {
+    Params params = exchange.params();
+    String zone = params.get("zone");
+    if (!RequestZone.needsStations(zone)) {
+      check(exchange, RequestZone.parse(zone));
+      return;
+    }
+    TimeRange range =
+        RequestZone.widest(params.get("from"), params.get("to"), exchange.nowMicros());
+    exchange.then(
+        exchange.listStations(StatisticsParams.selection(params)),
+        stations -> check(exchange, CommonZone.of(zone, stations, range, params.commit("as-of"))));
+  }
+
+  private static void check(Exchange exchange, ZoneId zone) {
     var query =
         new CheckQuery(
-            rows(exchange.params(), exchange.nowMicros()),
-            zone(exchange.params()),
-            false,
-            exchange.nowMicros());
+            rows(exchange.params(), zone, exchange.nowMicros()), zone, false, exchange.nowMicros());
     OutputFormat format = OutputFormat.parse(exchange.pathParam("format"));
     // A read without a name is not cached: the result depends on the history of all neighbours.
     Function<NodeApi, Exchange.Content> content =
@@ -85,9 +97,10 @@ public final class CheckRoutes {
         content.andThen(Future::succeededFuture));
   }
 
-  private static Query rows(Params params, long nowMicros) {
-    long from = params.has("from") ? time(params, "from", nowMicros) : TimeRange.TIME_MIN_MICROS;
-    long to = params.has("to") ? time(params, "to", nowMicros) : TimeRange.TIME_END_MICROS;
+  private static Query rows(Params params, ZoneId zone, long nowMicros) {
+    long from =
+        params.has("from") ? time(params, "from", zone, nowMicros) : TimeRange.TIME_MIN_MICROS;
+    long to = params.has("to") ? time(params, "to", zone, nowMicros) : TimeRange.TIME_END_MICROS;
     if (to <= from) {
       throw new InvalidQueryException("to: must be later than from");
     }
@@ -101,12 +114,8 @@ public final class CheckRoutes {
         .build();
   }
 
-  private static long time(Params params, String name, long nowMicros) {
-    return RequestZone.bound(name, params.get(name), zone(params), nowMicros);
-  }
-
-  private static ZoneId zone(Params params) {
-    return RequestZone.parse(params.has("zone") ? params.get("zone") : "");
+  private static long time(Params params, String name, ZoneId zone, long nowMicros) {
+    return RequestZone.bound(name, params.get(name), zone, nowMicros);
   }
 
   private static Function<CheckQuery.Result, CheckTable> layout(Params params, RowStyle style) {

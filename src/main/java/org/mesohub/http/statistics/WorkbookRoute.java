@@ -33,7 +33,9 @@ public record WorkbookRoute(NetworkDescriptions networks) {
           List.of(HttpInterface.Endpoint.get("/workbook.xlsx", WorkbookRoute::serve)));
 
   private void serve(Exchange exchange) {
-    exchange.params().allow(Set.of("station network from to units scope token".split(" ")));
+    exchange
+        .params()
+        .allow(Set.of("station network from to zone units scope partial token".split(" ")));
     var none = Future.succeededFuture(new PreparedReads(List.of()));
     exchange.serve(
         XlsxWriter.MEDIA_TYPE,

@@ -6,6 +6,8 @@ import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.Severity;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.query.InvalidQueryException;
@@ -31,11 +33,16 @@ public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) 
     return new ZoneChoice(listed, solar, parts.isEmpty() ? null : zone(String.join(",", parts)));
   }
 
-  private static ZoneId zone(String name) {
-    return TimeExpression.zone(name).orElseThrow(() -> unknown(name));
+  /** Parses one zone for all stations. */
+  public static ZoneId parseFixed(String name) {
+    return TimeExpression.zone(name).orElseThrow(() -> unknown(name, " or UTC"));
   }
 
-  private static InvalidQueryException unknown(String name) {
+  private static ZoneId zone(String name) {
+    return TimeExpression.zone(name).orElseThrow(() -> unknown(name, ", UTC, station or solar"));
+  }
+
+  private static InvalidQueryException unknown(String name, String otherValues) {
     List<String> known = ZoneId.getAvailableZoneIds().stream().sorted().toList();
     String city = "/" + name.toLowerCase(Locale.ROOT).replace(' ', '_');
     String nearest =
@@ -48,8 +55,13 @@ public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) 
                         ? Suggestions.nearest(name, known).get(0)
                         : "America/Denver");
     return new InvalidQueryException(
-        "zone: '%s' is not a time zone; use a name such as %s, an offset such as -07:00, UTC, station or solar"
-            .formatted(name, nearest));
+        "zone: '%s' is not a time zone; use a name such as %s, an offset such as -07:00%s"
+            .formatted(name, nearest, otherValues));
+  }
+
+  /** Whether a text begins with {@code station} or {@code solar}; it may still be invalid. */
+  public static boolean dependsOnStation(String text) {
+    return text.strip().matches("(station|solar)( *,.*)?");
   }
 
   public boolean dependsOnStation() {
@@ -71,9 +83,10 @@ public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) 
       return ZoneOffset.ofHours((int) Math.round(longitude / 15));
     }
     if (fixed == null) {
-      throw new InvalidQueryException(
-          "zone: station %s has no %s; put a station list that has it, or add a fallback as in station,America/Denver or station,solar,UTC"
-              .formatted(station, solar ? "longitude" : "time zone"));
+      String text =
+          "station %s has no %s; put a station list that has it, or add a fallback as in station,America/Denver or station,solar,UTC"
+              .formatted(station, solar ? "longitude" : "time zone");
+      throw new InvalidQueryException(Notice.plain(Severity.ERROR, text).at("zone"));
     }
     return fixed;
   }

@@ -32,7 +32,7 @@ public final class DapText {
     }
     if (query.startsWith(TOKEN)) {
       var parts = new ArrayList<>(parts(query.replaceFirst("[^&]*&?", "")));
-      if (!VARIABLES.matcher(parts.get(0)).matches()) {
+      if (!isVariables(parts.get(0))) {
         parts.add(0, "");
       }
       return parts;
@@ -48,6 +48,11 @@ public final class DapText {
     return query.indexOf('&') < 0
         ? split(Percent.decode(query))
         : split(query).stream().map(Percent::decode).toList();
+  }
+
+  /** Whether the first part of a query lists variables. */
+  static boolean isVariables(String part) {
+    return VARIABLES.matcher(part).matches();
   }
 
   private static List<String> split(String text) {

@@ -97,6 +97,19 @@ public record TableRequest(
    */
   public static TableRequest parse(
       Dataset dataset, List<TableColumn> known, @Nullable String query, long nowMicros) {
+    try {
+      return read(dataset, known, query, nowMicros);
+    } catch (InvalidQueryException e) {
+      String advice = RowsUrl.advice(dataset, known, query, nowMicros).orElseThrow(() -> e);
+      var advised = new InvalidQueryException(e.getMessage() + "; " + advice);
+      advised.initCause(e.getCause());
+      throw advised;
+    }
+  }
+
+  /** As {@link #parse}, without a corrected URL in a refusal. */
+  static TableRequest read(
+      Dataset dataset, List<TableColumn> known, @Nullable String query, long nowMicros) {
     List<String> parts = DapText.parts(query);
     OptionNames.checkTable(parts);
     Quality quality = quality(DapText.option(parts, QUALITY));

@@ -16,7 +16,7 @@ public final class OverviewParams {
       Set.of("station", "network", "state", "var", "variables");
   private static final Set<String> NAMES =
       Set.of(
-          ("station network bbox state search var variables units sort offset limit wait"
+          ("station network bbox state search name var variables units sort offset limit wait"
                   + " scope partial token formulaguard")
               .split(" ", -1));
 
@@ -33,7 +33,7 @@ public final class OverviewParams {
     return new OverviewRequest(
         StatisticsParams.selection(params),
         OverviewRequest.parseStates(params.list("state")),
-        params.get("search"),
+        (params.get("search") + " " + params.get("name")).strip(),
         Stream.of("var", "variables").flatMap(name -> params.list(name).stream()).toList(),
         OverviewRequest.parseUnits(params.get("units")),
         params.get("sort"),

@@ -10,7 +10,7 @@ import org.mesohub.web.Params;
 @Internal(shared = true)
 public final class ReportParams {
   private static final String NAMES =
-      "station month year units zone day-starts base-period max-missing scope partial token";
+      "station network month year units zone day-starts base-period max-missing scope partial token";
 
   private ReportParams() {}
 
@@ -23,7 +23,7 @@ public final class ReportParams {
 
   public static ReportRequest request(Params params, long nowMicros) {
     return new ReportRequest(
-        params.get("station"),
+        ReportRequest.inNetwork(params.get("station"), params.get("network")),
         params.get("month"),
         params.get("year"),
         params.get("units"),

@@ -81,14 +81,16 @@ public enum OutputFormat {
     return valueOf(name);
   }
 
-  /** The format that a file's extension names, except .html and .arrow, released as CSV. */
+  /** The format that a file's extension names. */
   public static Optional<OutputFormat> ofFile(String file) {
-    String name = file.toLowerCase(Locale.ROOT).replaceFirst("\\.jsonl$", ".ndjson");
+    String name =
+        file.toLowerCase(Locale.ROOT)
+            .replaceFirst("\\.jsonl$", ".ndjson")
+            .replaceFirst("\\.htm$", ".html");
     return names().stream()
         .filter(one -> name.endsWith("." + one))
         .findFirst()
-        .map(OutputFormat::valueOf)
-        .filter(one -> one != html && one != arrow);
+        .map(OutputFormat::valueOf);
   }
 
   public boolean has(Trait trait) {

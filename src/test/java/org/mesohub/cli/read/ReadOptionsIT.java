@@ -243,7 +243,9 @@ class ReadOptionsIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "get --zone station | only stats",
+        "get --zone station | has no time zone",
+        "delete -s UM01 --dry-run --zone station | depends on the station",
+        "days --zone UTC | --zone does not apply",
         "latest --zone Denver | America/Denver",
         "get -f mesowest --zone -07:00 | UTC times",
         "get --object a --as-of 1 | --as-of does not apply",

@@ -76,7 +76,7 @@ class WatchIT {
   @Test
   void filesStayWhenItIsTheCommandThatIsWrong() {
     assertThat(watch("rows", "--dry-run")).isEqualTo(ExitCode.USAGE);
-    assertThat(watch("rows", "--date", "yesterday")).isEqualTo(ExitCode.USAGE);
+    assertThat(watch("rows", "--date", "yesteryear")).isEqualTo(ExitCode.USAGE);
     assertThat(file).exists();
     assertThat(node.headers).isEmpty();
   }

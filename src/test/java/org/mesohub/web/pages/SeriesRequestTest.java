@@ -53,7 +53,7 @@ class SeriesRequestTest {
 
   @ParameterizedTest
   @CsvSource({
-    "zone=station, only stats",
+    "zone=station, depends on the station",
     "from=1991, at most 366 days",
     "from=2018&to=2018-02&hours=3, remove one",
     "var=RELH, does not draw",

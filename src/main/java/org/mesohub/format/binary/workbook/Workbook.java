@@ -125,7 +125,7 @@ public final class Workbook {
         (sheet, refusal) ->
             sink.warn(
                 "skipped %s; if it holds observations, put the file again with --sheet %s, which says how to store them"
-                    .formatted(firstReason(refusal), SheetNames.quoted(sheet))));
+                    .formatted(firstReason(sheet, refusal), SheetNames.quoted(sheet))));
     if (cells.lacksResults()) {
       sink.warn(
           "the workbook has formulas that were never calculated, which are read as empty; open it in a spreadsheet program, recalculate it, save it and put it again");
@@ -151,14 +151,17 @@ public final class Workbook {
     FormatException refusal = tryRead(sheet, merges, options);
     if (refusal != null
         && hints.settings().station().isEmpty()
-        && String.valueOf(refusal.getMessage()).contains(ReadOption.STATION.flag())
+        && asksForStation(refusal)
         && isStation(sheet)) {
       ReadSettings named = hints.settings().withStation(sheet.name().strip());
-      refusal = tryRead(sheet, merges.rewound(), options.withHints(hints.withSettings(named)));
-      if (refusal == null) {
+      FormatException again =
+          tryRead(sheet, merges.rewound(), options.withHints(hints.withSettings(named)));
+      if (again == null) {
         stationSheets.add(sheet);
-      } else {
-        refusal = withoutLine(refusal, "station : " + named.station());
+        return;
+      }
+      if (!asksForStation(again)) {
+        refusal = withoutLine(again, "station : " + named.station());
       }
     }
     if (refusal == null) {
@@ -178,11 +181,22 @@ public final class Workbook {
     }
   }
 
-  /** Without the advice about lines below, which a warning does not have. */
-  private static String firstReason(FormatException refusal) {
-    return String.valueOf(refusal.getMessage())
-        .replaceFirst("(save the lines|confirm the proposals) below[^;]*; nothing was stored: ", "")
-        .split("[;\n]", 2)[0];
+  /** Whether a refusal asks for the option, or proposes a column or the headings as stations. */
+  private static boolean asksForStation(FormatException refusal) {
+    return refusal.questions().stream()
+        .anyMatch(
+            one ->
+                one.option().equals("station")
+                    || one.proposal().lines().anyMatch(line -> line.startsWith("station = ")));
+  }
+
+  /** Without the advice and the offered mapping, for which a warning has no room. */
+  private static String firstReason(Sheet sheet, FormatException refusal) {
+    String text =
+        refusal.questions().isEmpty()
+            ? String.valueOf(refusal.getMessage())
+            : "sheet " + SheetNames.quoted(sheet) + ": " + refusal.questions().get(0).reason();
+    return text.split("[;\n]", 2)[0];
   }
 
   /** One refusal for all unclear sheets. An option, such as the zone, is asked for once. */
@@ -207,11 +221,11 @@ public final class Workbook {
     if (table == null) {
       return refusal;
     }
-    String whole = "\n" + line + "\n";
+    InputTable shorter = withoutLine(table, line);
     return FormatException.asking(
-        String.valueOf(refusal.getMessage()).replace(whole, "\n"),
+        String.valueOf(refusal.getMessage()).replace(table.draft(), shorter.draft()),
         refusal.questions(),
-        withoutLine(table, line));
+        shorter);
   }
 
   private static InputTable withoutLine(InputTable table, String line) {

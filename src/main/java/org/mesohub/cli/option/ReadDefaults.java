@@ -1,0 +1,72 @@
+package org.mesohub.cli.option;
+
+import org.mesohub.statistics.index.IndexRequest;
+
+/**
+ * What the shared options of a read of rows mean for each command.
+ *
+ * @param variables the help of {@code --var}
+ */
+public record ReadDefaults(
+    ZoneOption.Use zoneUse,
+    String zone,
+    UnitsOption.Choice unitChoice,
+    String units,
+    Qc qc,
+    Formats formats,
+    String variables) {
+  private static final String NAMES =
+      "Variables, by source name (TMPF), dictionary id or common name";
+
+  public static final ReadDefaults ROWS = ofRows("source", Qc.MARKING, Formats.ROWS, "all");
+  public static final ReadDefaults EXPORT = ofRows("source", Qc.MARKING, Formats.DATA_SET, "all");
+  public static final ReadDefaults CHECK =
+      ofRows("dictionary", Qc.KEEPING, Formats.TABLES, "all that have checks");
+
+  public static final ReadDefaults STATS =
+      new ReadDefaults(
+          ZoneOption.Use.EACH,
+          "UTC",
+          UnitsOption.Choice.ANY,
+          "source",
+          Qc.REMOVING,
+          Formats.TABLES,
+          NAMES
+              + "; also wind, daily_temperature, and a day's ID.max, ID.min or ID.mean (required).");
+
+  public static final ReadDefaults INDICES =
+      new ReadDefaults(
+          ZoneOption.Use.EACH,
+          IndexRequest.DEFAULT_ZONE,
+          UnitsOption.Choice.SYSTEM,
+          "metric",
+          Qc.REMOVING,
+          Formats.TABLES,
+          NAMES + ".");
+
+  /** Whether a result has single values that {@code --qc} can mark, and the default. */
+  enum Qc {
+    MARKING(true, FilterOptions.Way.keep),
+    KEEPING(false, FilterOptions.Way.keep),
+    REMOVING(false, FilterOptions.Way.remove);
+
+    final boolean canMark;
+    final FilterOptions.Way byDefault;
+
+    Qc(boolean canMark, FilterOptions.Way byDefault) {
+      this.canMark = canMark;
+      this.byDefault = byDefault;
+    }
+  }
+
+  private static ReadDefaults ofRows(String units, Qc qc, Formats formats, String variables) {
+    return new ReadDefaults(
+        ZoneOption.Use.COMMON,
+        "UTC",
+        UnitsOption.Choice.ANY,
+        units,
+        qc,
+        formats,
+        NAMES + " (default: " + variables + ").");
+  }
+}
