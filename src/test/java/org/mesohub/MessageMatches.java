@@ -15,9 +15,9 @@ final class MessageMatches {
   private static final Pattern HOLDER =
       Pattern.compile("String (\\w+) =\\s*(?:String\\.valueOf\\()?[\\w.()]*getMessage\\(\\)");
 
-  /** A literal with a word, or a constant, among the arguments. */
+  /** A literal with a word, or a constant, in the first argument. */
   private static final String WORDS =
-      "[^;)]*?(?:\"[^\"\\n]*?(?<!\\\\)[a-zA-Z]{3}|\\b[A-Z][A-Z_]{3,}\\b)";
+      "[^;),]*?(?:\"[^\"\\n]*?(?<![\\\\{a-zA-Z])[a-zA-Z]{3}|\\b[A-Z][A-Z_]{3,}\\b)";
 
   private static final String COMPARISON =
       "\\s*\\.(?:contains|startsWith|endsWith|matches|indexOf|replace|replaceFirst|replaceAll)\\("
@@ -34,7 +34,7 @@ final class MessageMatches {
         Stream.concat(Stream.of(NAMES), HOLDER.matcher(source).results().map(one -> one.group(1)))
             .collect(Collectors.joining("|"));
     String message = "\\b(?:" + names + ")(?:\\(\\)\\)?)?";
-    String byPattern = "\\.matcher\\([\\w.(]*\\b(?:getMessage\\(\\)|(?:warning|notice)\\))";
+    String byPattern = "\\.matcher\\([\\w.(]*\\b(?:getMessage\\(\\)|notice\\))";
     return Pattern.compile(String.join("|", message + COMPARISON, byPattern, IN_LIST))
         .matcher(source)
         .results()

@@ -4,20 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
-import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.ZipInputStream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -27,21 +26,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
+import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 
 /** The options for selecting, zones and output mean the same to every command and URL. */
 class SharedOptionsIT {
-  private static final HttpClient HTTP =
-      HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
-
   @TempDir static Path folder;
   private static NodeFixture node;
+  private static HttpProbe http;
 
   private record Run(int exit, String out, String err) {}
 
   @BeforeAll
   static void start() {
     node = new NodeFixture(folder.resolve("node"));
+    http = new HttpProbe(node.port());
     node.put(
         """
         network,station,time,TMPF
@@ -87,16 +86,8 @@ class SharedOptionsIT {
     return run;
   }
 
-  private static HttpResponse<byte[]> get(String path) throws Exception {
-    var request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.port() + path));
-    return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofByteArray());
-  }
-
-  private static String body(String path, int status) throws Exception {
-    HttpResponse<byte[]> response = get(path);
-    String text = new String(response.body(), UTF_8);
-    assertThat(response.statusCode()).as(path + ": " + text).isEqualTo(status);
-    return text;
+  private static String body(String path, int status) {
+    return http.get(path).expect(status).text();
   }
 
   @ParameterizedTest
@@ -113,7 +104,7 @@ class SharedOptionsIT {
   }
 
   @Test
-  void the_zone_of_a_station_applies_to_the_range() throws Exception {
+  void the_zone_of_a_station_applies_to_the_range() {
     assertThat(ok("get --count -s JFK --from 20200301 --zone station").out).isEqualTo("2\n");
     assertThat(ok("export DIR/set -s JFK --from 20200301 --zone station").out).contains("2 rows");
     assertThat(ok("get -n us --from 2020-03-05 --zone station").out).contains("05:00:00-07:00");
@@ -123,7 +114,7 @@ class SharedOptionsIT {
   }
 
   @Test
-  void words_for_days_are_times_in_every_read() throws Exception {
+  void words_for_days_are_times_in_every_read() {
     assertThat(ok("get --count -s JFK --to yesterday").out).isEqualTo("3\n");
     assertThat(ok("commits --from yesterday --to tomorrow --zone Asia/Tokyo").out)
         .contains("+09:00");
@@ -186,7 +177,7 @@ class SharedOptionsIT {
   }
 
   @Test
-  void search_and_name_are_one_option() throws Exception {
+  void search_and_name_are_one_option() {
     for (String line :
         new String[] {"stations --search", "stations --name", "overview --wait 0 --name"}) {
       assertThat(ok(line + " kennedy").out).contains("JFK").doesNotContain("LGA");
@@ -197,7 +188,7 @@ class SharedOptionsIT {
   }
 
   @Test
-  void a_report_takes_a_network_and_names_the_option_at_fault() throws Exception {
+  void a_report_takes_a_network_and_names_the_option_at_fault() {
     assertThat(body("/report.json?network=us&station=JFK&month=2020-03", 200)).contains("JFK");
     assertThat(body("/report.json?network=old&station=JFK&month=2020-03", 404)).contains("old/JFK");
     assertThat(body("/report.json?network=old&station=us/JFK", 400)).contains("network: 'old'");
@@ -207,16 +198,16 @@ class SharedOptionsIT {
   }
 
   @Test
-  void a_workbook_takes_a_zone() throws Exception {
+  void a_workbook_takes_a_zone() throws IOException {
     ok("workbook -s JFK --zone Asia/Tokyo --scope local --max-copy-age 1h -o DIR/w.xlsx");
-    byte[] served =
-        get("/workbook.xlsx?station=JFK&zone=Asia/Tokyo&max-copy-age=1h&partial=deny").body();
+    String path = "/workbook.xlsx?station=JFK&zone=Asia/Tokyo&max-copy-age=1h&partial=deny";
+    Path served = Files.write(folder.resolve("served.xlsx"), http.get(path).expect(200).bytes());
 
-    for (byte[] book : new byte[][] {served, Files.readAllBytes(folder.resolve("w.xlsx"))}) {
+    for (Path book : List.of(served, folder.resolve("w.xlsx"))) {
       var text = new StringBuilder();
-      try (var parts = new ZipInputStream(new ByteArrayInputStream(book))) {
-        while (parts.getNextEntry() != null) {
-          text.append(new String(parts.readAllBytes(), UTF_8));
+      try (var parts = new ZipFile(book.toFile())) {
+        for (ZipEntry part : Collections.list(parts.entries())) {
+          text.append(new String(parts.getInputStream(part).readAllBytes(), UTF_8));
         }
       }
       assertThat(text).contains("time zone Asia/Tokyo").doesNotContain("by its longitude");
@@ -234,8 +225,7 @@ class SharedOptionsIT {
         "/erddap/tabledap/observations.csv?time,temp&station=JFK | 400 | 3",
         "/erddap/tabledap/network_old.csv?time,temp&time%3C1970-01-01 | 400 | 1",
       })
-  void a_refused_request_for_rows_names_the_url_that_works(String path, int status, int rows)
-      throws Exception {
+  void a_refused_request_for_rows_names_the_url_that_works(String path, int status, int rows) {
     String refusal = body(path, status);
     String url = refusal.replaceFirst("(?s).* rows are at (/[^\"]*)\".*", "$1");
 
@@ -244,7 +234,7 @@ class SharedOptionsIT {
   }
 
   @Test
-  void a_url_is_offered_only_if_it_is_exact_and_never_with_markup() throws Exception {
+  void a_url_is_offered_only_if_it_is_exact_and_never_with_markup() {
     assertThat(body("/observations.csv?station=JFK&where=temp%3E3", 404))
         .contains("as in /erddap")
         .doesNotContain("JFK");
@@ -253,12 +243,11 @@ class SharedOptionsIT {
     assertThat(body("/observations?station=%3Cb%3E", 405))
         .contains("%3Cb%3E")
         .doesNotContain("<b>");
-    assertThat(get("/observations?station=JFK").headers().firstValue("allow"))
-        .hasValue("POST, PUT");
+    assertThat(http.get("/observations?station=JFK").header("allow")).isEqualTo("POST, PUT");
   }
 
   @Test
-  void a_request_in_json_can_state_an_open_bound() throws Exception {
+  void a_request_in_json_can_state_an_open_bound() {
     assertThat(
             post(
                 "Query",
@@ -272,12 +261,9 @@ class SharedOptionsIT {
     assertThat(ok("delete --dry-run --from 1960 --to 1970").out).startsWith("1 rows");
   }
 
-  private static String post(String method, String json) throws Exception {
-    String url = "http://127.0.0.1:" + node.port() + "/mesohub.v1.ObservationService/" + method;
-    var request =
-        HttpRequest.newBuilder(URI.create(url))
-            .header("content-type", "application/json")
-            .POST(HttpRequest.BodyPublishers.ofString(json.replace('\'', '"')));
-    return HTTP.send(request.build(), HttpResponse.BodyHandlers.ofString()).body();
+  private static String post(String method, String json) {
+    String path = "/mesohub.v1.ObservationService/" + method;
+    var body = HttpRequest.BodyPublishers.ofString(json.replace('\'', '"'));
+    return http.send(http.request(path, "content-type", "application/json").POST(body)).text();
   }
 }
