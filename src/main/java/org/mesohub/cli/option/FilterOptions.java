@@ -39,7 +39,7 @@ public final class FilterOptions {
       names = "--derive",
       description =
           "Compute dew point, humidity, wet bulb, heat index, wind chill, pressures and wind"
-              + " components where they were not observed: those in --var, or all.")
+              + " components where they were not observed: the requested ones, or all.")
   public boolean derive;
 
   @Option(

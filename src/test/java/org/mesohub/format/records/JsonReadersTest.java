@@ -163,6 +163,13 @@ public class JsonReadersTest {
   }
 
   @Test
+  void a_name_of_the_products_tables_without_a_unit_points_to_another_file_type() {
+    String line = "{\"station\":\"A\",\"time\":\"2024-05-01T12:00:00Z\",\"air_temperature\":5.5}\n";
+
+    refused(line, "state no units", "'air_temperature' has no unit");
+  }
+
+  @Test
   void every_truncation_fails() {
     for (String whole : List.of(OWN, ERDDAP, GEO, KEY + "}")) {
       for (int end = 1; end < whole.strip().length(); end++) {
