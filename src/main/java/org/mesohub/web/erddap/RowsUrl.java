@@ -38,25 +38,35 @@ public final class RowsUrl {
 
   private final List<TableColumn> known;
   private final long nowMicros;
+
+  /** Whether the dataset may have further columns than the known ones. */
+  private final boolean hasMore;
+
   private final Set<String> columns = new LinkedHashSet<>();
   private final List<String> constraints = new ArrayList<>();
 
-  private RowsUrl(List<TableColumn> known, long nowMicros) {
+  private RowsUrl(List<TableColumn> known, boolean hasMore, long nowMicros) {
     this.known = known;
+    this.hasMore = hasMore;
     this.nowMicros = nowMicros;
   }
 
   /** The advice for a request of rows at a path that has none. */
   public static String advice(@Nullable String query, long nowMicros) {
-    return advice(Dataset.ANY, TableColumns.of(List.of()), query, nowMicros)
+    return new RowsUrl(TableColumns.of(List.of()), true, nowMicros)
+        .advice(Dataset.ANY, query)
         .orElse("rows are read with ERDDAP's syntax, as in " + EXAMPLE);
   }
 
   /** Empty unless the translated query is valid. The URL is percent-encoded, and has no token. */
   static Optional<String> advice(
       Dataset dataset, List<TableColumn> known, @Nullable String query, long nowMicros) {
+    return new RowsUrl(known, false, nowMicros).advice(dataset, query);
+  }
+
+  private Optional<String> advice(Dataset dataset, @Nullable String query) {
     try {
-      String translated = new RowsUrl(known, nowMicros).translate(DapText.parts(query));
+      String translated = translate(DapText.parts(query));
       var unused = TableRequest.read(dataset, known, translated, nowMicros);
       return Optional.of(
           "these rows are at /erddap/tabledap/%s.csv?%s"
@@ -98,10 +108,7 @@ public final class RowsUrl {
     }
     switch (name) {
       case "zone" -> {} // it applies to from and to
-      case "var" -> {
-        columns.addAll(KEYS);
-        items(value).forEach(this::addVariable);
-      }
+      case "var" -> addVariables(items(value));
       case "station" -> addStations(items(value).stream().map(StationSelector::parse).toList());
       case "network" -> addAnyOf("network", items(value));
       case "from" -> constraints.add("time>=" + time(name, value, zone));
@@ -111,10 +118,33 @@ public final class RowsUrl {
     }
   }
 
-  /** Adds the column of this name, or else those of the variables that the name stands for. */
-  private void addVariable(String name) {
+  /** Leaves the list of columns empty, which selects all, if some may be unknown here. */
+  private void addVariables(List<String> names) {
+    if (!hasMore || names.stream().allMatch(this::isKnownReading)) {
+      columns.addAll(KEYS);
+      names.forEach(this::addVariable);
+    }
+  }
+
+  /** Amounts do not count, since each of their intervals has a column of its own. */
+  private boolean isKnownReading(String name) {
+    List<String> principal = variables(name).stream().limit(1).toList();
+    return known.stream()
+        .map(TableColumn::quantity)
+        .anyMatch(
+            one -> one != null && one.intervalSeconds() == 0 && principal.contains(one.variable()));
+  }
+
+  /** The variables that a name stands for, the principal one first. */
+  private static List<String> variables(String name) {
     var meant = new ArrayList<>(VariableNames.common(name));
     VariableNames.find(name).ifPresent(named -> meant.add(named.variable().id()));
+    return meant;
+  }
+
+  /** Adds the column of this name, or else those of the variables that the name stands for. */
+  private void addVariable(String name) {
+    List<String> meant = variables(name);
     List<String> found =
         known.stream()
             .filter(one -> one.quantity() != null && meant.contains(one.quantity().variable()))

@@ -219,6 +219,7 @@ class SharedOptionsIT {
       delimiter = '|',
       value = {
         "/observations?station=JFK&var=temp | 405 | 3",
+        "/observations?station=JFK&var=rain | 405 | 3",
         "/observations.csv?station=JFK,LGA&var=temp&token=secret | 404 | 4",
         "/observations.csv?station=us/JFK&from=20200301&zone=-05:00&units=metric | 404 | 2",
         "/erddap/tabledap/observations.csv?station=JFK | 400 | 3",
