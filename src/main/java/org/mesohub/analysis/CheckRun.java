@@ -13,7 +13,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Isolation;
+import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Refusal;
 import org.mesohub.api.StationEdits;
 import org.mesohub.heap.HeapPlan;
@@ -101,19 +103,25 @@ final class CheckRun {
   private Set<StationKey> listStations() {
     Selection rows = query.selection();
     boolean isNamed = !rows.stations().isEmpty() || !rows.networks().isEmpty();
-    List<StationInfo> named =
+    Listed<StationInfo> listed =
         list(source.reads, rows.filteredBy(null, List.of()).withRange(TimeRange.ALL));
-    List<StationInfo> all =
-        isNamed ? list(source.reads.bestEffort(ReadCode.NO_NEIGHBOURS), Selection.ALL) : named;
+    List<StationInfo> named = listed.items();
+    if (isNamed) {
+      // A check can do without the neighbours at a peer that has none of its stations.
+      Set<String> needed =
+          listed.peers().stream()
+              .filter(peer -> peer.rows() > 0)
+              .map(PeerOutcome::cluster)
+              .collect(Collectors.toSet());
+      source.around = source.reads.bestEffort(ReadCode.NO_NEIGHBOURS, needed);
+    }
+    List<StationInfo> all = isNamed ? list(source.around, Selection.ALL).items() : named;
     Stream.concat(all.stream(), named.stream())
         .forEach(one -> source.stations.putIfAbsent(one.key(), one));
     // A box selects rows by their positions, and a listing only by the current one.
-    Set<StationKey> selected =
-        rows.bbox() != null
-            ? stationsOf(query)
-            : named.stream().map(StationInfo::key).collect(Collectors.toSet());
-    source.isRequired = key -> !isNamed || selected.contains(key);
-    return selected;
+    return rows.bbox() != null
+        ? stationsOf(query)
+        : named.stream().map(StationInfo::key).collect(Collectors.toSet());
   }
 
   /** Whether the query may have a row. The node thereby validates it. */
@@ -139,18 +147,18 @@ final class CheckRun {
     return keys;
   }
 
-  private List<StationInfo> list(ReadContext from, Selection named) {
+  private Listed<StationInfo> list(ReadContext from, Selection named) {
     if (query.asOfCommit() != 0) {
-      return source.await(() -> from.stationsAsOf(named, query.asOfCommit()));
+      return Listed.own(source.await(() -> from.stationsAsOf(named, query.asOfCommit())));
     }
     try {
-      return source.await(() -> from.stations(named));
+      return source.await(() -> from.listStations(named));
     } catch (ApiException e) {
       if (e.reason() != ApiException.Reason.CORRUPT) {
         throw e;
       }
       failures.add("only this cluster's stations with intact rows were checked: " + e.getMessage());
-      return source.await(() -> from.readableStations(named)).stations();
+      return Listed.own(source.await(() -> from.readableStations(named)).stations());
     }
   }
 

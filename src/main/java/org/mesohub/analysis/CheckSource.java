@@ -12,7 +12,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.mesohub.api.AnswerStream;
@@ -23,7 +22,6 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.heap.HeapPool;
-import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -52,8 +50,8 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
   final Map<StationKey, StationInfo> stations = new TreeMap<>();
   final Map<StationKey, RuntimeException> failed = new TreeMap<>();
 
-  /** Whether a station's rows are needed, and not only of use as a neighbour's. */
-  Predicate<StationKey> isRequired = any -> true;
+  /** For the history and the neighbours of the selected rows. */
+  ReadContext around;
 
   // Of the selected rows.
   final Map<String, PeerOutcome> peers = new TreeMap<>();
@@ -81,6 +79,7 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
     this.done = done;
     done.thenRun(outcomes::close);
     this.reads = reads;
+    this.around = reads;
   }
 
   <T> T await(Supplier<Future<T>> call) {
@@ -113,21 +112,11 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
     hold(series, query.selection().stations().stream().mapToLong(one -> bytes(one, query)).sum());
     Query sent = query.of(forPeers(query.selection()), 0);
     AnswerStream read =
-        drain(readsOf(query.selection()), sent, selected ? rows.andThen(this::survey) : rows);
+        drain(selected ? reads : around, sent, selected ? rows.andThen(this::survey) : rows);
     if (selected) {
       read.peers().forEach(peer -> peers.merge(peer.cluster(), peer, PeerOutcome::merge));
       sources.include(read.sources());
     }
-  }
-
-  /** A check can do without the neighbours at a peer that has failed. */
-  private ReadContext readsOf(Selection rows) {
-    boolean isNeeded =
-        rows.stations().isEmpty()
-            || rows.stations().stream()
-                .map(one -> new StationKey(one.network(), one.station()))
-                .anyMatch(isRequired);
-    return isNeeded ? reads : reads.bestEffort(ReadCode.NO_NEIGHBOURS);
   }
 
   AnswerStream drain(ReadContext from, Query query, Consumer<ObservationBatch> rows) {
@@ -149,9 +138,9 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
 
   @Override
   public void aggregate(StatisticsOptions options, Consumer<StatisticsRow> rows) {
-    ReadContext from = readsOf(options.selection);
+
     options.selection = forPeers(options.selection);
-    StatisticsQuery query = await(() -> StatisticsQuery.of(from, options, nowMicros));
+    StatisticsQuery query = await(() -> StatisticsQuery.of(around, options, nowMicros));
     Function<PreparedRead, StatisticsQuery.Result> compute =
         read ->
             use(

@@ -10,7 +10,9 @@ import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
+import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
+import org.mesohub.notice.Severity;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.PlainNames;
@@ -189,8 +191,10 @@ public final class StoredNames {
                         ? cause
                         : ApiException.invalid(
                             Derived.named(name).isPresent()
-                                ? "condition on %s: it is not stored; add the option derive"
-                                    .formatted(name)
+                                ? Notice.plain(
+                                    Severity.ERROR,
+                                    "condition on %s: it is not stored; add the option derive"
+                                        .formatted(name))
                                 : Suggestions.unknownVariable(name, listed.result()))));
   }
 

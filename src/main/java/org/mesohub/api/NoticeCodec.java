@@ -1,9 +1,8 @@
 package org.mesohub.api;
 
-import io.vertx.core.json.JsonObject;
-
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
+import io.vertx.core.json.JsonObject;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -117,7 +116,7 @@ public final class NoticeCodec {
   private static String json(org.mesohub.proto.v1.Notice message) {
     try {
       // The printer escapes apostrophes and equals signs, which people read in these sentences.
- return new JsonObject(PRINTER.print(message)).encode();
+      return new JsonObject(PRINTER.print(message)).encode();
     } catch (InvalidProtocolBufferException e) {
       throw new IllegalStateException("a notice cannot be written as JSON", e);
     }

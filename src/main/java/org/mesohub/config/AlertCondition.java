@@ -62,7 +62,7 @@ record AlertCondition(
     boolean quoted = text.startsWith("'") || text.startsWith("\"");
     if (column == null && !quoted && !condition.variable().equals(AlertSettings.BATTERY)) {
       throw new InvalidQueryException(
-          Suggestions.unknownVariable(condition.variable(), List.of())
+          Suggestions.unknownVariable(condition.variable(), List.of()).text()
               + "; for a column of your own, write its name in quotes");
     }
     ConditionProbe.check(condition);

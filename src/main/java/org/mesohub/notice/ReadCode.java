@@ -34,6 +34,9 @@ public enum ReadCode implements Code {
       Remedy.of(
           "mesohub peer status lists the shared networks", "the Cluster page lists the partners")),
 
+  UNKNOWN_VARIABLE(
+      ERROR, "unknown variable '{name}'; the nearest known names are {nearest}", Remedy.NONE),
+
   // Other clusters.
   ROWS_MISSING(
       ERROR,

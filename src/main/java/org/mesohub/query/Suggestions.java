@@ -7,6 +7,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
 import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
@@ -23,15 +25,14 @@ public final class Suggestions {
 
   private Suggestions() {}
 
-  /** The message for an unknown name, with the nearest of the dictionary and of some columns. */
+  /** The notice for an unknown name, with the nearest of the dictionary and of some columns. */
   @Internal(shared = true)
-  public static String unknownVariable(String name, List<Column> stored) {
+  public static Notice unknownVariable(String name, List<Column> stored) {
     var known = new LinkedHashSet<String>();
     VariableDictionary.mesowest().forEach(c -> known.add(VariableDictionary.label(c)));
     VariableDictionary.variables().stream().map(Variable::id).forEach(known::add);
     stored.stream().map(Column::variable).forEach(known::add);
-    return "unknown variable '%s'; the nearest known names are %s"
-        .formatted(name, String.join(", ", nearest(name, List.copyOf(known))));
+    return ReadCode.UNKNOWN_VARIABLE.of(name, nearest(name, List.copyOf(known)));
   }
 
   /**

@@ -3,6 +3,7 @@ package org.mesohub.read;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -21,6 +22,9 @@ import org.mesohub.routing.Grant;
  */
 @Internal(shared = true)
 public final class PeerStations {
+  /** Half of the stations that a peer accepts in one request. */
+  private static final int NAMES_MAX = 5_000;
+
   private final List<KnownHoldings> holdings;
   private final Predicate<String> visible;
   private final @Nullable FederationApi federation;
@@ -96,14 +100,20 @@ public final class PeerStations {
         .filter(ids -> visible.test(ids.getKey()));
   }
 
-  /** The networks that no partner owns, and whose stations are not known yet. */
-  Stream<String> unlistedJointNetworks() {
-    return holdings.stream()
-        .flatMap(
-            held ->
-                Stream.ofNullable(held.networks())
-                    .flatMap(Set::stream)
-                    .filter(network -> !held.stations().containsKey(network)))
-        .filter(visible.and(network -> !QualifiedName.isQualified(network)));
+  /**
+   * The networks of peers that no partner owns, in which a station may be the same as an own one.
+   *
+   * @param ids the number of ids that a request to a peer will name in each. If they are too many,
+   *     only the networks whose stations are not known yet
+   */
+  Set<String> jointNetworks(int ids) {
+    Set<String> joint =
+        allNetworks()
+            .filter(visible.and(network -> !QualifiedName.isQualified(network)))
+            .collect(Collectors.toCollection(TreeSet::new));
+    if ((long) ids * joint.size() > NAMES_MAX) {
+      lists().map(Map.Entry::getKey).forEach(joint::remove);
+    }
+    return joint;
   }
 }

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.access.NetworkView;
@@ -165,9 +166,18 @@ public final class ReadContext {
    * For reads that the result can do without: a failed peer gives a warning.
    *
    * @param consequence takes the name of the cluster
+   * @param needed the clusters whose failure counts nevertheless
    */
-  public ReadContext bestEffort(Code consequence) {
-    return ignoringFailures(cluster -> notices.add(consequence.of(cluster)));
+  public ReadContext bestEffort(Code consequence, Set<String> needed) {
+    return recording(
+        notices,
+        outcomes -> {
+          notices.record(
+              outcomes.stream().filter(peer -> needed.contains(peer.cluster())).toList());
+          failed(outcomes)
+              .filter(cluster -> !needed.contains(cluster))
+              .forEach(cluster -> notices.add(consequence.of(cluster)));
+        });
   }
 
   /**
@@ -175,17 +185,16 @@ public final class ReadContext {
    * contributes to it.
    */
   public ReadContext tentative(Code consequence) {
-    return ignoringFailures(cluster -> notices.doubt(cluster, consequence.of(cluster)));
-  }
-
-  private ReadContext ignoringFailures(Consumer<String> failed) {
     return recording(
         notices,
         outcomes ->
-            outcomes.stream()
-                .filter(peer -> peer.isReported() && peer.isIncomplete())
-                .map(PeerOutcome::cluster)
-                .forEach(failed));
+            failed(outcomes).forEach(cluster -> notices.doubt(cluster, consequence.of(cluster))));
+  }
+
+  private static Stream<String> failed(List<PeerOutcome> outcomes) {
+    return outcomes.stream()
+        .filter(peer -> peer.isReported() && peer.isIncomplete())
+        .map(PeerOutcome::cluster);
   }
 
   /**

@@ -3,6 +3,7 @@ package org.mesohub.read;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.api.NodeApi.StationInfo;
@@ -47,15 +48,21 @@ public record Selected(
   }
 
   /**
-   * Whether a station that matches the names is only a partner's namesake of an own one.
-   *
-   * @param keys its current and former keys
+   * Tests whether a station that matches the names, given by its current and former keys, is only a
+   * partner's namesake of an own one.
    */
-  public boolean isNamesake(List<StationKey> keys) {
-    return keys.stream()
-            .anyMatch(
-                key ->
-                    ownIds.containsKey(key.station()) && QualifiedName.isQualified(key.network()))
-        && keys.stream().noneMatch(selection()::covers);
+  public Predicate<List<StationKey>> namesakes() {
+    Set<StationSelector> named = Set.copyOf(selection().stations());
+    Predicate<StationKey> isNamed =
+        key ->
+            named.contains(new StationSelector(key.network(), key.station()))
+                || named.contains(new StationSelector("", key.station()));
+    return keys ->
+        keys.stream()
+                .anyMatch(
+                    key ->
+                        ownIds.containsKey(key.station())
+                            && QualifiedName.isQualified(key.network()))
+            && keys.stream().noneMatch(isNamed);
   }
 }

@@ -2,6 +2,7 @@ package org.mesohub.read;
 
 import io.vertx.core.Future;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -59,6 +60,7 @@ final class SelectionResolver {
 
   private final Map<StationKey, StationInfo> own = new TreeMap<>();
   private final Set<String> networks = new HashSet<>();
+  private final Set<String> selectedNetworks = new HashSet<>();
 
   /** The outcomes of the peers that were asked for names. */
   private final Notices lookups = Notices.acceptingFailures();
@@ -78,6 +80,7 @@ final class SelectionResolver {
       return Future.succeededFuture(new Selected(asked, Map.of(), List.of()));
     }
     context.checkAccess(asked);
+    asked.networks().forEach(name -> selectedNetworks.add(stored(name)));
     return findOwnStations()
         .compose(done -> findOwnNetworks())
         .compose(done -> context.scope() == Scope.LOCAL ? Future.succeededFuture() : findAtPeers())
@@ -109,7 +112,7 @@ final class SelectionResolver {
     }
     // The last list may lack a network that has the same id, which the selection must then name.
     Future<?> known =
-        asOfCommit != 0 || mayHaveNamesakes()
+        mayHaveNamesakes()
             ? Future.succeededFuture()
             : context.knownStations(Selection.ALL.withStations(asked.stations())).map(this::addOwn);
     return known.compose(
@@ -138,17 +141,29 @@ final class SelectionResolver {
                     : listOwn(ofNetworks(absentNetworks())));
   }
 
+  /** A name is known if it selects a station now, or did at the commit that is read. */
   private Future<?> listOwn(Selection names) {
-    return (asOfCommit == 0 ? context.ownStations(names) : context.stationsAsOf(names, asOfCommit))
-        .recover(
-            failure -> {
-              // The read of the rows reports a failure that concerns them.
-              isSearched = false;
-              return ApiException.isCorrupt(failure)
-                  ? context.skippingDamage().ownStations(names)
-                  : Future.succeededFuture(List.of());
-            })
-        .map(this::addOwn);
+    Future<?> now =
+        context
+            .ownStations(names)
+            .recover(
+                failure -> {
+                  // The read of the rows reports a failure that concerns them.
+                  isSearched = false;
+                  if (ApiException.isCorrupt(failure)) {
+                    return context.skippingDamage().ownStations(names);
+                  }
+                  // Without the list, a bare id would include a partner's namesake.
+                  return mayHaveNamesakes()
+                      ? Future.failedFuture(failure)
+                      : Future.succeededFuture(List.of());
+                })
+            .map(this::addOwn);
+    return now.compose(
+        done ->
+            asOfCommit == 0
+                ? Future.succeededFuture()
+                : context.stationsAsOf(names, asOfCommit).map(this::addOwn));
   }
 
   private List<StationInfo> addOwn(List<StationInfo> stations) {
@@ -231,8 +246,7 @@ final class SelectionResolver {
   }
 
   private boolean isSelected(StationKey key) {
-    return asked.networks().isEmpty()
-        || asked.networks().stream().map(this::stored).anyMatch(key.network()::equals);
+    return selectedNetworks.isEmpty() || selectedNetworks.contains(key.network());
   }
 
   private List<StationSelector> absentStations() {
@@ -263,11 +277,10 @@ final class SelectionResolver {
     if (absentNetworks.isEmpty() && absentStations.isEmpty()) {
       return Future.succeededFuture();
     }
-    for (String name : unshared(absentNetworks)) {
-      absentNetworks.remove(name);
-      absentStations.removeIf(
-          station -> station.network().equals(name) || asked.networks().contains(name));
-    }
+    Set<String> unshared = unshared(absentNetworks);
+    absentNetworks.removeAll(unshared);
+    boolean anyUnshared = !Collections.disjoint(unshared, asked.networks());
+    absentStations.removeIf(station -> anyUnshared || unshared.contains(station.network()));
     absentNetworks.retainAll(asked.networks());
     if (!isSearched || (context.scope() != Scope.LOCAL && peers.hasUnlisted())) {
       return Future.succeededFuture();
@@ -289,9 +302,9 @@ final class SelectionResolver {
   }
 
   /** Records a failure of the owner of each network that is not shared, and returns their names. */
-  private List<String> unshared(List<String> absent) {
+  private Set<String> unshared(List<String> absent) {
     if (context.scope() == Scope.LOCAL) {
-      return List.of();
+      return Set.of();
     }
     // The lookup has confirmed the digests.
     PeerStations now = context.peerStations();
@@ -299,8 +312,13 @@ final class SelectionResolver {
         absent.stream()
             .filter(name -> QualifiedName.isQualified(stored(name)) && !now.mayOffer(stored(name)))
             .toList();
-    context.record(names.stream().map(this::stored).map(SelectionResolver::unshared).toList());
-    return names;
+    context.record(
+        names.stream()
+            .limit(EXPLAINED_MAX)
+            .map(this::stored)
+            .map(SelectionResolver::unshared)
+            .toList());
+    return Set.copyOf(names);
   }
 
   private static PeerOutcome unshared(String network) {
@@ -363,30 +381,34 @@ final class SelectionResolver {
     if (!mayHaveNamesakes()) {
       return Map.of();
     }
-    var confined = new HashMap<String, Set<String>>();
+    boolean isLocal = context.scope() == Scope.LOCAL;
+    // Locally all namesakes are known; a peer without a list is reached only by a bare id.
+    boolean needsKnownNamesake = isLocal || peers.hasUnlisted();
+    Set<String> joint = isLocal ? Set.of() : peers.jointNetworks(asked.stations().size());
     Set<StationKey> namedInFull =
         asked.stations().stream()
             .filter(one -> !one.network().isEmpty())
             .flatMap(this::named)
             .collect(Collectors.toSet());
+    var confined = new HashMap<String, Set<String>>();
+    var notices = new ArrayList<Notice>();
     for (StationSelector station : asked.stations()) {
       List<StationKey> namesakes =
           named(station).filter(SelectionResolver::isPartners).distinct().toList();
       List<StationKey> stations =
           named(station).filter(key -> !isPartners(key)).distinct().toList();
-      // A peer without a list may have the id in any network, which only a bare id reaches.
       if (station.network().isEmpty()
           && hasOwnRows(stations)
-          && !(namesakes.isEmpty() && peers.hasUnlisted())) {
-        confined.put(
-            station.station(),
-            Stream.concat(stations.stream().map(StationKey::network), peers.unlistedJointNetworks())
-                .collect(Collectors.toCollection(TreeSet::new)));
-        if (!namedInFull.containsAll(namesakes)) {
-          context.notices().add(ReadCode.NAMESAKE.of(station.station(), stations, namesakes));
+          && !(needsKnownNamesake && namesakes.isEmpty())) {
+        var networks = new TreeSet<>(joint);
+        stations.forEach(key -> networks.add(key.network()));
+        confined.put(station.station(), networks);
+        if (!namedInFull.containsAll(namesakes) && notices.size() < EXPLAINED_MAX) {
+          notices.add(ReadCode.NAMESAKE.of(station.station(), stations, namesakes));
         }
       }
     }
+    context.notices().addAll(notices);
     return confined;
   }
 

@@ -1,7 +1,9 @@
 package org.mesohub.retrieval;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -19,8 +21,12 @@ final class SortedStations {
    * networks.
    */
   static List<StationInfo> find(List<StationInfo> sorted, Selection selection) {
-    Set<String> ids =
-        selection.stations().stream().map(StationSelector::station).collect(Collectors.toSet());
+    Map<String, Set<String>> ids =
+        selection.stations().stream()
+            .collect(
+                Collectors.groupingBy(
+                    StationSelector::network,
+                    Collectors.mapping(StationSelector::station, Collectors.toSet())));
     var found = new ArrayList<StationInfo>();
     for (int first = 0, end; first < sorted.size(); first = end) {
       String network = sorted.get(first).key().network();
@@ -31,10 +37,12 @@ final class SortedStations {
       if (ids.isEmpty()) {
         found.add(sorted.get(first));
       }
-      for (String id : ids) {
+      var named = new HashSet<>(ids.getOrDefault("", Set.of()));
+      named.addAll(ids.getOrDefault(network, Set.of()));
+      for (String id : named) {
         var wanted = new StationKey(network, id);
         int at = search(sorted, first, end, key -> key.compareTo(wanted) >= 0);
-        if (at < end && sorted.get(at).key().equals(wanted) && selection.covers(wanted)) {
+        if (at < end && sorted.get(at).key().equals(wanted)) {
           found.add(sorted.get(at));
         }
       }

@@ -411,7 +411,7 @@ public final class LocalNode implements NodeApi {
         parts.retrieval.pinned(state -> parts.stations.networksListedAs(state, names)));
   }
 
-  /** Null if a manifest cannot be read because MongoDB is down. */
+  /** Null if a manifest cannot be read because the store is unavailable. */
   private @Nullable Inventory inventory(CatalogueState state, boolean failsOnLoss) {
     try {
       return failsOnLoss

@@ -56,6 +56,9 @@ class MergedStatisticsTest {
         stub(
             AnswerStream.class,
             method -> {
+              if (method.equals("peers")) {
+                return List.of();
+              }
               if (!method.equals("next")) {
                 return new AnswerHeader(1, List.of());
               }

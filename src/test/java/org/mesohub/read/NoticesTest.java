@@ -1,18 +1,18 @@
 package org.mesohub.read;
 
-import java.util.Random;
-import org.mesohub.notice.ReadCode;
-import java.util.ArrayList;
-import java.util.List;
-import org.junit.jupiter.api.Test;
-import org.mesohub.notice.Notice;
-import java.util.Collections;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.api.PreparedRead.AnswerName;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
 
 class NoticesTest {
   private static final Notice WARNING = ReadCode.NO_INTERVALS.of("lab");
@@ -29,22 +29,30 @@ class NoticesTest {
       Notices notices = Notices.acceptingFailures();
       outcomes.forEach(one -> notices.record(List.of(one)));
 
-      assertThat(notices.with(List.of(OK))).as("seed %d", seed).singleElement().satisfies(peer -> {
-        assertThat(peer.state()).isEqualTo(State.UNREACHABLE);
-        assertThat(peer.warnings()).containsExactly(WARNING);
-        assertThat(peer.rows()).isEqualTo(7);
-      });
+      assertThat(notices.with(List.of(OK)))
+          .as("seed %d", seed)
+          .singleElement()
+          .satisfies(
+              peer -> {
+                assertThat(peer.state()).isEqualTo(State.UNREACHABLE);
+                assertThat(peer.warnings()).containsExactly(WARNING);
+                assertThat(peer.rows()).isEqualTo(7);
+              });
     }
   }
 
   @Test
   void aFailureThatWasSwallowedStillRefusesTheNextRead() {
-    var notices = new Notices(failures -> {
-      throw new IllegalStateException(failures.get(0).cluster());
-    });
+    var notices =
+        new Notices(
+            failures -> {
+              throw new IllegalStateException(failures.get(0).cluster());
+            });
     assertThatIllegalStateException().isThrownBy(() -> notices.record(List.of(DOWN)));
 
-    assertThatIllegalStateException().isThrownBy(() -> notices.record(List.of(OK))).withMessage("lab");
+    assertThatIllegalStateException()
+        .isThrownBy(() -> notices.record(List.of(OK)))
+        .withMessage("lab");
   }
 
   @Test

@@ -5,10 +5,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.OlderReleases;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.notice.Noticed;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.Column;
 import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.QueryRequest;
@@ -110,7 +113,8 @@ public final class WhereArgument {
     try (var result = QueryResultReader.query(client, probe.setLimit(1).build())) {
       return result.columns();
     } catch (CallException e) {
-      if (e.isRequestWrong() && String.valueOf(e.getMessage()).startsWith("unknown variable")) {
+      if (Noticed.has(e, ReadCode.UNKNOWN_VARIABLE)
+          || (e.isRequestWrong() && OlderReleases.lacksVariable(e))) {
         throw CliException.usage("--where: " + e.getMessage());
       }
       return null;

@@ -1,5 +1,6 @@
 package org.mesohub.cli.read;
 
+import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -12,6 +13,7 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.option.NoticeLines;
 import org.mesohub.cli.option.PeerOutcomeText;
+import org.mesohub.cli.option.ReadDefaults;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
@@ -21,7 +23,6 @@ import org.mesohub.grpc.CheckCodec;
 import org.mesohub.notice.ReadCode;
 import org.mesohub.proto.v1.CheckRequest;
 import org.mesohub.proto.v1.CheckResponse;
-import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.quality.check.Event;
@@ -44,7 +45,7 @@ import picocli.CommandLine.Option;
 public final class CheckCommand implements Callable<Integer>, RefusesOptions {
   private final Console console;
 
-  @Mixin ReadOptions read = new ReadOptions();
+  @Mixin ReadOptions read = new ReadOptions(ReadDefaults.CHECK);
 
   @Option(
       names = "--unchecked",
@@ -91,14 +92,11 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
   public Integer call() {
     requireChecks();
     Grade flagged = grade();
-    QueryRequest query =
-        read.query()
-            .setUnits(read.filter.units("dictionary"))
-            .setQuality(read.filter.summaryQuality(Quality.QUALITY_KEEP))
-            .build();
+    ZoneId zone = read.zone(console);
+    QueryRequest query = read.query(zone).build();
     OutputOptions output = read.output;
-    OutputFormat format = output.summaryFormat(console);
-    RowStyle style = output.style(format, read.filter.keys.zone());
+    OutputFormat format = output.target.format(console);
+    RowStyle style = output.style(format, zone);
     try (NodeClient client = read.connect(console, query)) {
       CheckResponse result = StationCalls.check(client, request(query, style));
       List<Event> events = result.getEventsList().stream().map(CheckCodec::read).toList();
@@ -109,7 +107,7 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
               : table(events, format, style);
       var listing = new ListOutput(format, table.heading());
       table.rows().forEach(listing::row);
-      output.write(console, listing.renderLikeStatistics(style, output.guard()));
+      output.target.write(console, listing.renderLikeStatistics(style, output.guard()));
       QueryEnd end = result.getEnd();
       var lines = new NoticeLines(console, output.quiet);
       lines.sentences(result.getWarningsList());
@@ -129,8 +127,7 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
       int code = PeerOutcomeText.tell(console, end.getPeersList(), output.quiet);
       return result.getFailuresCount() == 0 ? code : ExitCode.PARTIAL;
     } catch (CallException e) {
-      String message = String.valueOf(e.getMessage());
-      throw message.contains(CheckQuery.TOO_LARGE) ? CliException.usage(message) : e;
+      throw e.isTooLarge() ? CliException.usage(String.valueOf(e.getMessage())) : e;
     }
   }
 
@@ -186,7 +183,7 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
 
   private void requireChecks() {
     try {
-      CheckQuery.variables(read.filter.variables);
+      CheckQuery.variables(read.filter.variables());
     } catch (InvalidQueryException e) {
       throw CliException.usage("--" + e.getMessage());
     }

@@ -254,7 +254,7 @@ public record RoutePlanner(
     }
     // Read after the cursors, so that it has the tombstones that they cover.
     CatalogueState state = commits.now();
-    if (state.commit() > commit) {
+    if (hasChanged(state, wanted, commit)) {
       mirrors.clear(); // the cursors may cover rows that the snapshot lacks
     }
     var replicated = new HashMap<String, Choice>();
@@ -288,6 +288,13 @@ public record RoutePlanner(
         EditUnion.of(
             state.edits().ledger(), state.edits().isEmpty() ? null : this::moves, outdated),
         relation.owned(settings.owned(), settings.cluster(), wanted));
+  }
+
+  private static boolean hasChanged(CatalogueState state, Wanted wanted, long commit) {
+    return state.commit() > commit
+        && (state.edits().commit() > commit
+            || state.daysBetween(new Day(wanted.firstDay()), new Day(wanted.lastDay())).stream()
+                .anyMatch(day -> day.getValue().version() > commit));
   }
 
   /** The networks in which this cluster has deleted rows of a range; a new, mutable set. */

@@ -10,6 +10,7 @@ import org.mesohub.grpc.CheckCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;
+import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.notice.Notice;
 import org.mesohub.proto.v1.CheckRequest;
@@ -33,6 +34,7 @@ public record CheckApi(CallContexts contexts) {
   private void serve(Call call, CheckRequest request) {
     Question.Check question = QuestionCodec.read(request, System.currentTimeMillis() * 1_000);
     ReadContext context = contexts.open(call, request.getMaxStalenessMs(), request.getScope());
+    context.notices().addAll(RequestCodec.notices(request.getSelection()));
     var done = new CompletableFuture<Void>();
     call.cleanup(() -> done.complete(null));
     long timer = call.vertx().setPeriodic(HEARTBEAT_MS, id -> sendHeartbeat(call));

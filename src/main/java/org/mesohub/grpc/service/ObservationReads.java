@@ -18,6 +18,7 @@ import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.RangeCodec;
 import org.mesohub.api.StationSearch;
 import org.mesohub.cache.Form;
 import org.mesohub.cache.Pages;
@@ -80,6 +81,7 @@ public final class ObservationReads {
     Question.Rows question = QuestionCodec.read(request);
     ReadContext context =
         contexts.redirectable(call, request.getMaxStalenessMs(), request.getScope());
+    context.notices().addAll(RequestCodec.notices(request.getSelection()));
     Answerer answerer = contexts.answerer(context);
     Explanation why =
         request.hasExplain() ? new Explanation(answerer, question, request.getExplain()) : null;
@@ -101,6 +103,7 @@ public final class ObservationReads {
     Question.Latest question = QuestionCodec.read(request, System.currentTimeMillis() * 1_000);
     ReadContext context =
         contexts.redirectable(call, request.getMaxStalenessMs(), request.getScope());
+    context.notices().addAll(RequestCodec.notices(request.getSelection()));
     Answerer answerer = contexts.answerer(context);
     var rows = new Question.Rows(question.query(), question.derive());
     respond(
@@ -216,13 +219,13 @@ public final class ObservationReads {
     if (request.getFingerprints()) {
       contexts
           .open(call, request.getMaxStalenessMs(), Scope.SCOPE_LOCAL)
-          .fingerprints(RequestCodec.range(request.getFromUs(), request.getToUs()))
+          .fingerprints(RangeCodec.read(request))
           .onComplete(snapshot -> writeFingerprints(call, snapshot), call::fail);
       return;
     }
     contexts
         .redirectable(call, request.getMaxStalenessMs(), request.getScope())
-        .listDays(RequestCodec.range(request.getFromUs(), request.getToUs()))
+        .listDays(RangeCodec.read(request))
         .onComplete(days -> writeDays(call, days), call::fail);
   }
 

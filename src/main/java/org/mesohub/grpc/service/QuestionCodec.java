@@ -93,6 +93,7 @@ public final class QuestionCodec {
     options.from = message.getLocalFrom();
     options.to = message.getLocalTo();
     options.units = message.getUnits();
+    options.zone = message.getZone();
     return new Question.Workbook(options, nowMicros);
   }
 

@@ -24,7 +24,6 @@ import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.v1.ReportResponse;
 import org.mesohub.proto.v1.ReportServiceGrpcService;
-import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.WorkbookRequest;
 import org.mesohub.proto.v1.WorkbookResponse;
 import org.mesohub.read.Notices;
@@ -43,7 +42,8 @@ public record ReportApi(CallContexts contexts, ResultCache results) {
   }
 
   private void workbook(Call call, WorkbookRequest message) {
-    ReadContext context = contexts.redirectable(call, 0, Scope.SCOPE_UNSPECIFIED);
+    ReadContext context =
+        contexts.redirectable(call, message.getMaxStalenessMs(), message.getScope());
     contexts
         .answerer(context)
         .workbook(QuestionCodec.read(message, System.currentTimeMillis() * 1_000))
@@ -58,6 +58,7 @@ public record ReportApi(CallContexts contexts, ResultCache results) {
         data ->
             WorkbookResponse.newBuilder()
                 .setData(data)
+                .setAppliesZoneAndScope(true)
                 .addAllTypedNotices(NoticeCodec.write(query.hasEnded() ? notices.all() : List.of()))
                 .build());
   }

@@ -15,6 +15,7 @@ import org.mesohub.cache.ResultCache;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ReadCalls;
+import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.query.Query;
 import org.mesohub.read.ReadContext;
@@ -24,6 +25,7 @@ record StatsCall(CallContexts contexts, ResultCache results) {
   void serve(Call call, StatsRequest message) {
     ReadContext context =
         contexts.redirectable(call, message.getMaxStalenessMs(), message.getScope());
+    context.notices().addAll(RequestCodec.notices(message.getSelection()));
     Answerer answerer = contexts.answerer(context);
     answerer
         .statistics(QuestionCodec.read(message, System.currentTimeMillis() * 1_000))

@@ -7,9 +7,12 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.CounterMargin;
 import org.mesohub.api.ApiException;
@@ -30,6 +33,8 @@ import org.mesohub.http.body.TextHash;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
@@ -156,15 +161,35 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
 
   private static Future<Selected> select(
       Exchange exchange, MesonetRequest request, List<Site> sites) {
-    return exchange.context().select(request.filter().asStored(sites), 0);
+    Selection named = request.filter().asStored(sites);
+    // Here a hidden network is no error: it matches no station, like any name that the list lacks.
+    var hidden = new TreeSet<>(named.networks());
+    named.stations().forEach(station -> hidden.add(station.network()));
+    hidden.removeIf(network -> network.isEmpty() || exchange.view().shows(network));
+    hidden.forEach(
+        network ->
+            exchange
+                .notices()
+                .add(ReadCode.UNKNOWN_NETWORK.of(network, "it may need another token")));
+    Selection visible =
+        named
+            .withStations(
+                named.stations().stream().filter(one -> !hidden.contains(one.network())).toList())
+            .withNetworks(
+                named.networks().stream()
+                    .filter(one -> !hidden.contains(one))
+                    .collect(Collectors.toSet()));
+    return exchange.context().select(visible, 0);
   }
 
   private static List<Found> candidates(
       MesonetRequest request, List<Site> sites, Selected selected) {
     List<Found> found = request.candidates(sites);
-    return selected.ownIds().isEmpty()
-        ? found
-        : found.stream().filter(one -> !selected.isNamesake(one.site().keys().toList())).toList();
+    if (selected.ownIds().isEmpty()) {
+      return found;
+    }
+    Predicate<List<StationKey>> isNamesake = selected.namesakes();
+    return found.stream().filter(one -> !isNamesake.test(one.site().keys().toList())).toList();
   }
 
   private void networks(Exchange exchange) {

@@ -96,7 +96,7 @@ public final class PlotRoute {
     List<String> networks =
         sites.stream()
             .filter(site -> site.keys().map(StationKey::station).anyMatch(ids::contains))
-            .filter(site -> !selected.isNamesake(site.keys().toList()))
+            .filter(site -> !selected.namesakes().test(site.keys().toList()))
             .map(site -> site.key().network())
             .distinct()
             .toList();

@@ -33,7 +33,9 @@ public final class WorkbookRoute {
           List.of(HttpInterface.Endpoint.get("/workbook.xlsx", WorkbookRoute::serve)));
 
   private void serve(Exchange exchange) {
-    exchange.params().allow(Set.of("station network from to units scope token".split(" ")));
+    exchange
+        .params()
+        .allow(Set.of("station network from to zone units scope partial token".split(" ")));
     var question =
         new Question.Workbook(StatisticsParams.options(exchange.params()), exchange.nowMicros());
     exchange

@@ -200,9 +200,9 @@ class ReadOptionsIT {
         "days --from 2019 | no rows: the record runs from 2017",
         "get -s UM01 --from 2018-04 --to 2018-05 | a gap",
         "get -s UM01,UM02 --from 2018 | no rows of station UM02",
-        "get -w TMPF>200 | none matches --where",
-        "get -w SKNT>2 | --where tests SKNT, and the stored variables are air_temperature",
-        "get --bbox 1,2,3,4 | no position is inside --bbox",
+        "get -w TMPF>200 | none matches the conditions",
+        "get -w SKNT>2 | a condition tests SKNT, and the stored variables are air_temperature",
+        "get --bbox 1,2,3,4 | no position is inside the box",
         "get -s UM03 --as-of FIRST | there were none at commit",
         "get -s UM02 -v TMPF,RELH | no values of RELH: the selected stations have air_temperature",
         "get -s UM01 -v DWPF | try --derive",
@@ -212,7 +212,7 @@ class ReadOptionsIT {
         "stats -s UM01 -v TMPF,rain | no values of rain",
         "stats -s UM01 -v wind | no values of wind",
         "stats -s UM01,UM02 -v RELH | station UM02 has rows but no result",
-        "stats -s UM01 -v TMPF -w TMPF>200 | none matches --where",
+        "stats -s UM01 -v TMPF -w TMPF>200 | none matches the conditions",
         "stats -s UM01 -v TMPF --min-coverage 1 --cadence 1h | no period has enough values",
       })
   void what_is_missing_is_explained(String line, String hint) {
@@ -227,7 +227,7 @@ class ReadOptionsIT {
         "get -s UM01 -v DWPF,heat_index --derive",
         "stats -s UM01 -v TMPF,RELH",
         "stats -s UM01 -v temp,humidity",
-        "get -s UM99 -q"
+        "get -s UM01 --from 2100 -q"
       })
   void nothing_is_said_if_nothing_is_missing(String line) {
     assertThat(ok(line).err).isEmpty();
@@ -243,7 +243,9 @@ class ReadOptionsIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "get --zone station | only stats",
+        "get --zone station | has no time zone",
+        "delete -s UM01 --dry-run --zone station | depends on the station",
+        "days --zone UTC | --zone does not apply",
         "latest --zone Denver | America/Denver",
         "get -f mesowest --zone -07:00 | UTC times",
         "get --object a --as-of 1 | --as-of does not apply",

@@ -65,6 +65,10 @@ class FirstReportingIT {
                       case "calledBy", "reaching" -> self;
                       case "version" -> Future.succeededFuture(new NodeApi.Version(1, List.of()));
                       case "stations" -> Future.succeededFuture(stations());
+                      case "snapshot" -> Future.succeededFuture(self);
+                      case "checkAccess" -> null;
+                      case "canonical" -> values[0];
+                      case "knownStations" -> Future.succeededFuture(stations());
                       case "days" -> Future.succeededFuture(List.of());
                       case "query" -> Future.succeededFuture(answer(reads, (Query) values[0]));
                       case "prepare" ->

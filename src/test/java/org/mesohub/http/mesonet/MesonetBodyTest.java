@@ -8,6 +8,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -23,13 +24,16 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.api.AnswerStream;
+import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.Refusal;
+import org.mesohub.http.Completeness;
 import org.mesohub.http.StallWatch;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodyPump;
 import org.mesohub.http.body.BodySource;
+import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.RowMemory;
 import org.mesohub.http.body.TagSeed;
 import org.mesohub.observation.Column;
@@ -39,7 +43,10 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
 import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.MesonetAnswer;
@@ -108,11 +115,12 @@ class MesonetBodyTest {
             0);
     var sites = new ArrayList<Site>();
     var reads = new ArrayList<PreparedRead>();
+    Notices notices = new Completeness(false, "partial=allow", "scope=local").notices();
     for (int i = 0; i < rows.length; i++) {
       var station = new StationKey("1", "S" + i);
       sites.add(Site.of(station).at("40.77", "-111.96", ""));
       var batch = new AnswerBatch(batch(station, rows[i]), null, List.of(), null);
-      reads.add(PreparedRead.unnamed(() -> Future.succeededFuture(answer(batch))));
+      reads.add(recorded(answer(batch), notices));
     }
     return new MesonetBody(
         vertx,
@@ -124,7 +132,18 @@ class MesonetBodyTest {
         new MesonetAnswer(request, request.stations(sites)),
         new BodyEncoder(false),
         memory.share(""),
-        Notices.acceptingFailures());
+        notices);
+  }
+
+  /** A read of a result through a context, which records its peers. */
+  private static PreparedRead recorded(AnswerStream result, Notices notices) {
+    var node =
+        (NodeApi)
+            Proxy.newProxyInstance(
+                NodeApi.class.getClassLoader(),
+                new Class<?>[] {NodeApi.class},
+                (self, query, arguments) -> Future.succeededFuture(result));
+    return PreparedReads.deferred(ReadContext.of(node, notices), Query.of(Selection.ALL), false);
   }
 
   private static ObservationBatch batch(StationKey station, int rows) {

@@ -80,6 +80,9 @@ class AnswersHeldIT {
                       case "canonical" -> values[0];
                       case "version" -> Future.succeededFuture(new NodeApi.Version(1, List.of()));
                       case "stations" -> Future.succeededFuture(stations());
+                      case "snapshot" -> Future.succeededFuture(self);
+                      case "checkAccess" -> null;
+                      case "knownStations" -> Future.succeededFuture(stations());
                       case "days" -> Future.succeededFuture(List.of());
                       case "query" -> Future.succeededFuture(new Rows());
                       case "prepare" -> InvocationHandler.invokeDefault(self, method, values);

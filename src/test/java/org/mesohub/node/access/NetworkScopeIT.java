@@ -156,7 +156,9 @@ class NetworkScopeIT {
       assertThat(explained.apply(feed))
           .contains("station HIDDE is unknown")
           .doesNotContain("HIDDEN");
-      assertThat(ops.post(CALL + method, request + "}").text()).doesNotContain("unknown");
+      assertThat(feed.post(CALL + method, request + "}").text())
+          .contains("unknown_station")
+          .doesNotContain("HIDDEN", "\"notices\"");
     }
     compare(client -> client.get(TABLE + ".csv?&time%3E=2019-01-01&.explain").expect(404).text());
   }

@@ -203,7 +203,7 @@ class CopiesIT {
         .contains("valley,V1")
         .doesNotContain("valley@lab");
     assertThat(hub("stats --network valley@lab" + STATS).err()).contains("no longer updated");
-    assertThat(warning(TABLE + "V1%22")).contains("no longer updated");
+    assertThat(warning(TABLE + "V1%22&network=%22valley@lab%22")).contains("no longer updated");
     assertThat(hub("get --network valley").err()).doesNotContain("warning");
 
     hub("delete --network valley@lab --yes");

@@ -1,23 +1,19 @@
 package org.mesohub.node.federation;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
-import java.util.stream.Stream;
-import java.io.ByteArrayInputStream;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -75,7 +71,7 @@ class PeerCallFailuresIT {
   private static Organisations all;
   private static FailingRelay relay;
   private static HttpProbe hub;
- private static Path scratch;
+  private static Path scratch;
 
   /** What a client sees of a response. */
   private record Seen(String content, boolean isMarkedOrRefused) {}
@@ -83,7 +79,7 @@ class PeerCallFailuresIT {
   @BeforeAll
   static void start(@TempDir Path folder) throws Exception {
     scratch = folder;
- all = new Organisations(folder);
+    all = new Organisations(folder);
     hub = new HttpProbe(all.start("hub").port());
     relay = new FailingRelay(all.start("lab").port());
     put("hub", "uni", "OWN");
@@ -172,14 +168,13 @@ class PeerCallFailuresIT {
   private static Seen get(String url) {
     Reply reply = hub.get(url, "cache-control", "no-cache");
     if (reply.status() != 200) {
- assertThat(reply.header("mesohub-incomplete")).as(reply::text).startsWith("lab: ");
-}
+      assertThat(reply.header("mesohub-incomplete")).as(reply::text).startsWith("lab: ");
+    }
     // The overview is asked for a name that is unknown, so it always has that warning.
     String notices = reply.header("mesohub-notices");
     boolean warns =
         !reply.header("mesohub-warning").isEmpty() && !notices.contains("\"unknown_station\"");
-    boolean marked =
-         !reply.header("mesohub-incomplete").isEmpty() || warns;
+    boolean marked = !reply.header("mesohub-incomplete").isEmpty() || warns;
     String body =
         url.startsWith("/workbook") && reply.status() == 200 ? sheets(reply.bytes()) : reply.text();
     return new Seen(notices + "\n" + withoutClock(body), marked);
@@ -188,8 +183,8 @@ class PeerCallFailuresIT {
   private static Seen run(String command) {
     Output output = all.attempt("hub", command.split(" "));
     if (output.code() != ExitCode.OK) {
- assertThat(output.err()).contains(" lab ");
-}
+      assertThat(output.err()).contains(" lab ");
+    }
     return new Seen(
         withoutClock(output.out()),
         output.code() != ExitCode.OK || output.err().contains("cluster lab did not"));
@@ -201,7 +196,8 @@ class PeerCallFailuresIT {
 
   private static String sheets(byte[] workbook) {
     var text = new StringBuilder();
-    try (FileSystem zip = FileSystems.newFileSystem(Files.write(scratch.resolve("workbook.zip"), workbook));
+    try (FileSystem zip =
+            FileSystems.newFileSystem(Files.write(scratch.resolve("workbook.zip"), workbook));
         Stream<Path> parts = Files.walk(zip.getPath("xl"))) {
       for (Path part : parts.filter(Files::isRegularFile).sorted().toList()) {
         text.append(Files.readString(part));

@@ -67,7 +67,9 @@ class QualifiedNamesIT {
         "hub", "--share valley@lab --joint 10", "farm", "--share default,soil,1,100,2 --joint 10");
     eventually(
         "the hub passes valley on", () -> assertThat(rows("farm", "--network valley")).hasSize(4));
-    eventually("farm shares", () -> assertThat(rows("hub", "-s ROOF")).hasSize(4));
+    eventually(
+        "farm shares",
+        () -> assertThat(rows("hub", "-s default/ROOF,default@farm/ROOF")).hasSize(4));
   }
 
   @AfterAll
@@ -281,13 +283,13 @@ class QualifiedNamesIT {
   @CsvSource(
       delimiter = ' ',
       value = {
-        "200 /v2/stations/latest?stid=ROOF",
-        "400 /v2/stations/metadata?radius=ROOF,10",
-        "200 /stats.csv?station=ROOF&var=air_temperature",
-        "400 /edr/collections/insitu-observations/locations/ROOF",
-        "400 /plot.png?station=ROOF"
+        "/v2/stations/latest?stid=ROOF -12",
+        "/stats.csv?station=ROOF&var=air_temperature -12",
+        "/edr/collections/insitu-observations/locations/ROOF -12",
+        "/v2/stations/metadata?radius=ROOF,10 \"STID\":\"ROOF\""
       })
-  void a_station_id_of_two_owners_is_never_one_station(int status, String path) throws Exception {
-    assertThat(http(path, status)).contains("default@farm").containsPattern("default[/:,]");
+  void a_station_id_of_two_owners_is_the_own_station(String path, String expected)
+      throws Exception {
+    assertThat(http(path, 200)).contains(expected).doesNotContainPattern("[,:\\[]18(\\.0)?[,\\]}]");
   }
 }

@@ -146,7 +146,7 @@ class ErddapIT {
             "Error {\n"
                 + "    code=404;\n"
                 + "    message=\"Not Found: Your query produced no matching results. (nRows ="
-                + " 0)\";\n"
+                + " 0) Reason: station NOPE is unknown; the nearest names are KSLC, WBB\";\n"
                 + "}\n");
     assertThat(get("/tabledap/nope.csv").body())
         .contains("code=404;", "Currently unknown datasetID=nope");

@@ -1,20 +1,20 @@
-package org.mesohub.node.data;
-
-import org.mesohub.read.ReadContext;
-import org.mesohub.api.Caller;
-import org.mesohub.api.NodeApi;
-import org.junit.jupiter.api.io.TempDir;
-import java.util.Set;
-import java.time.Duration;
-import org.junit.jupiter.api.Test;
-import java.nio.file.Path;
-import org.mesohub.read.Notices;
+package org.mesohub.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.node.NodeFixture.await;
-import org.mesohub.query.Selection;
-import org.mesohub.query.Quality;
+
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.api.Caller;
+import org.mesohub.api.NodeApi;
 import org.mesohub.node.federation.Organisations;
+import org.mesohub.query.Quality;
+import org.mesohub.query.Selection;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
 
 /** The reads of a request see one state, whatever is committed between them. */
 class OneSnapshotIT {
@@ -29,7 +29,8 @@ class OneSnapshotIT {
     try (var all = new Organisations(folder)) {
       NodeApi node = all.start("one").node().api();
       all.put("one", "network,station,time,TMPF", "uni,A,2020-01-01T00:00Z,1");
-      ReadContext context = ReadContext.of(node, null, Caller.ANYBODY, Duration.ZERO, Notices.acceptingFailures());
+      ReadContext context =
+          ReadContext.of(node, null, Caller.ANYBODY, Duration.ZERO, Notices.acceptingFailures());
       Runnable release = context.hold();
       assertThat(rows(context)).isEqualTo(1);
 
@@ -38,11 +39,15 @@ class OneSnapshotIT {
       all.run("one", "network rename uni campus");
 
       assertThat(rows(context)).isEqualTo(1);
-      assertThat(await(context.stations(UNI))).extracting(one -> one.key().toString()).containsExactly("uni/A");
+      assertThat(await(context.stations(UNI)))
+          .extracting(one -> one.key().toString())
+          .containsExactly("uni/A");
 
       release.run();
 
-      assertThat(await(context.stations(UNI))).extracting(one -> one.key().toString()).containsExactly("campus/B", "campus/C");
+      assertThat(await(context.stations(UNI)))
+          .extracting(one -> one.key().toString())
+          .containsExactly("campus/B", "campus/C");
     }
   }
 }
