@@ -384,7 +384,8 @@ public final class FederationCodec {
         .build();
   }
 
-  static org.mesohub.proto.v1.Selection write(Selection selection) {
+  @Internal
+  public static org.mesohub.proto.v1.Selection write(Selection selection) {
     var message = org.mesohub.proto.v1.Selection.newBuilder();
     if (!selection.range().equals(TimeRange.ALL)) {
       RangeCodec.write(selection.range(), message);

@@ -1,10 +1,12 @@
 package org.mesohub.query;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
@@ -133,5 +135,18 @@ public record UnitChoice(@Nullable UnitSystem system, Map<String, String> byVari
         : VariableDictionary.variable(column.variable())
             .map(variable -> VariableDictionary.unit(variable, chosen))
             .orElse(column.unit());
+  }
+
+  /** A text that {@link #parse} reads as this choice. */
+  @Internal(shared = true)
+  public String text() {
+    var parts =
+        new ArrayList<>(
+            List.of(
+                system == null
+                    ? AS_STORED
+                    : system.name().toLowerCase(Locale.ROOT).replace('_', '-')));
+    new TreeMap<>(byVariable).forEach((variable, unit) -> parts.add(variable + "=" + unit));
+    return String.join(",", parts);
   }
 }

@@ -1,11 +1,13 @@
 package org.mesohub.grpc.service;
 
+import com.google.protobuf.Message;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
 import org.mesohub.analysis.CheckQuery;
 import org.mesohub.analysis.Question;
 import org.mesohub.api.ApiException;
+import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.StatisticsCodec;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.StationSelector;
@@ -19,15 +21,16 @@ import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.WorkbookRequest;
 import org.mesohub.query.Query;
+import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
 import org.mesohub.report.ReportRequest;
 import org.mesohub.statistics.StatisticsOptions;
 
 /**
- * Converts the requests of {@code mesohub.v1} to questions. Reading validates, and fails as INVALID
- * with the field's name.
+ * Converts questions to and from the requests of {@code mesohub.v1}, which are their serialized
+ * form. Reading validates, and fails as INVALID with the field's name.
  */
-public final class QuestionCodec {
+final class QuestionCodec {
   private QuestionCodec() {}
 
   static Question.Rows read(QueryRequest request) {
@@ -111,5 +114,114 @@ public final class QuestionCodec {
             message.hasWaitMs() ? Integer.toUnsignedLong(message.getWaitMs()) : -1,
             message.getScope() == Scope.SCOPE_ALL,
             false));
+  }
+
+  /**
+   * The request that asks a question. Its scope, staleness and clock belong to the context, and are
+   * not in it.
+   */
+  static Message write(Question question) {
+    if (question instanceof Question.Rows rows) {
+      return rows(rows.query(), rows.derive()).build();
+    } else if (question instanceof Question.Count count) {
+      return rows(count.query(), count.derive()).setCountOnly(true).build();
+    } else if (question instanceof Question.Latest latest) {
+      return latest(rows(latest.query(), latest.derive()));
+    } else if (question instanceof Question.Table table) {
+      QueryRequest.Builder rows = rows(table.query(), !table.derived().isEmpty());
+      return table.latest() ? latest(rows) : rows.build();
+    } else if (question instanceof Question.Statistics statistics) {
+      return StatisticsCodec.request(statistics.options())
+          .setSelection(FederationCodec.write(question.selection()))
+          .build();
+    } else if (question instanceof Question.Check check) {
+      return check(rows(check.query(), false)).setZone(check.request().zone().getId()).build();
+    } else if (question instanceof Question.Report report) {
+      return report(report.request());
+    } else if (question instanceof Question.Workbook workbook) {
+      return workbook(workbook.options());
+    }
+    return overview(((Question.Overview) question).request());
+  }
+
+  private static QueryRequest.Builder rows(Query query, boolean derive) {
+    return QueryRequest.newBuilder()
+        .setSelection(FederationCodec.write(query.selection()))
+        .addAllVariables(query.variables())
+        .setUnits(query.units())
+        .setAsOfCommit(query.asOfCommit())
+        .setHistory(query.history())
+        .setDeletions(query.deletions())
+        .setLimit(query.limit())
+        .setQuality(org.mesohub.proto.v1.Quality.valueOf("QUALITY_" + query.quality().name()))
+        .setRaw(query.rules() == RuleMode.RAW)
+        .setDerive(derive);
+  }
+
+  private static LatestRequest latest(QueryRequest.Builder rows) {
+    return LatestRequest.newBuilder()
+        .setSelection(rows.getSelection())
+        .addAllVariables(rows.getVariablesList())
+        .setUnits(rows.getUnits())
+        .setAsOfCommit(rows.getAsOfCommit())
+        .setQuality(rows.getQuality())
+        .setRaw(rows.getRaw())
+        .setDerive(rows.getDerive())
+        .build();
+  }
+
+  private static CheckRequest.Builder check(QueryRequest.Builder rows) {
+    return CheckRequest.newBuilder()
+        .setSelection(rows.getSelection())
+        .addAllVariables(rows.getVariablesList())
+        .setUnits(rows.getUnits())
+        .setAsOfCommit(rows.getAsOfCommit())
+        .setQuality(rows.getQuality())
+        .setRaw(rows.getRaw());
+  }
+
+  private static Message report(ReportRequest request) {
+    return org.mesohub.proto.v1.ReportRequest.newBuilder()
+        .setStation(request.station())
+        .setMonth(request.month())
+        .setYear(request.year())
+        .setUnits(request.units())
+        .setZone(request.zone())
+        .setDayStarts(request.dayStarts())
+        .setBasePeriod(request.basePeriod())
+        .setMaxMissing(request.maxMissing())
+        .build();
+  }
+
+  private static Message workbook(StatisticsOptions options) {
+    var named = FederationCodec.write(options.selection);
+    return WorkbookRequest.newBuilder()
+        .addAllStations(named.getStationsList())
+        .addAllNetworks(named.getNetworksList())
+        .setLocalFrom(options.from)
+        .setLocalTo(options.to)
+        .setUnits(options.units)
+        .setZone(options.zone)
+        .build();
+  }
+
+  private static Message overview(OverviewRequest request) {
+    var message =
+        org.mesohub.proto.v1.OverviewRequest.newBuilder()
+            .setSelection(FederationCodec.write(request.selection()))
+            .addAllStates(request.states().stream().map(Object::toString).toList())
+            .setSearch(request.search())
+            .addAllVariables(request.variables())
+            .setUnits(request.units().text())
+            .setSort(request.sort())
+            .setOffset((int) request.offset())
+            .setScope(request.federated() ? Scope.SCOPE_ALL : Scope.SCOPE_UNSPECIFIED);
+    if (request.limit() >= 0) {
+      message.setLimit((int) request.limit());
+    }
+    if (request.waitMillis() >= 0) {
+      message.setWaitMs((int) request.waitMillis());
+    }
+    return message.build();
   }
 }
