@@ -42,6 +42,7 @@ import org.mesohub.forward.listing.DayListing;
 import org.mesohub.forward.listing.FederatedListing;
 import org.mesohub.forward.listing.ListFanOut;
 import org.mesohub.forward.listing.StationListing;
+import org.mesohub.forward.peer.NetworkOwners;
 import org.mesohub.forward.query.FanOutPlan;
 import org.mesohub.forward.query.RedirectedResult;
 import org.mesohub.forward.query.RouteCounts;
@@ -215,7 +216,7 @@ record FederatedNode(
 
   @Override
   public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
-    return resolved(selection)
+    return resolvedRows(selection, asOfCommit != 0)
         .compose(
             meant -> {
               ReadWarnings warnings = warnings(meant);
@@ -271,7 +272,7 @@ record FederatedNode(
                     .toBuilder().ownerCheck(federation.owners()::requireWritable).build()
                 : options);
     return federation.trackers().size() > federation.contractPeers().size()
-        ? new PeerCheckedPut(put, this)
+        ? new PeerCheckedPut(put, this, options.scope(), federation.owners().usage())
         : put;
   }
 
@@ -302,11 +303,17 @@ record FederatedNode(
     Future<List<CopyHolder>> holders = federation.copyHolders(selection);
     return local
         .delete(selection, token, dryRun, principal)
+        .compose(this::afterRefresh)
         .compose(
             done ->
                 holders.map(
                     copies ->
                         new DeleteOutcome(done.deleted(), done.commit(), copies, done.ids())));
+  }
+
+  /** Delays the outcome of a write until bare network names have their new meaning. */
+  private <T> Future<T> afterRefresh(T outcome) {
+    return federation.refreshOwners().map(outcome);
   }
 
   @Override
@@ -378,7 +385,7 @@ record FederatedNode(
 
   @Override
   public Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
-    return resolved(selection).compose(meant -> local.stationsAsOf(meant, commit));
+    return resolvedRows(selection, commit != 0).compose(meant -> local.stationsAsOf(meant, commit));
   }
 
   @Override
@@ -480,29 +487,43 @@ record FederatedNode(
 
   @Override
   public Selection canonical(Selection selection) {
+    return canonical(selection, false);
+  }
+
+  /**
+   * @param hereOnly whether the selection is for the rows of this cluster alone
+   */
+  private Selection canonical(Selection selection, boolean hereOnly) {
     Selection stored = local.canonical(selection);
     NetworkScope scope = reader;
     if (scope == null || !federation.hasPeers()) {
       return stored;
     }
-    Predicate<String> visible =
-        network ->
-            scope.permits(network)
-                && !(scope.publicOnly()
-                    && !federation.accessOf(Ticket.ANONYMOUS, false).allows(network));
+    var names =
+        new NetworkOwners.Reader(visible(scope), !scope.publicOnly(), hereOnly, stored.networks());
     var meant = new HashMap<String, String>();
     return stored.mapNetworks(
-        given ->
-            meant.computeIfAbsent(
-                given, name -> federation.owners().resolve(name, visible, !scope.publicOnly())));
+        given -> meant.computeIfAbsent(given, name -> federation.owners().resolve(name, names)));
+  }
+
+  Predicate<String> visible(NetworkScope scope) {
+    return network ->
+        scope.permits(network)
+            && !(scope.publicOnly()
+                && !federation.accessOf(Ticket.ANONYMOUS, false).allows(network));
   }
 
   private Future<Selection> resolved(Selection selection) {
     return Future.succeededFuture(selection).map(this::canonical);
   }
 
+  private Future<Selection> resolvedRows(Selection selection, boolean historical) {
+    return Future.succeededFuture(selection)
+        .map(asked -> canonical(asked, historical || reach.scope() == Scope.LOCAL));
+  }
+
   private Future<Query> resolved(Query query) {
-    return resolved(query.selection())
+    return resolvedRows(query.selection(), query.history() || query.asOfCommit() != 0)
         .map(meant -> query.of(meant, query.limit()).hinting(query.hint()));
   }
 
@@ -526,7 +547,7 @@ record FederatedNode(
         return request.dryRun()
             ? done.compose(
                 planned -> federation.copyHolders(planned.rows()).map(planned::withCopies))
-            : done;
+            : done.compose(FederatedNode.this::afterRefresh);
       }
     };
   }
@@ -537,7 +558,10 @@ record FederatedNode(
     return new StationEdits() {
       @Override
       public Future<Outcome> edit(Request request) {
-        return localEdits.edit(request).map(done -> withOlderHolders(request, done));
+        return localEdits
+            .edit(request)
+            .compose(FederatedNode.this::afterRefresh)
+            .map(done -> withOlderHolders(request, done));
       }
 
       @Override

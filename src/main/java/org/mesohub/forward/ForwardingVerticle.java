@@ -15,6 +15,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -830,6 +831,20 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   NetworkOwners owners() {
     return started(peers).owners;
+  }
+
+  /**
+   * Lets the meaning of bare network names follow a write before it is acknowledged. Never fails:
+   * the periodic refresh follows otherwise.
+   */
+  Future<NetworkOwners.Usage> refreshOwners() {
+    NetworkOwners owners = owners();
+    return owners.mayChangeMeanings()
+        ? vertx
+            .executeBlocking(owners::refresh, false)
+            .timeout(NetworkOwners.REFRESH_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+            .otherwise(failure -> owners.usage())
+        : Future.succeededFuture(owners.usage());
   }
 
   @Override

@@ -4,12 +4,16 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerAdjustments;
 import org.mesohub.api.PutExtent;
+import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
 import org.mesohub.api.Reach;
+import org.mesohub.forward.peer.NetworkOwners;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.quality.Overlaps;
 import org.mesohub.quality.Target;
@@ -18,10 +22,17 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 
 /**
- * A put that warns if a peer's adjustment covers its rows, since they may be a download to which
- * that was applied. Only the peers that hold its days are queried, after the commit.
+ * A put with the warnings that need a knowledge of peers. It warns if it creates a network whose
+ * bare name has meant a partner's. It also warns if a peer's adjustment covers its rows, since they
+ * may be a download to which that was applied; only the peers that hold its days are queried, after
+ * the commit.
+ *
+ * @param scope of the sender, who learns of no network outside it
+ * @param before the networks in use when the put was opened
  */
-record PeerCheckedPut(PutSession put, FederatedNode node) implements PutSession {
+record PeerCheckedPut(
+    PutSession put, FederatedNode node, NetworkScope scope, NetworkOwners.Usage before)
+    implements PutSession {
   private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(2);
 
   @Override
@@ -51,10 +62,34 @@ record PeerCheckedPut(PutSession put, FederatedNode node) implements PutSession 
 
   @Override
   public Future<PutOutcome> finish() {
-    return put.finish().compose(this::checked);
+    return put.finish().compose(this::withTakenNames).compose(this::withAdjustments);
   }
 
-  private Future<PutOutcome> checked(PutOutcome outcome) {
+  private Future<PutOutcome> withTakenNames(PutOutcome outcome) {
+    if (outcome.commit() == 0) {
+      return Future.succeededFuture(outcome);
+    }
+    return node.federation()
+        .refreshOwners()
+        .map(after -> warned(outcome, after.takenSince(before)));
+  }
+
+  private PutOutcome warned(PutOutcome outcome, List<String> taken) {
+    Predicate<String> visible = node.visible(scope);
+    PutFindings findings = outcome.findings();
+    for (String name : taken) {
+      List<String> hidden = node.federation().owners().namesakes(name, visible, false);
+      if (visible.test(name) && !hidden.isEmpty()) {
+        findings =
+            findings.withWarning(
+                "network '%1$s' now exists in this cluster, so requests for '%1$s' no longer read a partner's network; to read that, name %2$s"
+                    .formatted(name, String.join(" or ", hidden)));
+      }
+    }
+    return outcome.with(findings);
+  }
+
+  private Future<PutOutcome> withAdjustments(PutOutcome outcome) {
     PutExtent extent = outcome.findings().extent();
     if (extent == null
         || extent.rows().range().fromMicros()

@@ -55,4 +55,10 @@ public interface ListedStations {
   default RecordHistory history(CatalogueState at, StationKey station) {
     return RecordHistory.NONE;
   }
+
+  /** The networks of the stations that have records in force; may block on storage. */
+  @Internal(shared = true)
+  default Set<String> recordedNetworks(CatalogueState at) {
+    return Set.of();
+  }
 }

@@ -172,6 +172,12 @@ public final class QueryEngine {
     return scans.listed().history(at, station);
   }
 
+  /** As {@link ListedStations#recordedNetworks}. */
+  @Internal(shared = true)
+  public Set<String> recordedNetworks(CatalogueState at) {
+    return scans.listed().recordedNetworks(at);
+  }
+
   /** Whether {@link #fingerprint} takes no more than some microseconds, as any event loop may. */
   public boolean isQuicklyNamed(CatalogueState at, Query query) {
     // An earlier commit may have moves that were withdrawn since.

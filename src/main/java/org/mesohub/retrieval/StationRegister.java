@@ -223,6 +223,19 @@ public final class StationRegister implements ListedStations {
 
   @Override
   @Internal(shared = true)
+  public Set<String> recordedNetworks(CatalogueState at) {
+    DescribedStations described = described(at);
+    var networks = new HashSet<String>();
+    for (StationKey key : described.keys()) {
+      if (!networks.contains(key.network()) && !described.entries(key).isEmpty()) {
+        networks.add(key.network());
+      }
+    }
+    return networks;
+  }
+
+  @Override
+  @Internal(shared = true)
   public boolean mayHaveMoves(CatalogueState at) {
     if (at.edits().isEmpty()) {
       return false;

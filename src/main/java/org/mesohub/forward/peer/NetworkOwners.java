@@ -9,11 +9,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.KnownHoldings;
 import org.mesohub.catalog.CatalogueState;
-import org.mesohub.catalog.NameRegisters;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.observation.QualifiedName;
@@ -28,7 +27,37 @@ public final class NetworkOwners {
 
   public static final long REFRESH_MS = 250;
 
+  /** How long the response to a write waits for a {@link #refresh}. */
+  public static final long REFRESH_TIMEOUT_MS = 2_000;
+
   private record Stored(long commit, Map<String, Boolean> own) {}
+
+  /**
+   * The networks here that have rows or station records after a commit.
+   *
+   * @param offered the bare names of the networks of other clusters
+   * @param recorded those with station records
+   * @param used those with rows or station records; exact for the offered names
+   * @param emptied the offered names whose networks here have had rows, and are no longer used
+   */
+  public record Usage(
+      long commit,
+      Set<String> offered,
+      Set<String> recorded,
+      Set<String> used,
+      Set<String> emptied) {
+    private static final Usage UNKNOWN = new Usage(-1, Set.of(), Set.of(), Set.of(), Set.of());
+
+    /** The offered names that networks here have taken since an earlier usage, ascending. */
+    public List<String> takenSince(Usage earlier) {
+      return earlier.commit < 0
+          ? List.of()
+          : offered.stream()
+              .filter(name -> used.contains(name) && !earlier.used.contains(name))
+              .sorted()
+              .toList();
+    }
+  }
 
   private final FederationSettings settings;
   private final LocalCommits commits;
@@ -36,10 +65,8 @@ public final class NetworkOwners {
   private final Supplier<List<PeerTracker>> peers;
   private volatile Stored stored = new Stored(-1, Map.of());
 
-  /** The networks with station records or rules here, as of {@link #recordedCommit}. */
-  private volatile Set<String> recorded = Set.of();
-
-  private long recordedCommit;
+  private final NetworksInUse inUse;
+  private volatile Usage usage = Usage.UNKNOWN;
 
   /** The networks that partners have offered since this node started. */
   private final Set<String> seen = ConcurrentHashMap.newKeySet();
@@ -50,6 +77,7 @@ public final class NetworkOwners {
     this.commits = commits;
     this.copies = new ReplicatedDays(commits);
     this.peers = peers;
+    this.inUse = new NetworksInUse(commits);
   }
 
   /**
@@ -100,55 +128,120 @@ public final class NetworkOwners {
     return networks;
   }
 
-  /** Records the partners' networks, and finds the own ones that have no rows yet. Blocks. */
-  public synchronized @Nullable Void refresh() {
+  /** Records the partners' networks, and finds the own ones that are in use. Blocks. */
+  public synchronized Usage refresh() {
+    if (peers.get().isEmpty()) {
+      return usage = Usage.UNKNOWN;
+    }
     for (PeerTracker peer : peers.get()) {
       if (peer.peer().joint() != null && seen.size() < CACHED_MAX) {
         seen.addAll(at(peer));
       }
     }
-    CatalogueState state = commits.now();
-    long commit = Math.max(state.edits().commit(), NameRegisters.lastRename(state.registers()));
-    if (commit != recordedCommit && !settings.partners().get().isEmpty()) {
-
-      recorded =
-          commits.editsAfter(0).stream()
-              .map(edit -> edit.station().network())
-              .collect(Collectors.toSet());
-      recordedCommit = commit;
+    Set<String> offered =
+        Stream.concat(seen.stream(), atPeers().stream())
+            .filter(network -> !QualifiedName.owner(network).isEmpty())
+            .map(QualifiedName::bare)
+            .collect(Collectors.toSet());
+    if (usage.commit != commits.now().commit() || !usage.offered.equals(offered)) {
+      try (LocalCommits.Kept kept = commits.keep()) {
+        CatalogueState state = kept.state();
+        Set<String> recorded =
+            settings.partners().get().isEmpty() ? Set.of() : inUse.withRecords(state);
+        var used = new HashSet<>(inUse.withRows(state, offered));
+        used.addAll(recorded);
+        var emptied = new HashSet<String>();
+        state.days().values().forEach(day -> emptied.addAll(day.networks()));
+        emptied.retainAll(offered);
+        emptied.removeAll(used);
+        usage = new Usage(state.commit(), offered, recorded, used, emptied);
+      }
     }
-    return null;
+    return usage;
+  }
+
+  /** As of the last {@link #refresh}. */
+  public Usage usage() {
+    return usage;
+  }
+
+  /** Whether a write can change which network a bare name means. */
+  public boolean mayChangeMeanings() {
+    return !usage.offered.isEmpty() || !settings.partners().get().isEmpty();
+  }
+
+  private Set<String> atPeers() {
+    var known = new HashSet<String>();
+    peers.get().forEach(peer -> known.addAll(at(peer)));
+    return known;
   }
 
   /**
-   * The network that a reader means: the own or joint one of that name, else the only partner's.
-   * Fails as INVALID if several partners have it.
+   * Who names a network, and for which read.
    *
    * @param visible the networks that the reader may see; no other is returned or revealed
    * @param withFormer whether a network that is no longer shared counts if there is no other
+   * @param local whether it reads this cluster alone, where an own network without rows still has a
+   *     history
+   * @param named all networks that the read names
    */
-  public String resolve(String name, Predicate<String> visible, boolean withFormer) {
-    if (name.isEmpty() || recorded.contains(name) || isInDigest(name) || isOwn(name)) {
+  public record Reader(
+      Predicate<String> visible, boolean withFormer, boolean local, Set<String> named) {}
+
+  /**
+   * The network that a reader means: the own or joint one of that name, else the only partner's. An
+   * own network without rows and station records hides no partner's. Fails as INVALID if several
+   * partners have the name.
+   */
+  public String resolve(String name, Reader reader) {
+    if (name.isEmpty() || isInDigest(name) || keepsName(name, reader)) {
       return name;
     }
-    var known = new HashSet<String>();
-    peers.get().forEach(peer -> known.addAll(at(peer)));
-    if (known.contains(name) || mayBeLegacy(name)) {
+    if (atPeers().contains(name) || mayBeLegacy(name)) {
       return name;
     }
     String bare = QualifiedName.bare(name);
-    if (QualifiedName.owner(name).equals(settings.cluster()) && isOwn(bare) && visible.test(bare)) {
+    // Callers may resolve a name twice, so it stays qualified if the bare one means a partner's.
+    if (QualifiedName.owner(name).equals(settings.cluster())
+        && keepsName(bare, reader)
+        && reader.visible.test(bare)) {
       return bare;
     }
-    Predicate<String> meant = one -> QualifiedName.bare(one).equals(name) && visible.test(one);
-    Set<String> among = withFormer && known.stream().noneMatch(meant) ? seen : known;
-    List<String> candidates = among.stream().filter(meant).sorted().toList();
+    List<String> candidates = namesakes(name, reader.visible, reader.withFormer);
     if (candidates.size() > 1) {
       throw ApiException.invalid(
           "network '%s' is at several clusters; name one of %s"
               .formatted(name, String.join(", ", candidates)));
     }
     return candidates.isEmpty() ? name : candidates.get(0);
+  }
+
+  /** Whether a name means a network that is stored here. */
+  private boolean keepsName(String name, Reader reader) {
+    Usage known = usage;
+    if (!isOwn(name)) {
+      return known.recorded.contains(name);
+    }
+    if (reader.local || !known.emptied.contains(name)) {
+      return true;
+    }
+    // A read that also names a partner's, as a list of all networks does, tells the two apart.
+    List<String> others = namesakes(name, reader.visible, reader.withFormer);
+    return others.isEmpty() || others.stream().anyMatch(reader.named::contains);
+  }
+
+  /**
+   * The visible networks of other clusters that have a bare name, ascending. None has the name of a
+   * joint network.
+   */
+  public List<String> namesakes(String name, Predicate<String> visible, boolean withFormer) {
+    Set<String> known = atPeers();
+    if (known.contains(name) || mayBeLegacy(name)) {
+      return List.of();
+    }
+    Predicate<String> meant = one -> QualifiedName.bare(one).equals(name) && visible.test(one);
+    Set<String> among = withFormer && known.stream().noneMatch(meant) ? seen : known;
+    return among.stream().filter(meant).sorted().toList();
   }
 
   /** A 2018 cluster announces no networks, so it may hold any that has a number. */
@@ -204,7 +297,7 @@ public final class NetworkOwners {
     }
   }
 
-  /** Whether a network has rows here, other than as the copy of a qualified one. */
+  /** Whether a network has rows here, deleted ones too, and is no copy of a qualified one. */
   private boolean isOwn(String network) {
     CatalogueState state = commits.now();
     Stored known = stored;

@@ -8,6 +8,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.StatsRequest;
 
 /** A hub and two partners that use the same names for different stations. */
@@ -47,7 +49,11 @@ class QualifiedNamesIT {
         "soil,S,1",
         "me@home,A,2",
         "old,A,6",
-        "planned,P,1");
+        "planned,P,1",
+        "agro,FIELD,9",
+        "hill,TOP,8",
+        "lake,BUOY,7",
+        "twice,T,1");
     put(
         "farm",
         "default,ROOF,18",
@@ -56,15 +62,19 @@ class QualifiedNamesIT {
         "1,A,1",
         "10,K,2",
         "100,A,3",
-        "2,A,4");
+        "2,A,4",
+        "twice,T,2");
     all.run("hub", "station set planned/MINE --name Mine");
     all.partners(
         "hub",
         "--share default",
         "lab",
-        "--share valley,soil,me@home,old,planned --allow forward,anonymous");
+        "--share valley,soil,me@home,old,planned,agro,hill,lake,twice --allow forward,anonymous");
     all.partners(
-        "hub", "--share valley@lab --joint 10", "farm", "--share default,soil,1,100,2 --joint 10");
+        "hub",
+        "--share valley@lab --joint 10",
+        "farm",
+        "--share default,soil,1,100,2,twice --joint 10");
     eventually(
         "the hub passes valley on", () -> assertThat(rows("farm", "--network valley")).hasSize(4));
     eventually("farm shares", () -> assertThat(rows("hub", "-s ROOF")).hasSize(4));
@@ -76,14 +86,14 @@ class QualifiedNamesIT {
   }
 
   /** Puts each NETWORK,STATION,VALUE on two days. */
-  private static void put(String at, String... stations) {
+  private static PutResponse put(String at, String... stations) {
     var lines = new ArrayList<>(List.of(HEADER));
     for (String station : stations) {
       for (int day = 1; day <= 2; day++) {
         lines.add(station.replaceFirst(",([^,]*)$", ",2024-01-0" + day + "T12:00:00Z,40,10,$1"));
       }
     }
-    all.put(at, lines.toArray(String[]::new));
+    return all.node(at).put((String.join("\n", lines) + "\n").getBytes(StandardCharsets.UTF_8));
   }
 
   /** Rows as NETWORK/STATION=VALUE. */
@@ -196,6 +206,59 @@ class QualifiedNamesIT {
   }
 
   @Test
+  void a_put_that_takes_a_partners_name_warns_and_a_deletion_returns_the_name() {
+    PutResponse first = put("hub", "agro,MINE,1");
+    assertThat(first.getWarningsList()).anyMatch(text -> text.endsWith("name agro@lab"));
+    assertThat(rows("hub", "--network agro")).containsOnly("agro/MINE=1");
+    assertThat(put("hub", "agro,NEXT,2").getWarningsList()).noneMatch(text -> text.contains("@"));
+    all.run("hub", "flag agro/MINE --as bad -v air_temperature --from 2024-01-02 --reason sun");
+
+    // Other networks have rows on these days, so the catalogue still lists this one.
+    all.run("hub", "delete -s agro/MINE --yes");
+    assertThat(rows("hub", "--network agro")).containsOnly("agro/NEXT=2");
+    all.run("hub", "delete -s agro/NEXT --yes");
+    assertThat(rows("hub", "--network agro")).containsOnly("agro@lab/FIELD=9");
+    assertThat(rows("hub", "-s agro/FIELD")).containsOnly("agro@lab/FIELD=9");
+    assertThat(rows("hub", "--network agro@hub")).isEmpty();
+    assertThat(rows("hub", "--network agro --as-of " + first.getCommit()))
+        .containsOnly("agro/MINE=1");
+
+    assertThat(put("hub", "agro,LAST,3").getWarningsList())
+        .anyMatch(text -> text.endsWith("name agro@lab"));
+    assertThat(rows("hub", "--network agro")).containsOnly("agro/LAST=3");
+  }
+
+  @Test
+  void a_revert_returns_the_name_and_a_deletion_never_means_the_partners_network() {
+    all.run("hub", "revert --commit " + put("hub", "hill,MINE,1").getCommit() + " --yes");
+    assertThat(rows("hub", "--network hill")).containsOnly("hill@lab/TOP=8");
+    all.attempt("hub", "delete", "--network", "hill", "--yes");
+    assertThat(rows("hub", "--network hill")).containsOnly("hill@lab/TOP=8");
+  }
+
+  @Test
+  void station_records_keep_the_name_until_they_are_removed() {
+    byte[] list =
+        "network,station,name,latitude,longitude\nlake,MINE,Mine,40,10\n"
+            .getBytes(StandardCharsets.UTF_8);
+    assertThat(all.node("hub").put(list).getWarningsList())
+        .anyMatch(text -> text.endsWith("name lake@lab"));
+    assertThat(networks("stations --network lake")).containsExactly("lake");
+    all.run("hub", "station remove lake/MINE");
+    assertThat(networks("stations --network lake")).containsExactly("lake@lab");
+  }
+
+  @Test
+  void an_emptied_network_of_two_partners_is_ambiguous_unless_theirs_are_named_too() {
+    assertThat(put("hub", "twice,MINE,1").getWarningsList())
+        .anyMatch(text -> text.endsWith("name twice@farm or twice@lab"));
+    all.run("hub", "delete --network twice --yes");
+    assertThat(all.refused("hub", "get --network twice")).contains("twice@farm, twice@lab");
+    assertThat(rows("hub", "--network twice,twice@farm,twice@lab"))
+        .containsOnly("twice@farm/T=2", "twice@lab/T=1");
+  }
+
+  @Test
   void own_names_that_look_qualified_stay_own() {
     put("hub", "me@home,A,1", "old@lab,A,4");
     assertThat(rows("hub", "--network me@home,old@lab")).containsOnly("me@home/A=1", "old@lab/A=4");
@@ -248,6 +311,15 @@ class QualifiedNamesIT {
     String path = "/stats.csv?network=soil&var=air_temperature&token=";
     assertThat(http("desk", path + qualified, 200)).contains("soil@north").doesNotContain("south");
     assertThat(http("desk", path + other, 403)).doesNotContain("soil@");
+
+    // The warning of a put names only the networks of its token.
+    String writer = " --token " + admin + " --rights read,put --network soil,soil@north";
+    String limited = all.run("desk", "token create three" + writer).strip();
+    Path file =
+        Files.writeString(
+            folder.resolve("soil.csv"), HEADER + "\nsoil,MINE,2024-01-01T12:00:00Z,40,10,1\n");
+    var output = all.attempt("desk", "put", file.toString(), "--token", limited);
+    assertThat(output.out() + output.err()).contains("name soil@north").doesNotContain("south");
   }
 
   @Test
