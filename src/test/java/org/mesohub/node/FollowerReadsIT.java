@@ -32,7 +32,6 @@ import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.query.ReadProfile;
-import org.mesohub.retrieval.Retrieval;
 import org.mesohub.tls.LocalTls;
 import org.mesohub.tls.PeerTls;
 
@@ -274,7 +273,7 @@ class FollowerReadsIT {
 
   private static long reads(NodeFixture... servers) {
     return Stream.of(servers)
-        .map(node -> ((Retrieval) part(node.node(), "retrieval")).totals())
+        .map(node -> node.node().retrieval().totals())
         .mapToLong(all -> all.get(ReadProfile.Count.PREPARED) + all.get(ReadProfile.Count.READS))
         .sum();
   }
@@ -284,7 +283,7 @@ class FollowerReadsIT {
   }
 
   private static BusFaults faults(NodeFixture node) {
-    return new BusFaults(((ClusterBus) part(node.node(), "bus")).vertx(), 1);
+    return new BusFaults(node.node().bus().vertx(), 1);
   }
 
   private static Object part(Object owner, String name) {
