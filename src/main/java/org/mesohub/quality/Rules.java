@@ -21,6 +21,7 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
 import org.mesohub.station.Renames;
+import org.mesohub.station.StoredId;
 
 /**
  * Some of the flags and adjustments in force, under every id of their stations. Selections share
@@ -91,9 +92,32 @@ public final class Rules {
         .toList();
   }
 
-  /** The ids to which the rules refer. */
-  public Renames renames() {
-    return index.renames;
+  /** The current id of the station that an id names. */
+  public StationKey station(StationKey id) {
+    return index.renames.current(id);
+  }
+
+  /** Whether the rules or counters of a station depend on the provenance of its values. */
+  public boolean needsProvenance(StationKey current) {
+    return index.renames.isMixed(current);
+  }
+
+  /** The rules of a station, in their order. */
+  public List<Edit> editsOf(StationKey current) {
+    var selector = new StationSelector(current.network(), current.station());
+    return select(TimeRange.ALL, List.of(selector), Set.of()).edits();
+  }
+
+  /** The rules for the values of a station that have a {@link RuleCoverage#provenance}. */
+  public List<Edit> editsOf(StationKey current, int provenance) {
+    return editsOf(current).stream()
+        .filter(rule -> Objects.requireNonNull(index.renames.scope(rule)).covers(provenance))
+        .toList();
+  }
+
+  /** The first id of the station that measured the values of a provenance. */
+  public StoredId measuredBy(StationKey current, int provenance) {
+    return index.renames.measuredBy(current, provenance);
   }
 
   /** The rules that cover one of some columns. */

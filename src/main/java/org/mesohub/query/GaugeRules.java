@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
-import java.util.StringJoiner;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntUnaryOperator;
@@ -23,7 +22,6 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.Repeats;
 import org.mesohub.quality.RuleCoverage;
@@ -31,11 +29,8 @@ import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Rules;
 import org.mesohub.quality.Target;
 import org.mesohub.query.result.Hits;
-import org.mesohub.station.Change;
 import org.mesohub.station.Change.Grade;
 import org.mesohub.station.Edit;
-import org.mesohub.station.Renames;
-import org.mesohub.station.StoredId;
 
 /**
  * The flags and gains of one kind of precipitation report over time. A report includes rain from
@@ -47,9 +42,7 @@ import org.mesohub.station.StoredId;
 public final class GaugeRules {
   /**
    * In a result {@link RuleMode#WITHOUT_BAD}: the rules of the station's gauges in the range of the
-   * query, in their order. Each is a line {@code TARGET FROM TO EFFECT CLUSTER}, with a grade or a
-   * gain, and a number that is equal for rules of one cluster. Peers of 0.3.0 omit that. For a
-   * joined station they are those of the gauge that the row is from, which a last line names.
+   * query, as the text of a {@link GaugeCell}.
    */
   public static final Column COLUMN = Column.text("(gauge rules)");
 
@@ -58,14 +51,11 @@ public final class GaugeRules {
   private static final Column METAR = Column.text("raw_report");
   private static final Column METAR_HOUR = Column.decimal(PlainNames.PRECIPITATION, 3_600, "");
 
-  public static final GaugeRules NONE = new GaugeRules("", METAR_HOUR);
+  public static final GaugeRules NONE = new GaugeRules(GaugeCell.EMPTY, METAR_HOUR);
 
   private static final Set<String> COUNTERS =
       Set.of(
           PlainNames.SINCE_0000_UTC, PlainNames.SINCE_LOCAL_MIDNIGHT, "precipitation_gauge_total");
-
-  /** Begins the line that names a gauge. As a rule, it would cover no column. */
-  private static final String NAME = "(gauge) ";
 
   /**
    * @param badHours whether a flag that is not one of {@link RulePeriod#isDates dates} makes it bad
@@ -93,33 +83,38 @@ public final class GaugeRules {
    * @param cell of {@link #COLUMN}; empty for none
    */
   public GaugeRules(String cell, Column kind) {
+    this(GaugeCell.parse(cell), kind);
+  }
+
+  public GaugeRules(GaugeCell cell, Column kind) {
     states.put(Long.MIN_VALUE, new State(false, false, null, 1));
     var repeats = new Repeats();
-    for (String line : cell.lines().toList()) {
-      String[] words = line.split(" ", -1);
-      Target target = Objects.requireNonNull(Target.parse(words[0]), line);
-      if (!target.covers(kind)) {
+    for (GaugeCell.Rule rule : cell.rules()) {
+      if (!rule.target().covers(kind)) {
         continue;
       }
-      var period = new TimeRange(Long.parseLong(words[1]), Long.parseLong(words[2]));
-      boolean adjusts = Character.isDigit(words[3].charAt(0));
-      TimeRange rows = RulePeriod.rows(period, adjusts, kind);
-      if (adjusts) {
-        double gain = Double.parseDouble(words[3]);
-        // A peer of 0.3.0 has applied repeated gains too.
-        (words.length > 4 ? repeats : new Repeats())
-            .add(
-                gain,
-                new Repeats.Entry(words[words.length - 1], target, period),
-                rows.fromMicros(),
-                rows.toMicros(),
-                (from, to) -> change(new TimeRange(from, to), state -> state.times(gain)));
-      } else {
-        Grade grade = Grade.valueOf(words[3]);
-        change(period, state -> state.flagged(grade, RulePeriod.isDates(period)));
-        change(rows, state -> state.withRow(grade));
+      if (rule instanceof GaugeCell.Gain gain) {
+        add(gain, RulePeriod.rows(gain.period(), true, kind), repeats);
+      } else if (rule instanceof GaugeCell.Flag flag) {
+        add(flag, RulePeriod.rows(flag.period(), false, kind));
       }
     }
+  }
+
+  private void add(GaugeCell.Gain gain, TimeRange rows, Repeats earlier) {
+    // A peer of 0.3.0 has applied repeated gains too.
+    Repeats repeats = gain.cluster().isEmpty() ? new Repeats() : earlier;
+    repeats.add(
+        gain.factor(),
+        new Repeats.Entry(gain.cluster(), gain.target(), gain.period()),
+        rows.fromMicros(),
+        rows.toMicros(),
+        (from, to) -> change(new TimeRange(from, to), state -> state.times(gain.factor())));
+  }
+
+  private void add(GaugeCell.Flag flag, TimeRange rows) {
+    change(flag.period(), state -> state.flagged(flag.grade(), RulePeriod.isDates(flag.period())));
+    change(rows, state -> state.withRow(flag.grade()));
   }
 
   private void change(TimeRange times, UnaryOperator<State> change) {
@@ -132,12 +127,6 @@ public final class GaugeRules {
 
   private State at(long time) {
     return Objects.requireNonNull(states.floorEntry(time)).getValue();
-  }
-
-  /** Identifies the gauge in a cell of a joined station; empty for other stations. */
-  public static String gauge(String cell) {
-    int start = cell.indexOf(NAME);
-    return start < 0 ? "" : cell.substring(start);
   }
 
   public boolean isEmpty() {
@@ -245,11 +234,11 @@ public final class GaugeRules {
     for (int i = 0, last = -1; i < hits.count(); i++) {
       int station = stations[picks == null ? i : picks[i]];
       if (station != last || provenance != null) {
-        StationKey key = rules.renames().current(hits.stations().get(station));
+        StationKey key = rules.station(hits.stations().get(station));
         var source =
             new Source(
                 key,
-                provenance != null && rules.renames().isMixed(key) ? provenance.applyAsInt(i) : -1);
+                provenance != null && rules.needsProvenance(key) ? provenance.applyAsInt(i) : -1);
         text = texts.computeIfAbsent(source, one -> text(one, rules));
       }
       last = station;
@@ -262,7 +251,8 @@ public final class GaugeRules {
   }
 
   /**
-   * A station, and the {@link Renames#provenance} of a row; negative where that does not matter.
+   * A station, and the {@link RuleCoverage#provenance} of a row; negative where that does not
+   * matter.
    */
   private record Source(StationKey station, int provenance) {}
 
@@ -289,46 +279,15 @@ public final class GaugeRules {
   }
 
   private static String text(Source source, Rules rules) {
-    var selector = new StationSelector(source.station.network(), source.station.station());
-    List<Edit> own = rules.select(TimeRange.ALL, List.of(selector), Set.of()).edits();
-    if (source.provenance < 0) {
-      return text(own);
-    }
-    Renames renames = rules.renames();
-    String lines =
-        text(
-            own.stream()
-                .filter(
-                    rule -> Objects.requireNonNull(renames.scope(rule)).covers(source.provenance))
-                .toList());
-    StoredId gauge = renames.measuredBy(source.station, source.provenance);
-    return (lines.isEmpty() ? "" : lines + "\n")
-        + NAME
-        + gauge.period().fromMicros()
-        + " "
-        + gauge.id().station();
+    return source.provenance < 0
+        ? GaugeCell.text(rules.editsOf(source.station))
+        : GaugeCell.text(
+            rules.editsOf(source.station, source.provenance),
+            rules.measuredBy(source.station, source.provenance));
   }
 
   /** A cell of {@link #COLUMN}. */
   public static String text(List<Edit> rules) {
-    var lines = new StringJoiner("\n");
-    List<String> clusters = rules.stream().map(edit -> edit.stamp().cluster()).distinct().toList();
-    for (Edit edit : rules) {
-      String effect =
-          edit.change() instanceof Change.Flag flag
-              ? flag.grade().name()
-              : edit.change() instanceof Change.Adjust adjust
-                      && adjust.operation() == Change.Operation.GAIN
-                  ? adjust.amount().toPlainString()
-                  : "";
-      if (!effect.isEmpty()) {
-        String target = ((Change.Rule) edit.change()).variable();
-        TimeRange period = edit.period();
-        String times = period.fromMicros() + " " + period.toMicros();
-        lines.add(
-            target + " " + times + " " + effect + " " + clusters.indexOf(edit.stamp().cluster()));
-      }
-    }
-    return lines.toString();
+    return GaugeCell.text(rules);
   }
 }

@@ -3,6 +3,7 @@ package org.mesohub.statistics.precipitation;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.GaugeCell;
+import org.mesohub.query.GaugeCell.Instrument;
 import org.mesohub.query.GaugeRules;
 import org.mesohub.statistics.time.Every;
 import org.mesohub.statistics.time.Micros;
@@ -44,8 +47,13 @@ public final class Gauge {
   /** The first decoder, if it is that of a running total. */
   private final @Nullable RunningGauge running;
 
+  /** The cells of the rows so far, by their text; a station has a few. */
+  private final Map<String, GaugeCell> cells = new HashMap<>();
+
+  private long cellBytes;
+
   /** The cell of the current row. */
-  private String cell = "";
+  private GaugeCell cell = GaugeCell.EMPTY;
 
   /** Those of the latest row that had any: rows of another cluster may lack them. */
   private GaugeRules rules = GaugeRules.NONE;
@@ -63,13 +71,13 @@ public final class Gauge {
   /** The time of a counter's first reading. */
   private long first = NEVER;
 
-  /** See {@link GaugeRules#gauge}. */
-  private String gauge = "";
+  /** The gauge that a counter follows; null until a row names one. */
+  private @Nullable Instrument gauge;
 
   /** The time of the last reading of an earlier gauge, before which no later amount may begin. */
   private long replaced = NEVER;
 
-  private record Reading(long rowTime, long time, double millimetres, String cell) {}
+  private record Reading(long rowTime, long time, double millimetres, GaugeCell cell) {}
 
   /** The readings of other gauges since the last one of {@link #gauge}. */
   private final List<Reading> waiting = new ArrayList<>(0);
@@ -109,14 +117,31 @@ public final class Gauge {
    * @param rowRules the row's cell of {@link GaugeRules#COLUMN}; empty for none
    */
   public boolean add(long rowTime, long time, double millimetres, String rowRules) {
-    String from = counts && !gauge.isEmpty() ? GaugeRules.gauge(rowRules) : "";
-    if (from.compareTo(gauge) <= 0) {
-      return accept(rowTime, time, millimetres, rowRules);
+    return add(rowTime, time, millimetres, parsed(rowRules));
+  }
+
+  private GaugeCell parsed(String text) {
+    if (text.isEmpty()) {
+      return GaugeCell.EMPTY;
     }
-    waiting.add(new Reading(rowTime, time, millimetres, rowRules));
+    GaugeCell known = cells.get(text);
+    if (known == null) {
+      known = GaugeCell.parse(text);
+      cells.put(text, known);
+      cellBytes += 4L * text.length();
+    }
+    return known;
+  }
+
+  private boolean add(long rowTime, long time, double millimetres, GaugeCell rowCell) {
+    Instrument from = rowCell.instrument();
+    if (gauge == null || from == null || !from.yieldsTo(gauge)) {
+      return accept(rowTime, time, millimetres, rowCell);
+    }
+    waiting.add(new Reading(rowTime, time, millimetres, rowCell));
     if (waiting.stream()
         .takeWhile(one -> time - one.time >= Micros.HOUR)
-        .anyMatch(one -> one.cell.endsWith(from))) {
+        .anyMatch(one -> from.equals(one.cell.instrument()))) {
       followWaiting();
     }
     return true;
@@ -145,16 +170,16 @@ public final class Gauge {
   /** Changes to the gauge of the first waiting reading. */
   private void followWaiting() {
     List<Reading> readings = List.copyOf(waiting);
-    changeGauge(GaugeRules.gauge(readings.get(0).cell));
+    changeGauge(readings.get(0).cell.instrument());
     readings.forEach(one -> add(one.rowTime, one.time, one.millimetres, one.cell));
   }
 
-  private boolean accept(long rowTime, long time, double millimetres, String rowRules) {
+  private boolean accept(long rowTime, long time, double millimetres, GaugeCell rowCell) {
     waiting.clear();
-    if (!rowRules.equals(cell)) {
-      cell = rowRules;
+    if (!rowCell.equals(cell)) {
+      cell = rowCell;
       if (counts) {
-        changeGauge(GaugeRules.gauge(cell));
+        changeGauge(cell.instrument());
       }
       rules =
           cell.isEmpty()
@@ -179,11 +204,11 @@ public final class Gauge {
   }
 
   /** Ends the readings of the previous gauge under its own rules. */
-  private void changeGauge(String next) {
-    if (next.isEmpty() || next.equals(gauge)) {
+  private void changeGauge(@Nullable Instrument next) {
+    if (next == null || next.equals(gauge)) {
       return;
     }
-    if (!gauge.isEmpty() && lastRow != NEVER) {
+    if (gauge != null && lastRow != NEVER) {
       decoder.finish();
       decoder = ReportDecoder.of(kind, periods, new Decoded());
       replaced = lastTime;
@@ -258,6 +283,6 @@ public final class Gauge {
 
   /** Heap in use, an estimate. */
   public long bytes() {
-    return decoder.bytes() + 4L * cell.length() + 48L * waiting.size();
+    return decoder.bytes() + cellBytes + 48L * waiting.size();
   }
 }
