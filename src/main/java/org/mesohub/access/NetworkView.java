@@ -145,12 +145,7 @@ public record NetworkView(
 
   /** Anonymous readers learn neither the reasons of notes nor their authors, who are principals. */
   RecordHistory history(RecordHistory history) {
-    return scope.publicOnly()
-        ? new RecordHistory(
-            history.periods(),
-            history.notes().stream().map(NetworkView::anonymized).toList(),
-            history.formerIds())
-        : history;
+    return scope.publicOnly() ? history.mapNotes(NetworkView::anonymized) : history;
   }
 
   private static Edit anonymized(Edit note) {

@@ -8,13 +8,12 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
-import org.mesohub.observation.StationKey;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
 import org.mesohub.query.UnitChoice;
+import org.mesohub.station.NamedStations;
 import org.mesohub.station.SearchWords;
 
 /**
@@ -113,24 +112,15 @@ public record OverviewRequest(
 
   /** The test of all filters but the state. A station is also found by its former ids. */
   public Predicate<Status> filter() {
-    Set<StationSelector> named = Set.copyOf(selection.stations());
+    var named = NamedStations.of(selection.stations());
     var words = new SearchWords(search);
     BoundingBox box = selection.bbox();
     return station ->
         (selection.networks().isEmpty() || selection.networks().contains(station.key().network()))
-            && (named.isEmpty() || isNamed(station, named))
+            && named.includes(station.key(), station.listing().history())
             && (box == null || box.contains(station.longitude(), station.latitude()))
             && (search.isBlank()
                 || words.matches(
                     station.key().toString(), station.listing(), station.listing().history()));
-  }
-
-  private static boolean isNamed(Status station, Set<StationSelector> named) {
-    StationKey key = station.key();
-    return Stream.concat(Stream.of(key.station()), station.listing().history().formerIds().stream())
-        .anyMatch(
-            id ->
-                named.contains(new StationSelector("", id))
-                    || named.contains(new StationSelector(key.network(), id)));
   }
 }

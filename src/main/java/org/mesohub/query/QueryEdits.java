@@ -7,7 +7,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +15,6 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.quality.RuleCoverage;
 import org.mesohub.quality.RulePeriod;
@@ -29,6 +27,7 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Change.Grade;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
+import org.mesohub.station.NamedStations;
 import org.mesohub.station.Renames;
 
 /** Selects the rules, renames and withdrawals that clusters exchange for a query. */
@@ -39,7 +38,7 @@ public final class QueryEdits {
 
   private final Query query;
   private final Renames ofPeers;
-  private final Set<StationSelector> named;
+  private final NamedStations named;
   private final List<String> variables;
   private final Map<String, Boolean> readTargets = new HashMap<>();
 
@@ -49,13 +48,16 @@ public final class QueryEdits {
   private QueryEdits(Query query, Renames ofPeers) {
     this.ofPeers = ofPeers;
     this.query = query;
-    this.named = new HashSet<>(query.selection().stations());
-    this.variables =
-        Stream.concat(
-                query.variables().stream(),
-                query.selection().where().stream()
-                    .flatMap(one -> Conditions.variables(one).stream()))
-            .toList();
+    this.named = NamedStations.of(query.selection().stations());
+    this.variables = variables(query);
+  }
+
+  /** Those that a query returns or tests. */
+  private static List<String> variables(Query query) {
+    return Stream.concat(
+            query.variables().stream(),
+            query.selection().where().stream().flatMap(one -> Conditions.variables(one).stream()))
+        .toList();
   }
 
   /**
@@ -63,15 +65,15 @@ public final class QueryEdits {
    * their withdrawals, because another cluster may still have them in force.
    */
   public static List<Edit> of(Ledger ledger, Query query) {
-    return of(ledger, query, Renames.NONE);
+    return of(ledger, query, Ledger.EMPTY);
   }
 
   /**
    * Also selects the edits under ids that the renames of peers, even withdrawn ones, have
    * connected.
    */
-  public static List<Edit> of(Ledger ledger, Query query, Renames ofPeers) {
-    return new QueryEdits(query, ofPeers).select(ledger.all(), ledger.renames());
+  public static List<Edit> of(Ledger ledger, Query query, Ledger ofPeers) {
+    return new QueryEdits(query, ofPeers.renames()).select(ledger.all(), ledger.renames());
   }
 
   private List<Edit> select(List<Edit> all, Renames renames) {
@@ -96,20 +98,15 @@ public final class QueryEdits {
         && !RulePeriod.reach(edit).intersect(selection.range()).isEmpty()
         && (selection.networks().isEmpty()
             || selection.networks().contains(edit.station().network()))
-        && (named.isEmpty()
+        && (named.isAll()
             || related.computeIfAbsent(
                 edit.station(),
                 id ->
                     renames.related(id).stream()
                         .flatMap(one -> ofPeers.related(one).stream())
                         .distinct()
-                        .anyMatch(this::isNamed)))
+                        .anyMatch(named::includes)))
         && (!(edit.change() instanceof Change.Rule rule) || applies(rule));
-  }
-
-  private boolean isNamed(StationKey id) {
-    return named.contains(new StationSelector("", id.station()))
-        || named.contains(new StationSelector(id.network(), id.station()));
   }
 
   private boolean applies(Change.Rule rule) {
@@ -138,13 +135,24 @@ public final class QueryEdits {
         && !query.history()
         && (query.variables().isEmpty()
             || query.selection().bbox() != null
-            || !Projection.named(new QueryEdits(query, Renames.NONE).variables, Moves.COLUMNS)
-                .isEmpty());
+            || !Projection.named(variables(query), Moves.COLUMNS).isEmpty());
   }
 
   /** A query that names all stored ids of the stations that it names by one. */
-  public static Query withStoredIds(Query query, Renames renames) {
-    return query.of(query.selection().withStoredIds(renames), query.limit());
+  public static Query withStoredIds(Query query, Ledger ledger) {
+    return query.of(query.selection().withStoredIds(ledger.renames()), query.limit());
+  }
+
+  /** Whether a result can have rows under an id that its query does not name. */
+  public static boolean returnsOtherIds(Query query, Ledger ledger) {
+    Selection selection = query.selection();
+    Renames renames = ledger.renames();
+    boolean versions = query.versions() != null;
+    return !selection.stations().isEmpty()
+        && renames.renamed().stream()
+            .filter(selection::covers)
+            .flatMap(id -> versions ? renames.idsOf(id).stream() : Stream.of(renames.current(id)))
+            .anyMatch(id -> !selection.covers(id));
   }
 
   /** The rows without a value that is adjusted or flagged as bad; null if there are none. */

@@ -35,7 +35,6 @@ import org.mesohub.segment.VersionDiff;
 import org.mesohub.segment.VersionRank;
 import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
-import org.mesohub.station.Renames;
 
 /**
  * Plans and runs queries over a pinned catalogue. Thread-safe; every method may block on storage. A
@@ -192,7 +191,7 @@ public final class QueryEngine {
    */
   public long count(CatalogueState at, Selection selection, long asOfCommit) {
     Query query = Query.builder(selection).asOfCommit(asOfCommit).build();
-    return new RowRead(scans, at).count(query, RenamedIds.of(Renames.NONE, selection));
+    return new RowRead(scans, at).count(query, RenamedIds.literal(selection));
   }
 
   /** The number of rows that a query with a quality returns. */
@@ -209,7 +208,7 @@ public final class QueryEngine {
   /** Whether a selection includes a renamed station. */
   @Internal(shared = true)
   public static boolean coversRenamed(CatalogueState at, Selection selection) {
-    return !selection.renamed(at.edits().ledger().renames()).isEmpty();
+    return !RenamedIds.of(at, Query.of(selection)).isEmpty();
   }
 
   /** The latest row of each station among those selected, in order of (network, station). */

@@ -21,6 +21,12 @@ import org.mesohub.station.Renames;
 /** Reads the versions, deleted ones too, that some rows have under all ids of their stations. */
 record RenamedVersions(QueryEngine engine, CatalogueState at, Renames renames)
     implements RenamedRows.Source {
+  /** Null if no station is renamed. */
+  static @Nullable RenamedVersions of(QueryEngine engine, CatalogueState at) {
+    Renames renames = at.edits().ledger().renames();
+    return renames.isEmpty() ? null : new RenamedVersions(engine, at, renames);
+  }
+
   @Override
   public @Nullable VersionBatch versions(ObservationBatch rows) {
     var wanted = new HashSet<RowKey>();

@@ -3,6 +3,7 @@ package org.mesohub.query;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
@@ -33,7 +34,22 @@ public record RowTests(
       double min,
       double max,
       boolean outside,
-      @Nullable Function<StationKey, List<TimeRange>> missing) {}
+      @Nullable Function<StationKey, List<TimeRange>> missing) {
+    private Interval ofStoredIds(UnaryOperator<StationKey> currentId) {
+      return missing == null
+          ? this
+          : new Interval(quantity, min, max, outside, missing.compose(currentId));
+    }
+  }
+
+  /** The same tests for rows that still have their stored ids. */
+  public RowTests ofStoredIds(UnaryOperator<StationKey> currentId) {
+    Predicate<StationKey> current = stations;
+    return new RowTests(
+        name,
+        current == null ? null : id -> current.test(currentId.apply(id)),
+        values.stream().map(test -> test.ofStoredIds(currentId)).toList());
+  }
 
   @Override
   public String toString() {

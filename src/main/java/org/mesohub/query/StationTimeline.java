@@ -79,7 +79,7 @@ public record StationTimeline(
       append(periods, stay, filled.withPositionOf(positions.isTruncated() ? listed : position));
       append(unplaced, stay, filled.withPositionOf(record.description().orElse(position)));
     }
-    var history = new RecordHistory(List.copyOf(periods), List.of(), recorded.formerIds());
+    RecordHistory history = recorded.withOnly(List.copyOf(periods));
     return new StationTimeline(
         history,
         history.periods(),

@@ -193,8 +193,8 @@ public final class StoredStations {
       CatalogueState state,
       long commit,
       Selection selection,
-      Renames renames,
       BiConsumer<RuntimeException, Set<Day>> unreadable) {
+    Renames renames = state.edits().ledgerAsOf(commit).renames();
     Selection ids = selection.withAllIds(renames);
     KeyScope scope = KeyScope.of(ids);
     Map<StationKey, StationSummary> byId =

@@ -16,7 +16,6 @@ import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionRank;
-import org.mesohub.station.Renames;
 
 /**
  * The versions that exist in a pinned state, for writes that depend on who stored a cell. They come
@@ -69,8 +68,7 @@ public record StoredVersions(QueryEngine engine, CatalogueState at) {
   /** Reads rows under the other ids of their stations; null if no station is renamed. */
   @Internal(shared = true)
   public RenamedRows.@Nullable Source renamed() {
-    Renames renames = at.edits().ledger().renames();
-    return renames.isEmpty() ? null : new RenamedVersions(engine, at, renames);
+    return RenamedVersions.of(engine, at);
   }
 
   /** Which versions win. */

@@ -1,13 +1,9 @@
 package org.mesohub.query;
 
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
-import java.util.TreeMap;
-import java.util.TreeSet;
-import java.util.function.BinaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Bisection;
 import org.mesohub.observation.Day;
@@ -16,7 +12,6 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
-import org.mesohub.station.Renames;
 
 /**
  * One input of a {@link VersionMerge}: buffers versions until all of their key have arrived. In the
@@ -27,7 +22,7 @@ final class VersionInput {
   private final AnswerMerge.Order order;
 
   /** Disjoint ranges of stations, from the first to the last. */
-  private final NavigableMap<StationKey, StationKey> spans = new TreeMap<>();
+  private final NavigableMap<StationKey, StationKey> spans;
 
   /** Versions of one key from earlier batches; they precede {@link #batch}. */
   private final List<VersionBatch> carried = new ArrayList<>();
@@ -40,15 +35,9 @@ final class VersionInput {
   private int at;
   private boolean ended;
 
-  VersionInput(AnswerMerge.Order order, Renames renames) {
+  VersionInput(AnswerMerge.Order order, NavigableMap<StationKey, StationKey> spans) {
     this.order = order;
-    for (StationKey id : new TreeSet<>(renames.renamed())) {
-      StationKey start = spanOf(id);
-      spans.merge(
-          start == null ? id : start,
-          renames.related(id).last(),
-          BinaryOperator.maxBy(Comparator.naturalOrder()));
-    }
+    this.spans = spans;
   }
 
   /** The first station of the span that contains one; null for none. */

@@ -9,6 +9,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
@@ -112,7 +113,8 @@ public final class VersionMerge implements RowMerge {
     Ledger ledger = folds ? new Ledger(context.edits()) : Ledger.EMPTY;
     this.renames = ledger.renames();
     this.selected = Set.copyOf(query.selection().renamed(renames));
-    this.buffers = inputs.stream().map(input -> new VersionInput(order, renames)).toList();
+    NavigableMap<StationKey, StationKey> spans = renames.spans();
+    this.buffers = inputs.stream().map(input -> new VersionInput(order, spans)).toList();
     this.inside = new HashSet<>();
     context.listed().forEach(station -> inside.add(renames.current(station)));
     var moved = new HashMap<>(context.moved());
@@ -127,7 +129,7 @@ public final class VersionMerge implements RowMerge {
             AnswerMerge.union(inputs.stream().map(Input::columns).toList(), List.of()).stream()
                 .filter(column -> !column.equals(Quality.FAILED_CHECKS))
                 .toList());
-    this.moves = new Moves(ledger.inForce(), renames);
+    this.moves = new Moves(ledger.inForce(), renames::current);
     Review review = Review.of(query, Rules.of(ledger)).with(moves);
     this.rules = review.rules();
     this.removing = review.removing();

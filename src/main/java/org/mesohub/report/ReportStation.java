@@ -1,9 +1,7 @@
 package org.mesohub.report;
 
-import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationTimeline;
@@ -21,9 +19,6 @@ public record ReportStation(
     implements Located {
   /** Selects the station by all its ids, since only a peer may know of a rename. */
   public Selection selection() {
-    return Selection.ALL.withStations(
-        Stream.concat(Stream.of(key.station()), timeline.history().formerIds().stream())
-            .map(id -> new StationSelector(key.network(), id))
-            .toList());
+    return Selection.ALL.withStations(timeline.history().selectors(key));
   }
 }

@@ -17,6 +17,8 @@ import org.mesohub.Internal;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.Selection;
+import org.mesohub.query.StationSummary;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
@@ -73,13 +75,34 @@ public final class DescribedStations {
     this.keys = Collections.unmodifiableSortedSet(all);
   }
 
+  /** The current id of the station that an id names. */
+  StationKey current(StationKey id) {
+    return ledger.renames().current(id);
+  }
+
+  /** The current id of the station that has some rows; null if they span a release of their id. */
+  @Nullable StationKey stationOf(StationSummary rows) {
+    StationKey first = ledger.renames().current(rows.key(), rows.firstMicros());
+    return first.equals(ledger.renames().current(rows.key(), rows.lastMicros())) ? first : null;
+  }
+
+  /** All ids that name the same station as one, the current id first. */
+  List<StationKey> idsOf(StationKey id) {
+    return ledger.renames().idsOf(id);
+  }
+
+  /** A selection that names every id of the stations that it names by one. */
+  Selection withAllIds(Selection selection) {
+    return selection.withAllIds(ledger.renames());
+  }
+
   private boolean wasRenamed(StationKey id) {
     return !ledger.renames().events(id).isEmpty();
   }
 
   /** The stations that the records under an id describe, by that id if it still names them. */
   private List<StationKey> describedUnder(StationKey id) {
-    StationKey named = ledger.renames().current(id);
+    StationKey named = current(id);
     return Stream.concat(undatedLine(id), entries.getOrDefault(id, List.of()).stream())
         .map(edit -> scope(edit, id))
         .distinct()
@@ -107,8 +130,7 @@ public final class DescribedStations {
 
   /** Whether an edit under one of a station's {@link #spellings} was made for that station. */
   private boolean concerns(Edit edit, StationKey station) {
-    return !wasRenamed(station)
-        || scope(edit, station).stations().contains(ledger.renames().current(station));
+    return !wasRenamed(station) || scope(edit, station).stations().contains(current(station));
   }
 
   /** Whether an edit removes all records of a station, and not only those of a joined one. */
@@ -127,8 +149,7 @@ public final class DescribedStations {
       return false;
     }
     return removesAll(edits.get(edits.size() - 1), key)
-        || (wasRenamed(key)
-            && history(key, edits).withFormerIds(List.of()).equals(RecordHistory.NONE));
+        || (wasRenamed(key) && history(key, edits).isBlank());
   }
 
   /** The stations with a description, as they are stored: by former ids too. */
@@ -138,7 +159,7 @@ public final class DescribedStations {
 
   /** Whether a station has a description, under any of its spellings and ids. */
   public boolean describes(StationKey key) {
-    return spellings(key, ledger.renames().idsOf(key)).stream().anyMatch(keys::contains);
+    return spellings(key, idsOf(key)).stream().anyMatch(keys::contains);
   }
 
   public SortedMap<StationKey, StationDescription> undated() {
@@ -164,7 +185,7 @@ public final class DescribedStations {
     if (!wasRenamed(key)) {
       return spellings(key, List.of(key));
     }
-    var ids = new LinkedHashSet<>(ledger.renames().idsOf(key));
+    var ids = new LinkedHashSet<>(idsOf(key));
     ids.addAll(ledger.renames().related(key));
     return spellings(key, List.copyOf(ids));
   }
@@ -218,9 +239,7 @@ public final class DescribedStations {
         Stream.concat(
                 spellings(key).stream().flatMap(this::undatedLine), heeded(base, edits).stream())
             .toList();
-    return JoinedHistory.of(ledger.renames(), key, all)
-        .withFormerIds(
-            ledger.renames().idsOf(key).stream().skip(1).map(StationKey::station).toList());
+    return JoinedHistory.of(ledger.renames(), key, all);
   }
 
   /**

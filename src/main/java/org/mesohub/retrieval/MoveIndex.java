@@ -92,7 +92,7 @@ final class MoveIndex {
     } else {
       last = known = resolved(last, at, Long.MAX_VALUE, stored);
     }
-    Selection named = selection.withAllIds(described.ledger().renames());
+    Selection named = described.withAllIds(selection);
     List<StationKey> selected = known.keys.stream().filter(named::covers).toList();
     List<StationKey> missing =
         selected.stream().filter(key -> !known.stations.containsKey(key)).toList();
@@ -105,7 +105,6 @@ final class MoveIndex {
                   missing.stream()
                       .map(id -> new StationSelector(id.network(), id.station()))
                       .toList()),
-              described.ledger().renames(),
               (failure, days) -> {
                 if (!StoreException.isDamage(failure)) {
                   throw failure;
@@ -144,7 +143,7 @@ final class MoveIndex {
                             Stream.of(key.network()),
                             described.matches(key.network(), networks).stream())
                         .map(network -> new StationKey(network, key.station())))
-            .map(key -> described.ledger().renames().current(key))
+            .map(described::current)
             .distinct()
             .toList();
     return new Resolved(at.days(), at.tombstones(), commit, keys, stations, new AtomicBoolean());
@@ -172,9 +171,9 @@ final class MoveIndex {
       return false;
     }
     for (StationSummary more : added) {
-      StationKey id = described.ledger().renames().current(more.key(), more.firstMicros());
-      if (!id.equals(described.ledger().renames().current(more.key(), more.lastMicros()))) {
-        return false; // the rows span a release of their id
+      StationKey id = described.stationOf(more);
+      if (id == null) {
+        return false;
       }
       stations.computeIfPresent(id, (key, one) -> one.holdsWith(more) ? one : null);
     }

@@ -89,7 +89,7 @@ final class PositionIndex {
         if (period.hasPosition()) {
           double longitude = Double.parseDouble(period.longitude());
           double latitude = Double.parseDouble(period.latitude());
-          for (StationKey id : described.ledger().renames().idsOf(key)) {
+          for (StationKey id : described.idsOf(key)) {
             all.add(new Stay(id, longitude, latitude, period.range()));
           }
         }

@@ -45,7 +45,6 @@ import org.mesohub.query.SummaryStore;
 import org.mesohub.station.Description;
 import org.mesohub.station.Period;
 import org.mesohub.station.RecordHistory;
-import org.mesohub.station.Renames;
 import org.mesohub.store.StoreException;
 
 /** The stations that have rows, and those that station lists describe, with rows or without. */
@@ -358,21 +357,20 @@ public final class StationDirectory {
     long now = StationRegister.now(state);
     NetworkSpellings rows = NetworkSpellings.ofRows(state);
     // Rows in any spelling decide whether a described station has rows.
-    Renames renames = state.edits().ledgerAsOf(commit).renames();
+
     Selection spelled =
         respelled(selection, name -> Stream.concat(Stream.of(name), rows.of(name).stream()));
-    Map<StationKey, StationSummary> seen =
-        stored.byCurrentId(state, commit, spelled, renames, unreadable);
+    Map<StationKey, StationSummary> seen = stored.byCurrentId(state, commit, spelled, unreadable);
     // A name without rows of its own stands for its other spellings.
     Selection meant =
-        respelled(
+        described.withAllIds(
+            respelled(
                 selection,
                 name ->
                     rows.contains(name)
                         ? Stream.of(name)
                         : Stream.of(List.of(name), rows.of(name), described.networks().of(name))
-                            .flatMap(List::stream))
-            .withAllIds(renames);
+                            .flatMap(List::stream)));
     Map<StationKey, StationInfo> infos = new TreeMap<>();
     var names = new HashMap<List<String>, List<String>>();
     var bytes = new AtomicLong();
@@ -397,7 +395,7 @@ public final class StationDirectory {
           }
         });
     for (StationKey listed : described.keys()) {
-      StationKey key = renames.current(described.listedAs(renames.current(listed), rows));
+      StationKey key = described.current(described.listedAs(described.current(listed), rows));
       if (meant.covers(key)
           && !infos.containsKey(key)
           && !seen.containsKey(key)

@@ -65,7 +65,7 @@ public final class JoinedHistory {
       histories.put(
           node, own == null ? base : base.withAll(own.stream().map(Scoped::edit).toList()));
     }
-    return Objects.requireNonNull(histories.get(root));
+    return renames.withIds(id, Objects.requireNonNull(histories.get(root)));
   }
 
   private static Set<Lineage> scope(IdFamily family, StationKey id, Edit edit) {

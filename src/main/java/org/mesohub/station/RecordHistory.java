@@ -5,9 +5,11 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Description.Field;
 
@@ -135,7 +137,26 @@ public record RecordHistory(List<Period> periods, List<Edit> notes, List<String>
         Stream.of(current), formerIds.stream().map(id -> new StationKey(current.network(), id)));
   }
 
-  public RecordHistory withFormerIds(List<String> ids) {
+  /** The selectors that find the station also at a cluster that does not know of its renames. */
+  public List<StationSelector> selectors(StationKey current) {
+    return keys(current).map(key -> new StationSelector(key.network(), key.station())).toList();
+  }
+
+  /** Whether it has neither facts nor notes, whatever ids the station has had. */
+  public boolean isBlank() {
+    return periods.equals(NONE.periods) && notes.isEmpty();
+  }
+
+  /** The same station with other periods, and without notes. */
+  public RecordHistory withOnly(List<Period> others) {
+    return new RecordHistory(others, List.of(), formerIds);
+  }
+
+  public RecordHistory mapNotes(UnaryOperator<Edit> change) {
+    return new RecordHistory(periods, notes.stream().map(change).toList(), formerIds);
+  }
+
+  RecordHistory withFormerIds(List<String> ids) {
     return ids.equals(formerIds) ? this : new RecordHistory(periods, notes, ids);
   }
 

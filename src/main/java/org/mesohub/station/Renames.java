@@ -3,14 +3,19 @@ package org.mesohub.station;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +58,33 @@ public final class Renames {
         mixed.addAll(scope.stations());
       }
     }
+  }
+
+  /**
+   * The ids that clusters agree on in a merged list. Where they disagree, the one that knows the
+   * most ids names the station, else this one.
+   *
+   * @param listed the {@link RecordHistory#keys} of the stations that have several
+   * @param counts selects the ids of this cluster that count
+   */
+  public Renames reconciled(List<List<StationKey>> listed, Predicate<StationKey> counts) {
+    var groups = new ArrayList<List<StationKey>>();
+    for (List<StationKey> ids : listed) {
+      // A cluster that lacks a release still lists the id as a former one.
+      StationKey station = current(ids.get(0));
+      groups.add(
+          ids.stream()
+              .filter(id -> !released.contains(id) || current(id).equals(station))
+              .toList());
+    }
+    renamed().stream().filter(counts).forEach(id -> groups.add(idsOf(id)));
+    groups.sort(Comparator.comparingInt(List::size));
+    var edits = new ArrayList<Edit>();
+    for (List<StationKey> ids : groups) {
+      var rename = new Change.Rename(ids.get(0).station());
+      ids.forEach(id -> edits.add(new Edit(id, TimeRange.ALL, rename, "")));
+    }
+    return new Renames(edits);
   }
 
   /** Groups the renames and releases whose ids are connected, by union-find. */
@@ -134,6 +166,11 @@ public final class Renames {
     return station == null ? List.of(id) : station.ids;
   }
 
+  /** A history with the former ids of the station that an id names. */
+  public RecordHistory withIds(StationKey id, RecordHistory history) {
+    return history.withFormerIds(idsOf(id).stream().skip(1).map(StationKey::station).toList());
+  }
+
   /** Where the rows of a named station are stored, in the order of {@link #idsOf}. */
   public List<StoredId> storedIds(StationKey id) {
     Station station = byName.get(id);
@@ -186,6 +223,22 @@ public final class Renames {
     IdFamily family = families.get(id);
     return Collections.unmodifiableSortedSet(
         family == null ? new TreeSet<>(Set.of(id)) : family.uses.navigableKeySet());
+  }
+
+  /**
+   * Disjoint ranges of keys, from the first to the last, such that the ids of a station lie in one.
+   * Rows outside them keep their place in key order when they take their current ids.
+   */
+  public NavigableMap<StationKey, StationKey> spans() {
+    var spans = new TreeMap<StationKey, StationKey>();
+    for (StationKey id : new TreeSet<>(renamed())) {
+      Map.Entry<StationKey, StationKey> open = spans.lastEntry();
+      spans.merge(
+          open == null || open.getValue().compareTo(id) < 0 ? id : open.getKey(),
+          related(id).last(),
+          BinaryOperator.maxBy(Comparator.naturalOrder()));
+    }
+    return spans;
   }
 
   /** The renames and releases of the {@link #related} ids, with their withdrawals, in order. */

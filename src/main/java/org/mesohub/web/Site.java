@@ -103,8 +103,7 @@ public record Site(
   /** Its current key, then those that it had before. */
   @Internal(shared = true)
   public Stream<StationKey> keys() {
-    return Stream.concat(
-        Stream.of(key), formerIds().stream().map(id -> new StationKey(key.network(), id)));
+    return timeline.history().keys(key);
   }
 
   /** For cache keys; short for the many stations without a timeline. */

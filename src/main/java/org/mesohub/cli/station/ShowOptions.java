@@ -52,8 +52,10 @@ final class ShowOptions {
       keys.forEach(key -> request.addStations(StationArguments.selector(key)));
       // A peer may have renamed a station for which this cluster has rules.
       for (KnownStation known : found.stations()) {
-        Stream.concat(Stream.of(known.key().station()), known.history().formerIds().stream())
-            .forEach(id -> request.addStations(known.key().network() + "/" + id));
+        known
+            .history()
+            .keys(known.key())
+            .forEach(id -> request.addStations(id.network() + "/" + id.station()));
       }
       request.setScope(commit == 0 ? Scope.SCOPE_LOCAL : scope.value());
       List<StationEdit> rules = StationCalls.list(client, request.build());
@@ -92,7 +94,9 @@ final class ShowOptions {
             .anyMatch(
                 one ->
                     StationKey.unicodeForms(key.station()).contains(one.key().station())
-                        || one.history().formerIds().contains(key.station()));
+                        || one.history()
+                            .keys(one.key())
+                            .anyMatch(id -> id.station().equals(key.station())));
   }
 
   private static void add(RecordList list, KnownStation known) {

@@ -26,7 +26,6 @@ import org.mesohub.heap.HeapPlan;
 import org.mesohub.observation.Day;
 import org.mesohub.query.StoredStations;
 import org.mesohub.routing.Digest;
-import org.mesohub.station.Renames;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -166,9 +165,7 @@ public final class HoldingsRefresh {
     PeerHoldings before = peer.remembered();
     Set<String> owned = before.networks();
     owned.retainAll(lists.settings().claimed());
-    var stations =
-        lists.inBackground(
-            new StationListing(() -> new Renames(List.of()), network -> false), peer);
+    var stations = lists.inBackground(StationListing.AS_SENT, peer);
     Future<Listed<Map.Entry<Day, DayEntry>>> days =
         owned.isEmpty()
             ? Future.succeededFuture(Listed.own(List.of()))

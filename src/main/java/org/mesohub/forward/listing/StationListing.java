@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.grpc.common.ServiceMethod;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -18,7 +17,6 @@ import org.mesohub.grpc.ListCodec;
 import org.mesohub.grpc.PeerEditCodec;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.RelayedList;
 import org.mesohub.proto.v1.StationsResponse;
@@ -43,6 +41,9 @@ import org.mesohub.station.Renames;
 public record StationListing(
     Supplier<Renames> localRenames, Predicate<String> owned, Predicate<StationKey> remote)
     implements FederatedListing<StationInfo, StationsResponse> {
+
+  /** Takes the lists as the clusters send them, whatever this cluster has recorded or owns. */
+  static final StationListing AS_SENT = new StationListing(() -> Renames.NONE, network -> false);
 
   public StationListing(Supplier<Renames> localRenames, Predicate<String> owned) {
     this(localRenames, owned, station -> false);
@@ -72,12 +73,8 @@ public record StationListing(
 
   private StationInfo accepted(StationInfo station) {
     StationKey key = station.key();
-    List<String> former = station.history().formerIds();
     return owned.test(key.network())
-        ? with(
-            station,
-            former.isEmpty() ? key : new StationKey(key.network(), former.get(0)),
-            RecordHistory.NONE)
+        ? with(station, station.keys().skip(1).findFirst().orElse(key), RecordHistory.NONE)
         : station;
   }
 
@@ -94,53 +91,19 @@ public record StationListing(
       list.forEach(one -> byKey.merge(renames.current(one.key()), one, StationListing::combine));
     }
     for (StationKey id : renames.renamed()) {
-      List<String> former = renames.idsOf(id).stream().skip(1).map(StationKey::station).toList();
-      byKey.computeIfPresent(id, (key, one) -> with(one, key, history(one).withFormerIds(former)));
+      byKey.computeIfPresent(id, (key, one) -> with(one, key, renames.withIds(id, history(one))));
     }
     return List.copyOf(byKey.values());
   }
 
-  /** Where clusters disagree, the one that knows the most ids names the station, else this one. */
   private Renames renames(List<? extends Collection<StationInfo>> lists) {
-    var groups = new ArrayList<List<StationKey>>();
-    lists.stream()
-        .flatMap(Collection::stream)
-        .filter(one -> !one.history().formerIds().isEmpty())
-        .forEach(
-            one ->
-                groups.add(
-                    Stream.concat(
-                            Stream.of(one.key()),
-                            one.history().formerIds().stream()
-                                .map(id -> new StationKey(one.key().network(), id)))
-                        .toList()));
-    Renames local = localRenames.get();
-    // A cluster that lacks a release still lists the id as a former one.
-    groups.replaceAll(
-        ids ->
-            ids.stream()
-                .filter(
-                    id ->
-                        !local.released().contains(id)
-                            || local.current(id).equals(local.current(ids.get(0))))
-                .toList());
-    local.renamed().stream()
-        .filter(id -> !remote.test(id))
-        .forEach(id -> groups.add(local.idsOf(id)));
-    groups.sort(Comparator.comparingInt(List::size));
-    return new Renames(
-        groups.stream()
-            .flatMap(
-                ids ->
-                    ids.stream()
-                        .map(
-                            id ->
-                                new Edit(
-                                    id,
-                                    TimeRange.ALL,
-                                    new Change.Rename(ids.get(0).station()),
-                                    "")))
-            .toList());
+    List<List<StationKey>> listed =
+        lists.stream()
+            .flatMap(Collection::stream)
+            .map(one -> one.keys().toList())
+            .filter(keys -> keys.size() > 1)
+            .toList();
+    return localRenames.get().reconciled(listed, remote.negate());
   }
 
   private static StationInfo with(StationInfo one, StationKey key, RecordHistory history) {
@@ -241,12 +204,6 @@ public record StationListing(
     RecordHistory history = one.history();
     return history.notes().isEmpty()
         ? one
-        : with(
-            one,
-            one.key(),
-            new RecordHistory(
-                history.periods(),
-                history.notes().stream().map(PeerEditCodec::exported).toList(),
-                history.formerIds()));
+        : with(one, one.key(), history.mapNotes(PeerEditCodec::exported));
   }
 }

@@ -13,6 +13,7 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
 import org.mesohub.routing.Digest;
 import org.mesohub.routing.PeerView;
 
@@ -103,8 +104,8 @@ public record PeerHoldings(
     }
     for (NodeApi.StationInfo station : stationList.items()) {
       String network = station.key().network();
-      for (String id : station.history().formerIds()) {
-        // A released id may be current for another station.
+      for (String id : station.keys().map(StationKey::station).toList()) {
+        // Only former ids are new here; a released one may be current for another station.
         if (Objects.requireNonNull(ids.get(network)).add(id)) {
           former.computeIfAbsent(network, absent -> new TreeSet<>()).add(id);
         }

@@ -26,7 +26,6 @@ import org.mesohub.query.VersionRead.Days;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
-import org.mesohub.station.Renames;
 
 /**
  * The rules, moves and renames of a federated read, as far as its clusters have reported them. A
@@ -78,9 +77,9 @@ record EditUnion(
       Predicate<Edit> accepted) {
     var all = new ArrayList<>(union.all());
     peers.forEach(peer -> peer.edits.stream().filter(accepted).forEach(all::add));
-    Renames renames = new Ledger(all).renames();
-    Query named = QueryEdits.withStoredIds(query, renames);
-    var localEdits = new ArrayList<>(QueryEdits.of(local, named, renames));
+    var reported = new Ledger(all);
+    Query named = QueryEdits.withStoredIds(query, reported);
+    var localEdits = new ArrayList<>(QueryEdits.of(local, named, reported));
     all.addAll(localEdits);
     List<Edit> localMoves = moves == null ? List.of() : moves.apply(named);
     localEdits.addAll(localMoves);

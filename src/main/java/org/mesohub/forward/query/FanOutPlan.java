@@ -137,7 +137,7 @@ public record FanOutPlan(
     Query query =
         portable(
             original.versions() == null
-                ? QueryEdits.withStoredIds(original, edits.union().renames())
+                ? QueryEdits.withStoredIds(original, edits.union())
                 : original);
     if (order == Order.STATIONS || !query.selection().hasFilter()) {
       return query.asVersions(VersionRead.UNFILTERED);

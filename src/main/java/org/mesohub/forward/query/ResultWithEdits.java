@@ -16,7 +16,6 @@ import org.mesohub.query.VersionRead.Context;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
-import org.mesohub.station.Renames;
 
 /** The result of a peer's query, with a header that has the edits which matter to it. */
 final class ResultWithEdits extends ForwardingResult {
@@ -81,25 +80,18 @@ final class ResultWithEdits extends ForwardingResult {
   /** The context for a caller that does not support edits; null for resolved rows. */
   private static @Nullable Context forOlder(
       Context context, Ledger ledger, Query query, String cluster) {
-    Selection selection = query.selection();
-    Renames renames = ledger.renames();
-    boolean versions = query.versions() != null;
-
     // The caller drops the rows of ids that it has not named.
-    if (!selection.stations().isEmpty()
-        && renames.renamed().stream()
-            .filter(selection::covers)
-            .flatMap(id -> versions ? renames.idsOf(id).stream() : Stream.of(renames.current(id)))
-            .anyMatch(id -> !selection.covers(id))) {
+    if (QueryEdits.returnsOtherIds(query, ledger)) {
       throw tooOld(cluster, "has renamed a station of this query");
     }
-    if (!versions) {
+    if (query.versions() == null) {
       return null;
     }
     if (ledger.inForce().stream().anyMatch(edit -> edit.change() instanceof Change.Rule)) {
       throw tooOld(cluster, "has flags or adjustments for these rows");
     }
     requireOlderEdits(ledger.inForce(), cluster);
+    Selection selection = query.selection();
     if (context.inside().crossing(selection.range()).anyMatch(selection::covers)) {
       throw tooOld(cluster, "has a station that moved into or out of this box");
     }

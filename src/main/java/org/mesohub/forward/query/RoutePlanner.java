@@ -129,14 +129,7 @@ public record RoutePlanner(
             !owned.contains(network)
                 && state.days().values().stream()
                     .noneMatch(day -> day.networks().contains(network)));
-    var keys = new ArrayList<StationKey>();
-    for (NodeApi.StationInfo station : stations) {
-      keys.add(station.key());
-      station
-          .history()
-          .formerIds()
-          .forEach(id -> keys.add(new StationKey(station.key().network(), id)));
-    }
+    List<StationKey> keys = stations.stream().flatMap(NodeApi.StationInfo::keys).toList();
     return new OutageImpact(
         selection,
         peers.stream().flatMap(peer -> routes(peer, wanted, state, assumeDown)).toList(),

@@ -6,10 +6,8 @@ import io.vertx.core.WorkerExecutor;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -27,7 +25,6 @@ import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.PeerStatisticsCodec;
 import org.mesohub.grpc.VersionCodec;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.proto.v1.PeerStatistics;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryResponse;
@@ -36,7 +33,7 @@ import org.mesohub.query.AnswerSources;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.LinkNames;
 import org.mesohub.station.Edit;
-import org.mesohub.station.Renames;
+import org.mesohub.station.NamedStations;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Workspace;
 
@@ -61,7 +58,7 @@ final class StatisticsCall {
   private final WorkerExecutor workers;
   private final Workspace spool;
   private final Selection selection;
-  private final Set<StationSelector> stations;
+  private NamedStations stations;
   private final int values;
 
   /** Consecutive rows, of one network if the link can change the order of networks. */
@@ -71,7 +68,7 @@ final class StatisticsCall {
 
   private @Nullable PeerStatistics header;
   private List<Edit> edits = List.of();
-  private Renames renames = Renames.NONE;
+
   private @Nullable StationKey last;
   private @Nullable QueryEnd end;
   private long spooledBytes;
@@ -98,7 +95,7 @@ final class StatisticsCall {
     this.workers = workers;
     this.spool = spool;
     this.selection = selection;
-    this.stations = new HashSet<>(selection.stations());
+    this.stations = NamedStations.of(selection.stations());
     this.values = values;
   }
 
@@ -138,7 +135,7 @@ final class StatisticsCall {
     } else if (statistics.hasHeader()) {
       header = statistics;
       edits = VersionCodec.read(statistics.getHeader().getVersions(), peer).edits();
-      renames = new Renames(edits);
+      stations = stations.under(edits);
     } else if (!statistics.getRows().isEmpty()) {
       return add(statistics.getRows().toByteArray());
     }
@@ -192,9 +189,7 @@ final class StatisticsCall {
     StationKey station = names.toLocal(remote);
     if (station == null
         || !selection.networks().contains(station.network())
-        || !(SubqueryAttempts.has(stations, station)
-            || renames.idsOf(station).stream()
-                .anyMatch(id -> SubqueryAttempts.has(stations, id)))) {
+        || !stations.includes(station)) {
       throw invalid("it sent a station that was not requested");
     }
     return station;

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,7 +22,6 @@ import org.mesohub.forward.peer.RequestIds;
 import org.mesohub.forward.peer.WaitBudget;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerCheck;
 import org.mesohub.query.AnswerMerge.Order;
@@ -36,7 +34,7 @@ import org.mesohub.routing.LinkNames;
 import org.mesohub.routing.Share;
 import org.mesohub.routing.Ticket;
 import org.mesohub.segment.RowKey;
-import org.mesohub.station.Renames;
+import org.mesohub.station.NamedStations;
 
 /**
  * Creates the attempts of a sub-query to one peer. Each retry or hedge has a new request id,
@@ -133,13 +131,13 @@ public record SubqueryAttempts(
   }
 
   private Attempt attempt(Query query, Ticket ticket, WaitBudget attemptBudget, boolean hedge) {
-    var renames = new AtomicReference<>(Renames.NONE);
+    var stations = new AtomicReference<>(requested());
     LinkNames names = peer.names();
     var rows =
         new PeerRows(
             peer,
             new NetworkReorder(names, order(), this::expected),
-            check(renames::get, names::toLocal),
+            check(stations::get, names::toLocal),
             template.workers(),
             template.sources(),
             attemptBudget);
@@ -156,22 +154,27 @@ public record SubqueryAttempts(
         rows,
         () ->
             rows.begin(client, hedge, relayed)
-                .andThen(begun -> renames.set(renames(rows.context()))));
+                .andThen(begun -> stations.set(expectedStations(rows.context()))));
+  }
+
+  private NamedStations requested() {
+    return NamedStations.of(template.query().selection().stations());
   }
 
   /** Resolved rows have the current id of their station, whichever was requested. */
-  private Renames renames(VersionRead.@Nullable Context context) {
-    return context == null || readsVersions() ? Renames.NONE : new Renames(context.edits());
+  private NamedStations expectedStations(VersionRead.@Nullable Context context) {
+    return context == null || readsVersions() ? requested() : requested().under(context.edits());
   }
 
   private Attempt legacy() {
     LinkNames names = peer.names();
+    NamedStations stations = requested();
     var rows =
         new LegacyRows(
             share.peer(),
             readsVersions() ? VersionRead.fallback(template.query(), null) : template.query(),
             template.order(),
-            check(() -> Renames.NONE, key -> names.toLocal(key) == null ? null : key),
+            check(() -> stations, key -> names.toLocal(key) == null ? null : key),
             template.workers(),
             template.sources(),
             budget,
@@ -191,12 +194,12 @@ public record SubqueryAttempts(
   }
 
   private AnswerCheck check(
-      Supplier<Renames> renames, Function<StationKey, @Nullable StationKey> toLocal) {
+      Supplier<NamedStations> stations, Function<StationKey, @Nullable StationKey> toLocal) {
     Selection selection = template.query().selection();
     SortedSet<String> networks = Forwarder.networks(selection);
     // Parts may cover more than the share, and a station's latest row may lie outside the share.
     boolean latest = template.order() == Order.STATIONS;
-    Set<StationSelector> stations = new HashSet<>(selection.stations());
+
     return new AnswerCheck(
         template.order(),
         selection.range().intersect(TimeRange.ALL),
@@ -204,8 +207,7 @@ public record SubqueryAttempts(
           StationKey station = toLocal.apply(remote);
           return station != null
               && has(networks, station.network())
-              && (has(stations, station)
-                  || renames.get().idsOf(station).stream().anyMatch(id -> has(stations, id)))
+              && stations.get().includes(station)
               && (latest || share.has(day, station.network()));
         },
         readsVersions());
@@ -213,11 +215,5 @@ public record SubqueryAttempts(
 
   private static boolean has(@Nullable SortedSet<String> networks, String network) {
     return networks == null || networks.contains(network);
-  }
-
-  static boolean has(Set<StationSelector> stations, StationKey station) {
-    return stations.isEmpty()
-        || stations.contains(new StationSelector("", station.station()))
-        || stations.contains(new StationSelector(station.network(), station.station()));
   }
 }

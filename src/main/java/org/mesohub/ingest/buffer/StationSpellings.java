@@ -73,11 +73,7 @@ public final class StationSpellings {
             .toList();
     Set<StationKey> stored =
         directory.apply(Selection.ALL.withStations(named)).stream()
-            .flatMap(
-                info ->
-                    Stream.concat(
-                            Stream.of(info.key().station()), info.history().formerIds().stream())
-                        .map(id -> new StationKey(info.key().network(), id)))
+            .flatMap(StationInfo::keys)
             .collect(Collectors.toSet());
     Map<StationKey, StationKey> found = new HashMap<>();
     for (StationKey key : keys) {

@@ -182,7 +182,7 @@ public final class LatestRead {
     var all = new TreeSet<RowKey>();
     keys.forEach(
         (station, time) ->
-            renamed.renames().storedIds(station).stream()
+            renamed.storedIds(station).stream()
                 .filter(stored -> stored.period().contains(time))
                 .forEach(stored -> all.add(new RowKey(stored.id(), time))));
     return KeyScope.of(SortedKeys.of(all));

@@ -95,15 +95,14 @@ record RenamedRead(Scans scans, CatalogueState at, RenamedIds ids, ScanContext s
 
   private VersionCursor versions(KeyScope scope, UnaryOperator<VersionBatch> stored) {
     VersionCursor existing = existing(scope);
-    boolean traces = !scan.history() && ids.stations().stream().anyMatch(ids.renames()::isMixed);
+    boolean traces = !scan.history() && ids.needsProvenance();
     return () -> {
       VersionBatch next = existing.next();
       VersionBatch batch = next == null ? null : stored.apply(next);
       if (batch == null) {
         return null;
       }
-      ObservationBatch rows =
-          traces ? IdProvenance.ofRows(batch.rows(), ids.renames()) : batch.rows();
+      ObservationBatch rows = traces ? ids.withProvenance(batch.rows()) : batch.rows();
       return new VersionBatch(ids.relabelled(rows), batch.origins(), batch.origin());
     };
   }
@@ -224,7 +223,7 @@ record RenamedRead(Scans scans, CatalogueState at, RenamedIds ids, ScanContext s
     var shared = new TimeRange(0, 0);
     for (StationKey station : ids.stations()) {
       var own = new ArrayList<TimeRange>();
-      for (StoredId id : ids.renames().storedIds(station)) {
+      for (StoredId id : ids.storedIds(station)) {
         TimeRange rows = periods.getOrDefault(id.id(), new TimeRange(0, 0)).intersect(id.period());
         own.add(rows);
         shared = id.isReleased() ? shared.span(rows) : shared;
@@ -289,7 +288,7 @@ record RenamedRead(Scans scans, CatalogueState at, RenamedIds ids, ScanContext s
     for (List<StoredId> chain : ids.chains()) {
       var keys = new TreeMap<StationKey, Long>();
       for (StoredId stored : chain) {
-        Long time = times.get(ids.renames().current(stored.id(), stored.period().fromMicros()));
+        Long time = times.get(ids.station(stored));
         if (time != null && stored.period().contains(time)) {
           keys.put(stored.id(), time);
         }

@@ -7,9 +7,11 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.BoundingBox;
@@ -58,7 +60,6 @@ import org.mesohub.segment.Fold;
 import org.mesohub.segment.HistoryTrim;
 import org.mesohub.segment.VersionRank;
 import org.mesohub.station.Edit;
-import org.mesohub.station.Renames;
 
 /**
  * What all reads of one engine share, and the steps of a scan: plan, predicate, context, pipeline.
@@ -159,7 +160,7 @@ public record Scans(
     public String fingerprint(CatalogueState at, TimeRange range) {
       var all = new Selection(range, List.of(), Set.of(), null, List.of());
       Query raw = Query.builder(all).rules(RuleMode.RAW).build();
-      RenamedIds none = RenamedIds.of(Renames.NONE, all);
+      RenamedIds none = RenamedIds.literal(all);
       return ResultFingerprint.of(
           at,
           raw,
@@ -201,8 +202,12 @@ public record Scans(
         Review.of(at, ruled == null ? query : query.selecting(query.selection().withRange(ruled)));
     return moves.isEmpty()
         ? review
-        : review.with(
-            new Moves(moves, at.edits().ledgerAsOf(commit(at, query.asOfCommit())).renames()));
+        : review.with(new Moves(moves, currentIds(at, commit(at, query.asOfCommit()))));
+  }
+
+  /** Maps an id to the current one of the station that it names after a commit. */
+  private static UnaryOperator<StationKey> currentIds(CatalogueState at, long commit) {
+    return at.edits().ledgerAsOf(commit).renames()::current;
   }
 
   public static long commit(CatalogueState at, long asOfCommit) {
@@ -247,7 +252,7 @@ public record Scans(
     Review review = review(at, query, plan);
     return PredicateCompiler.compile(selection, plan.columns(), inside)
         .checking(review, plan.columns())
-        .withHint(query, review, at.edits().ledger().renames(), plan.columns());
+        .withHint(query, review, currentIds(at, at.commit()), plan.columns());
   }
 
   /** A scan that folds the versions of each key as of a commit, and caches no decoded cells. */

@@ -6,10 +6,9 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.Bounds;
 import org.mesohub.query.RowTests;
 import org.mesohub.query.result.ColumnarRows;
-import org.mesohub.station.Renames;
 
 /** A {@link RowTests.Interval}, compiled for the columns of a plan. Thread-safe. */
-record IntervalPredicate(RowTests.Interval test, ShownColumn column, Renames renames) {
+record IntervalPredicate(RowTests.Interval test, ShownColumn column) {
 
   boolean mayMatch(ZoneMap stats) {
     Bounds bounds = column.bounds(stats);
@@ -37,7 +36,7 @@ record IntervalPredicate(RowTests.Interval test, ShownColumn column, Renames ren
   }
 
   private List<TimeRange> missing(StationKey station) {
-    return test.missing() == null ? List.of() : test.missing().apply(renames.current(station));
+    return test.missing() == null ? List.of() : test.missing().apply(station);
   }
 
   /** Clears {@code keep} where a row does not pass. */

@@ -6,6 +6,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
@@ -26,7 +27,6 @@ import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.Review;
 import org.mesohub.query.result.SelectionVector;
 import org.mesohub.query.result.ValueChecks;
-import org.mesohub.station.Renames;
 
 /**
  * The predicate of a query, compiled for the columns of its plan. A row matches when it is inside
@@ -76,33 +76,36 @@ public record RowPredicate(
   /**
    * Adds the tests of a query's {@link ScanHint.Filtered} hint, if it has one.
    *
+   * @param currentId maps a stored id to the one that the tests expect
    * @param planned the stored columns of the query
    */
-  public RowPredicate withHint(Query query, Review all, Renames renames, List<Column> planned) {
+  public RowPredicate withHint(
+      Query query, Review all, UnaryOperator<StationKey> currentId, List<Column> planned) {
     if (!(query.hint() instanceof ScanHint.Filtered filtered)) {
       return this;
     }
     Set<Column> returned = Projection.named(query.variables(), planned);
     var tests = new ArrayList<IntervalPredicate>();
-    for (RowTests.Interval test : filtered.tests().values()) {
+    RowTests stored = filtered.tests().ofStoredIds(currentId);
+    for (RowTests.Interval test : stored.values()) {
       var column = new ShownColumn(test.quantity(), returned, planned, all);
-      tests.add(new IntervalPredicate(test, column, renames));
+      tests.add(new IntervalPredicate(test, column));
     }
-    Predicate<StationKey> ids = filtered.tests().stations();
+
     return new RowPredicate(
         tests.isEmpty() ? clauses : List.of(),
         box,
         exempt,
         review,
         flags,
-        ids == null ? null : station -> ids.test(renames.current(station)),
+        stored.stations(),
         tests);
   }
 
   /** With one more test, whose {@link RowTests.Interval#missing} is the same for all stations. */
   public RowPredicate and(RowTests.Interval test, ShownColumn column) {
     var tests = new ArrayList<>(intervals);
-    tests.add(0, new IntervalPredicate(test, column, Renames.NONE));
+    tests.add(0, new IntervalPredicate(test, column));
     return new RowPredicate(clauses, box, exempt, review, flags, stations, tests);
   }
 

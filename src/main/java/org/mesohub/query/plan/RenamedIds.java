@@ -11,19 +11,28 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.query.result.IdProvenance;
 import org.mesohub.query.result.StationSubset;
 import org.mesohub.station.Renames;
 import org.mesohub.station.StoredId;
 
 /**
- * The renamed stations that a selection covers by any of their ids.
- *
- * @param selection naming all their stored ids
- * @param stations their current ids, ascending
- * @param query whose flags decide between the values of two ids
+ * The renamed stations that a selection covers by any of their ids, resolved to the ids and periods
+ * under which their rows are stored. Immutable.
  */
-public record RenamedIds(
-    Renames renames, Selection selection, List<StationKey> stations, Query query) {
+public final class RenamedIds {
+  private final Renames renames;
+  private final Selection selection;
+  private final List<StationKey> stations;
+  private final Query query;
+
+  private RenamedIds(Renames renames, Selection selection, List<StationKey> stations, Query query) {
+    this.renames = renames;
+    this.selection = selection;
+    this.stations = stations;
+    this.query = query;
+  }
+
   /** Some of the selected stations. The scope may be narrower than the selection. */
   public record Part(Selection selection, KeyScope scope) {
     private static Part of(Selection selection) {
@@ -40,8 +49,9 @@ public record RenamedIds(
     return at.edits().ledgerAsOf(asOfCommit == 0 ? at.commit() : asOfCommit).renames();
   }
 
-  public static RenamedIds of(Renames renames, Selection selection) {
-    return of(renames, Query.of(selection));
+  /** Takes the ids of a selection as they are stored. */
+  public static RenamedIds literal(Selection selection) {
+    return of(Renames.NONE, Query.of(selection));
   }
 
   private static RenamedIds of(Renames renames, Query query) {
@@ -60,6 +70,41 @@ public record RenamedIds(
 
   private static List<StationSelector> selectors(List<StationKey> ids) {
     return ids.stream().map(id -> new StationSelector(id.network(), id.station())).toList();
+  }
+
+  /** The selection, naming all stored ids of the stations. */
+  public Selection selection() {
+    return selection;
+  }
+
+  /** The current ids of the stations, ascending. */
+  public List<StationKey> stations() {
+    return stations;
+  }
+
+  /** The query whose flags decide between the values of two ids. */
+  public Query query() {
+    return query;
+  }
+
+  /** Where the rows of any station are stored, under its current id first. */
+  public List<StoredId> storedIds(StationKey station) {
+    return renames.storedIds(station);
+  }
+
+  /** The current id of the station whose rows a stored id has. */
+  public StationKey station(StoredId stored) {
+    return renames.current(stored.id(), stored.period().fromMicros());
+  }
+
+  /** Whether it matters for one of the stations under which id a value was measured. */
+  public boolean needsProvenance() {
+    return stations.stream().anyMatch(renames::isMixed);
+  }
+
+  /** As {@link IdProvenance#ofRows}. */
+  public ObservationBatch withProvenance(ObservationBatch stored) {
+    return IdProvenance.ofRows(stored, renames);
   }
 
   public boolean isEmpty() {

@@ -176,7 +176,7 @@ public final class ResultFingerprint {
     }
     for (StationKey station : renamed.stations()) {
       if (!isShort || networks.contains(station.network())) {
-        List<StoredId> ids = renamed.renames().storedIds(station);
+        List<StoredId> ids = renamed.storedIds(station);
         add(station.network());
         add(ids.size());
         for (StoredId stored : ids) {

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.IntUnaryOperator;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -21,7 +22,6 @@ import org.mesohub.query.BoundingBox;
 import org.mesohub.station.Change.Describe;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
-import org.mesohub.station.Renames;
 
 /**
  * Replaces the coordinates in rows with those of recorded moves, where {@code StationPositions}
@@ -35,26 +35,27 @@ public final class Moves {
           Column.decimal("longitude", 0, "deg"),
           Column.decimal("surface_altitude", 0, "m"));
 
-  public static final Moves NONE = new Moves(List.of(), Renames.NONE);
+  public static final Moves NONE = new Moves(List.of(), UnaryOperator.identity());
 
   /** Leaves room in a cell for the digits of a conversion. */
   private static final int SCALE_MAX = 10;
 
   private final Map<StationKey, List<Edit>> byStation = new HashMap<>();
-  private final Renames renames;
+  private final UnaryOperator<StationKey> currentId;
 
   /**
    * @param edits only descriptions count; where clusters disagree, the one that begins later
+   * @param currentId maps any id of a station to its current one
    */
-  public Moves(List<Edit> edits, Renames renames) {
-    this.renames = renames;
+  public Moves(List<Edit> edits, UnaryOperator<StationKey> currentId) {
+    this.currentId = currentId;
     edits.stream()
         .filter(edit -> edit.change() instanceof Describe)
         .sorted(Comparator.comparingLong(edit -> edit.period().fromMicros()))
         .forEach(
             edit ->
                 byStation
-                    .computeIfAbsent(renames.current(edit.station()), absent -> new ArrayList<>())
+                    .computeIfAbsent(currentId.apply(edit.station()), absent -> new ArrayList<>())
                     .add(edit));
   }
 
@@ -96,7 +97,7 @@ public final class Moves {
   }
 
   private List<Edit> of(StationKey station) {
-    return byStation.getOrDefault(renames.current(station), List.of());
+    return byStation.getOrDefault(currentId.apply(station), List.of());
   }
 
   private static @Nullable Field field(Column column) {

@@ -13,8 +13,9 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.Rules;
+import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
-import org.mesohub.station.Renames;
+import org.mesohub.query.plan.RenamedIds;
 
 /** Identifies the rules and renames that apply to each day in one state. Thread-safe. */
 final class EditStamps {
@@ -37,9 +38,8 @@ final class EditStamps {
   }
 
   private static long[] compute(CatalogueState at, TimeRange range) {
-    Renames renames = at.edits().ledger().renames();
-    String ids =
-        TilePeriod.hash(Selection.ALL.renamed(renames).stream().map(renames::storedIds).toArray());
+    RenamedIds renamed = RenamedIds.of(at, Query.of(Selection.ALL));
+    String ids = TilePeriod.hash(renamed.stations().stream().map(renamed::storedIds).toArray());
     Rules rules = at.edits().rules().select(range, List.of(), Set.of());
     var hashes = new HashMap<String, Long>();
     return IntStream.rangeClosed(range.firstDay().epochDay(), range.lastDay().epochDay())
