@@ -35,6 +35,7 @@ public final class NetworkOwners {
   /**
    * The networks here that have rows or station records after a commit.
    *
+   * @param commit negative if it is unknown
    * @param offered the bare names of the networks of other clusters
    * @param recorded those with station records
    * @param used those with rows or station records; exact for the offered names
@@ -145,19 +146,26 @@ public final class NetworkOwners {
             .collect(Collectors.toSet());
     if (usage.commit != commits.now().commit() || !usage.offered.equals(offered)) {
       try (LocalCommits.Kept kept = commits.keep()) {
-        CatalogueState state = kept.state();
-        Set<String> recorded =
-            settings.partners().get().isEmpty() ? Set.of() : inUse.withRecords(state);
-        var used = new HashSet<>(inUse.withRows(state, offered));
-        used.addAll(recorded);
-        var emptied = new HashSet<String>();
-        state.days().values().forEach(day -> emptied.addAll(day.networks()));
-        emptied.retainAll(offered);
-        emptied.removeAll(used);
-        usage = new Usage(state.commit(), offered, recorded, used, emptied);
+        usage = usageIn(kept.state(), offered);
+      } catch (RuntimeException e) {
+        // An emptied network may have rows again, so it takes its name back.
+        usage = new Usage(-1, offered, usage.recorded, usage.used, Set.of());
+        throw e;
       }
     }
     return usage;
+  }
+
+  private Usage usageIn(CatalogueState state, Set<String> offered) {
+    Set<String> recorded =
+        settings.partners().get().isEmpty() ? Set.of() : inUse.withRecords(state);
+    var used = new HashSet<>(inUse.withRows(state, offered));
+    used.addAll(recorded);
+    var emptied = new HashSet<String>();
+    state.days().values().forEach(day -> emptied.addAll(day.networks()));
+    emptied.retainAll(offered);
+    emptied.removeAll(used);
+    return new Usage(state.commit(), offered, recorded, used, emptied);
   }
 
   /** As of the last {@link #refresh}. */
