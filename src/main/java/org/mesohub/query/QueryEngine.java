@@ -35,7 +35,6 @@ import org.mesohub.segment.VersionDiff;
 import org.mesohub.segment.VersionRank;
 import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
-import org.mesohub.station.Renames;
 
 /**
  * Plans and runs queries over a pinned catalogue. Thread-safe; every method may block on storage. A
@@ -172,6 +171,12 @@ public final class QueryEngine {
     return scans.listed().history(at, station);
   }
 
+  /** As {@link ListedStations#recordedNetworks}. */
+  @Internal(shared = true)
+  public Set<String> recordedNetworks(CatalogueState at) {
+    return scans.listed().recordedNetworks(at);
+  }
+
   /** Whether {@link #fingerprint} takes no more than some microseconds, as any event loop may. */
   public boolean isQuicklyNamed(CatalogueState at, Query query) {
     // An earlier commit may have moves that were withdrawn since.
@@ -186,7 +191,7 @@ public final class QueryEngine {
    */
   public long count(CatalogueState at, Selection selection, long asOfCommit) {
     Query query = Query.builder(selection).asOfCommit(asOfCommit).build();
-    return new RowRead(scans, at).count(query, RenamedIds.of(Renames.NONE, selection));
+    return new RowRead(scans, at).count(query, RenamedIds.literal(selection));
   }
 
   /** The number of rows that a query with a quality returns. */
@@ -203,7 +208,7 @@ public final class QueryEngine {
   /** Whether a selection includes a renamed station. */
   @Internal(shared = true)
   public static boolean coversRenamed(CatalogueState at, Selection selection) {
-    return !selection.renamed(at.edits().ledger().renames()).isEmpty();
+    return !RenamedIds.of(at, Query.of(selection)).isEmpty();
   }
 
   /** The latest row of each station among those selected, in order of (network, station). */
