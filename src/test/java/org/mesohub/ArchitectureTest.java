@@ -68,11 +68,11 @@ class ArchitectureTest {
       store: disk concurrent segment placement;
       replication: proto concurrent segment placement catalog routing tls store;
       cluster: heap disk concurrent proto placement catalog;
-      api: proto observation station format segment placement catalog query statistics overview routing store;
+      api: heap proto observation station format segment placement catalog query statistics overview routing store;
       settings: concurrent hash proto observation station format catalog routing tls cluster api;
       admission: heap api;
       access: hash observation station segment catalog query overview routing store api;
-      read: concurrent observation station catalog query overview routing api access;
+      read: store concurrent observation station catalog query overview routing api access;
       analysis: read routing heap concurrent admission overview hash observation station quality format query statistics api report access;
       monitor: read heap segment routing concurrent observation station quality catalog query statistics overview api analysis;
       config: heap proto hash disk catalog cluster observation station format query statistics placement tls api;
