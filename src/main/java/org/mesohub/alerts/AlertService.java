@@ -50,6 +50,8 @@ import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.config.AlertSettings;
 import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.overview.FederationHealth;
 import org.mesohub.overview.Health;
@@ -280,7 +282,9 @@ public final class AlertService implements Alerts {
   public Future<List<TestResult>> testDraft(Editor editor, AlertDefinition draft) {
     Rule rule = ruleSet.parse(ruleSet.admit(editor, draft, states));
     if (draft.getNoMessages()) {
-      throw ApiException.invalid("this rule sends no messages; choose a destination to test");
+      throw ApiException.invalidField(
+          "notify",
+          ChangeCode.INVALID_VALUE.of("this rule sends no messages; choose a destination to test"));
     }
     long now = parts.clockMicros().getAsLong();
     testedAt.values().removeIf(at -> Math.abs(now - at) >= TEST_PAUSE_MICROS);
@@ -320,7 +324,8 @@ public final class AlertService implements Alerts {
       }
     }
     for (RuleState rule : inactive) {
-      results.add(Future.succeededFuture(new TestResult(rule.name(), "", rule.problems().get(0))));
+      results.add(
+          Future.succeededFuture(new TestResult(rule.name(), "", rule.problems().get(0).text())));
     }
     return Future.all(results).map(all -> all.<TestResult>list());
   }
@@ -516,25 +521,26 @@ public final class AlertService implements Alerts {
       String failure = outbox.failure(ledger, to);
       destinations.add(new DestinationState(to.channel(), to.address(), pending, failure));
     }
-    var problems = new ArrayList<String>();
+    var problems = new ArrayList<Notice>();
     if (errors.containsKey(name)) {
-      problems.add(errors.get(name));
+      problems.add(Notice.warning(errors.get(name)));
     }
     if (ruleSet.configured.lacksServer(rule)
         && destinations.stream()
             .noneMatch(to -> to.failure().equals(AlertSettings.NO_MAIL_SERVER))) {
-      problems.add(AlertSettings.NO_MAIL_SERVER);
+      problems.add(Notice.warning(AlertSettings.NO_MAIL_SERVER));
     }
     if (ruleSet.isConfigured(name) && ruleSet.stored.containsKey(name)) {
-      problems.add("it overrides a stored rule of this name; rename it, or use 'alerts --remove'");
+      problems.add(ChangeCode.ALERT_OVERRIDES_STORED.of());
     }
     if (store.isUnstored(name)) {
-      problems.add(TOO_LARGE);
+      problems.add(Notice.warning(TOO_LARGE));
     }
     if (dropped.containsKey(name)) {
       problems.add(
-          "%d undelivered messages were dropped; a reload clears this notice"
-              .formatted(dropped.get(name)));
+          Notice.warning(
+              "%d undelivered messages were dropped; a reload clears this notice"
+                  .formatted(dropped.get(name))));
     }
     return new RuleState(
         name,

@@ -14,6 +14,8 @@ import org.mesohub.api.Alerts.Evaluation;
 import org.mesohub.config.AlertSettings;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.config.Units;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.overview.Health;
@@ -41,17 +43,16 @@ final class BlindSpots {
             .map(Health::station)
             .toList();
     boolean idle = blind.size() == covered.size();
-    var warnings = new ArrayList<>(rule.warnings());
+    var warnings = new ArrayList<>(rule.warnings().stream().map(Notice::warning).toList());
     if (!facts.down().isEmpty()) {
-      warnings.add(
-          "the stations of %s are not watched, for lack of a response; see 'mesohub peer status'"
-              .formatted(String.join(", ", facts.down())));
+      warnings.add(ChangeCode.ALERT_LACKS_PEERS.of(String.join(", ", facts.down())));
     } else if (!unmatched.isEmpty()) {
       boolean shared = unmatched.stream().anyMatch(name -> name.contains("@"));
       String advice = shared ? "ask whether the partner still shares it" : "check the names";
-      warnings.add("no station with rows matches %s; %s".formatted(some(unmatched), advice));
+      warnings.add(
+          Notice.warning("no station with rows matches %s; %s".formatted(some(unmatched), advice)));
     } else if (covered.isEmpty()) {
-      warnings.add("it selects no station that has rows");
+      warnings.add(Notice.warning("it selects no station that has rows"));
     }
     var notes = new ArrayList<String>();
     var unexplained = new LinkedHashSet<>(blind);
@@ -62,7 +63,7 @@ final class BlindSpots {
       String text =
           "%d of %d selected stations cannot fire".formatted(unexplained.size(), covered.size());
       if (idle) {
-        warnings.add(text + ": " + obstacle(rule));
+        warnings.add(Notice.warning(text + ": " + obstacle(rule)));
       } else {
         notes.add(text + " (" + some(List.copyOf(unexplained)) + "): " + obstacle(rule));
       }

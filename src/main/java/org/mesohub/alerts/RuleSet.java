@@ -19,6 +19,8 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.config.AlertSettings;
 import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.Wording;
@@ -65,7 +67,7 @@ final class RuleSet {
               Set.copyOf(one.getNetworksList()),
               Collections.emptySortedMap(),
               List.of(),
-              List.of("not evaluated until it is set again: " + e.getMessage()),
+              List.of(Notice.warning("not evaluated until it is set again: " + e.getMessage())),
               Evaluation.UNKNOWN,
               one,
               null));
@@ -121,7 +123,10 @@ final class RuleSet {
     if (!one.getNotify().isEmpty()) {
       Rule source = active.get(one.getNotify());
       if (source == null || !hasOwnDestinations(source.name())) {
-        throw ApiException.invalid("notify: no rule '" + one.getNotify() + "' has a destination");
+        throw ApiException.invalid(
+            ChangeCode.INVALID_VALUE
+                .of("no rule '" + one.getNotify() + "' has a destination")
+                .at("notify"));
       }
       keys.put("mail", source.mail());
       if (source.webhook() != null) {
@@ -136,10 +141,8 @@ final class RuleSet {
   AlertDefinition admit(Editor editor, AlertDefinition asked, List<RuleState> states) {
     String name = asked.getName();
     if (states.stream().anyMatch(rule -> rule.name().equals(name) && !editor.mayChange(rule))) {
-      throw forbidden(
-          "the name '"
-              + name
-              + "' belongs to the configuration or to another user; choose another");
+      Notice taken = ChangeCode.ALERT_NAME_TAKEN.of(name);
+      throw ApiException.of(ApiException.Reason.FORBIDDEN, taken.text(), taken.at("name"));
     }
     boolean direct =
         !(asked.getWebhook() + asked.getBody()).isEmpty()
@@ -160,7 +163,9 @@ final class RuleSet {
         throw ApiException.invalid("a rule without messages has no destination; leave one out");
       }
     } else if (direct ? !asked.getNotify().isEmpty() : !sources.contains(asked.getNotify())) {
-      throw ApiException.invalid("the rule needs either webhook or mail, or " + advice);
+      throw ApiException.invalidField(
+          "notify",
+          ChangeCode.INVALID_VALUE.of("the rule needs either webhook or mail, or " + advice));
     }
     if (!direct) {
       requireUnused(name);
@@ -188,7 +193,10 @@ final class RuleSet {
     }
     String kept = stored.getOrDefault(asked.getName(), asked).getWebhook();
     if (kept.isEmpty()) {
-      throw ApiException.invalid("webhook: " + asked.getName() + " has none to keep; give its URL");
+      throw ApiException.invalid(
+          ChangeCode.INVALID_VALUE
+              .of(asked.getName() + " has none to keep; give its URL")
+              .at("webhook"));
     }
     return kept;
   }

@@ -23,6 +23,8 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.StationEdits;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -52,7 +54,7 @@ public final class EditPlan {
   private final Map<String, List<StationInfo>> byId = new HashMap<>();
   private final List<String> unlisted = new ArrayList<>();
   private final List<Edit> resolved = new ArrayList<>();
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Notice> warnings = new LinkedHashSet<>();
   private final Set<StationKey> created = new HashSet<>();
   private final RenamePlan renames = new RenamePlan(warnings::add);
   private boolean hasPeers;
@@ -102,7 +104,7 @@ public final class EditPlan {
                               "cluster "
                                   + peer.cluster()
                                   + " did not list its stations, so the names were not compared with those"));
-              warnings.addAll(unlisted);
+              unlisted.forEach(text -> warnings.add(Notice.warning(text)));
               hasPeers = !listed.peers().isEmpty();
               for (StationInfo station : listed.items()) {
                 Stream.concat(
@@ -127,8 +129,9 @@ public final class EditPlan {
         var id = new StationKey(edit.station().network(), rename.id());
         if (hasPeers && first(id) != null) {
           warnings.add(
-              "if another cluster maintains %s, join the stations there instead: its later edits of that id would cover both here"
-                  .formatted(id));
+              Notice.warning(
+                  "if another cluster maintains %s, join the stations there instead: its later edits of that id would cover both here"
+                      .formatted(id)));
         }
         // The id as it was given identifies a stored rename that is to become a join.
         Edit given = edit.of(new StationKey(id.network(), asked.station().station()));
@@ -172,15 +175,17 @@ public final class EditPlan {
             || (fields.sets(Field.ELEVATION) && station.variables().contains("surface_altitude"));
     if (isInRows && !after.overridesRowsAt(period.fromMicros())) {
       warnings.add(
-          "station %s has rows with their own coordinates, which take precedence; this applies only to rows without them"
-              .formatted(edit.station()));
+          Notice.warning(
+              "station %s has rows with their own coordinates, which take precedence; this applies only to rows without them"
+                  .formatted(edit.station())));
     }
     if (edit.period().equals(TimeRange.ALL)
         && !after.overridesRowsAt(period.fromMicros())
         && station.places().stream().skip(1).anyMatch(one -> period.contains(one.sinceMicros()))) {
       warnings.add(
-          "the rows of station %s show a move that is not recorded, so this also applies to the earlier site; record the move first"
-              .formatted(edit.station()));
+          Notice.warning(
+              "the rows of station %s show a move that is not recorded, so this also applies to the earlier site; record the move first"
+                  .formatted(edit.station())));
     }
     return confined;
   }
@@ -281,24 +286,24 @@ public final class EditPlan {
         || (fields.values().get(Field.NAME) + fields.values().get(Field.LATITUDE)).isEmpty()) {
       throw new ApiException(
           Reason.NOT_FOUND,
-          "station '%.140s' is not known; see 'mesohub stations'%s%s"
-              .formatted(
-                  asked.network().isEmpty() ? asked.station() : asked,
-                  edit.change() instanceof Change.Describe
+          ChangeCode.EDIT_OF_UNKNOWN_STATION.of(
+              "%.140s".formatted(asked.network().isEmpty() ? asked.station() : asked),
+              (edit.change() instanceof Change.Describe
                       ? ", or write a new one as NETWORK/ID and give its name or position"
-                      : "",
-                  unlisted.stream().map(peer -> "; " + peer).collect(Collectors.joining())));
+                      : "")
+                  + unlisted.stream().map(peer -> "; " + peer).collect(Collectors.joining())));
     }
     created.add(asked);
-    warnings.add("station " + asked + " is new");
+    warnings.add(ChangeCode.STATION_IS_NEW.of(asked));
   }
 
   private Change.Sensor named(Change.Sensor sensor) {
     List<Target> targets = RuleNames.resolve(sensor.variable());
     if (targets.size() == 1 && !RuleComparison.isKnown(targets.get(0))) {
       warnings.add(
-          "the sensor's variable '%.64s' is not in the dictionary; check its spelling"
-              .formatted(sensor.variable()));
+          Notice.warning(
+              "the sensor's variable '%.64s' is not in the dictionary; check its spelling"
+                  .formatted(sensor.variable())));
     }
     return new Change.Sensor(
         targets.size() == 1 ? targets.get(0).toString() : sensor.variable(),
@@ -340,8 +345,6 @@ public final class EditPlan {
                     done.commit(),
                     done.edits(),
                     done.unchanged(),
-                    Stream.concat(warnings.stream(), done.warnings().stream())
-                        .distinct()
-                        .toList()));
+                    Stream.concat(warnings.stream(), done.notices().stream()).distinct().toList()));
   }
 }

@@ -10,6 +10,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -19,7 +22,7 @@ import org.mesohub.station.Period;
 
 /** Finds the renames of one request that join two stations, and the periods of their rows. */
 final class RenamePlan {
-  private final Consumer<String> warnings;
+  private final Consumer<Notice> warnings;
   private final long nowMicros = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
 
   /** The periods of rows by the new ids of earlier renames in the request. */
@@ -28,7 +31,7 @@ final class RenamePlan {
   /** The current ids that earlier renames in the request have given up. */
   private final Set<StationKey> former = new HashSet<>();
 
-  RenamePlan(Consumer<String> warnings) {
+  RenamePlan(Consumer<Notice> warnings) {
     this.warnings = warnings;
   }
 
@@ -59,21 +62,19 @@ final class RenamePlan {
     }
     renamed.put(id, own.span(other));
     warnings.accept(
-        "station %s exists, and becomes one station with %s"
-            .formatted(holder == null ? id : holder.key(), key));
+        Notice.warning(
+            "station %s exists, and becomes one station with %s"
+                .formatted(holder == null ? id : holder.key(), key)));
     TimeRange both = own.intersect(other);
     if (!both.isEmpty()) {
       warnings.accept(
-          "both have rows from %s to %s: of two values for one time the later put counts unless it is flagged as bad, and totals follow one rain counter at a time"
-              .formatted(time(both.fromMicros()), time(both.toMicros() - 1)));
+          ChangeCode.JOIN_OVERLAPS.of(time(both.fromMicros()), time(both.toMicros() - 1)));
     }
     if (source != null && holder != null) {
       if (!both.isEmpty() && hasAmounts(source) && hasAmounts(holder)) {
         warnings.accept(
-            "where both report rain amounts at different times, totals add up the two gauges; unless one is already flagged, withdraw this rename, run 'mesohub flag -s %s -v precipitation --from %s --as bad --reason duplicate', and repeat it"
-                .formatted(
-                    own.toMicros() <= other.toMicros() ? key : holder.key(),
-                    time(both.fromMicros())));
+            ChangeCode.JOIN_ADDS_GAUGES.of(
+                own.toMicros() <= other.toMicros() ? key : holder.key(), time(both.fromMicros())));
       }
       warnOfMove(source, holder);
       warnOfMove(holder, source);
@@ -89,9 +90,7 @@ final class RenamePlan {
     if (moved.history().hasMoved()
         && !other.places().isEmpty()
         && other.history().periods().stream().noneMatch(Period::hasPosition)) {
-      warnings.accept(
-          "%s has no recorded position, so the move of %s is assumed to hold for it too; if it stands elsewhere, record that with 'mesohub station move'"
-              .formatted(other.key(), moved.key()));
+      warnings.accept(ChangeCode.JOIN_ASSUMES_MOVE.of(other.key(), moved.key()));
     }
   }
 
@@ -102,7 +101,7 @@ final class RenamePlan {
         : new TimeRange(station.firstMicros(), Math.min(station.lastMicros(), nowMicros) + 1);
   }
 
-  private static Instant time(long micros) {
-    return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+  private static Argument time(long micros) {
+    return new Argument.Time(micros, Instant.EPOCH.plus(micros, ChronoUnit.MICROS).toString());
   }
 }

@@ -13,6 +13,9 @@ import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerAdjustments;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.LoggedStatistic;
@@ -34,7 +37,7 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 
 /** Compares the rules of a request with the stored columns and with the rules of peers. */
-record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<String> warnings) {
+record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Notice> warnings) {
   /** In a longer request, flags of dictionary variables are not compared with the columns. */
   private static final int COMPARED_FLAGS_MAX = 16;
 
@@ -77,7 +80,8 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
                 return Future.succeededFuture(own);
               }
               warnings.add(
-                  "%s has no values of %s in this period so far".formatted(edit.station(), target));
+                  ChangeCode.RULE_WITHOUT_VALUES.of(
+                      edit.station(), new Argument.Variable(target.toString())));
               return columns(edit.station(), TimeRange.ALL);
             })
         .compose(stored -> coverCopies(edit, stored).map(stored))
@@ -119,13 +123,17 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
             .toList();
     if (stems.size() > 1) {
       warnings.add(
-          "%s of %s includes the statistics of %.500s; if these are several instruments, give the others' columns a rule of their own"
-              .formatted(target, edit.station(), String.join(", ", stems)));
+          ChangeCode.RULE_INCLUDES_STATISTICS.of(
+              new Argument.Variable(target.toString()),
+              edit.station(),
+              "%.500s".formatted(String.join(", ", stems))));
     }
     if (!names.isEmpty()) {
       warnings.add(
-          "%s of %s does not include %.500s; name those too that are of the same instrument"
-              .formatted(target, edit.station(), String.join(", ", names)));
+          ChangeCode.RULE_OMITS_COLUMNS.of(
+              new Argument.Variable(target.toString()),
+              edit.station(),
+              "%.500s".formatted(String.join(", ", names))));
     }
   }
 
@@ -161,7 +169,9 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
               check(added, Target.of((Change.Rule) added.change()), stored);
             } catch (ApiException unfit) {
               warnings.add(
-                  "the copy %s is not covered: %s".formatted(copy.variable(), unfit.getMessage()));
+                  Notice.warning(
+                      "the copy %s is not covered: %s"
+                          .formatted(copy.variable(), unfit.getMessage())));
               return;
             }
             rules.add(added);
@@ -192,8 +202,10 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
             .toList();
     if (!labels.isEmpty() && !target.variable().equals(Target.ALL)) {
       warnings.add(
-          "%s of %s does not include %.500s; name those too that have the same values"
-              .formatted(target, edit.station(), String.join(", ", labels)));
+          ChangeCode.RULE_OMITS_COPIES.of(
+              new Argument.Variable(target.toString()),
+              edit.station(),
+              "%.500s".formatted(String.join(", ", labels))));
     }
   }
 
@@ -230,7 +242,7 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
                     .map(one -> Overlaps.warning(edit, one))
                     .toList())
         .otherwise(failure -> List.of(PeerAdjustments.notCompared(failure)))
-        .map(warnings::addAll);
+        .map(texts -> warnings.addAll(texts.stream().map(Notice::warning).toList()));
   }
 
   private static void check(Edit edit, Target target, List<Column> stored) {
@@ -250,8 +262,10 @@ record RuleComparison(NodeApi node, List<Edit> rules, boolean hasPeers, Set<Stri
             .toList();
     if (instruments.size() > 1) {
       throw invalid(
-          "%s has several sensors of %s; name one of %s"
-              .formatted(edit.station(), name, String.join(", ", instruments)));
+          ChangeCode.SEVERAL_SENSORS.of(
+              edit.station(),
+              new Argument.Variable(name),
+              instruments.stream().map(Argument.Variable::new).toList()));
     }
     try {
       covered.forEach(column -> EditCheck.check(adjust, column));

@@ -5,6 +5,8 @@ import static org.mesohub.api.ApiException.invalid;
 import java.util.ArrayList;
 import java.util.List;
 import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.notice.ChangeCode;
 import org.mesohub.quality.Overlaps;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
@@ -32,7 +34,7 @@ public record RuleEnding(String id, long timeMicros) {
                     invalid(
                         "the flag or adjustment is not in force after that time; list them again"));
     if (timeMicros <= rule.period().fromMicros()) {
-      throw invalid("the end is not after the start; give a later time, or withdraw the rule");
+      throw ApiException.invalidField("time_us", ChangeCode.END_BEFORE_START.of());
     }
     List<Edit> own =
         listed.stream()

@@ -10,6 +10,7 @@ import java.util.SortedMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.AlertDefinition;
 import org.mesohub.proto.v1.AlertReplay;
@@ -90,7 +91,7 @@ public interface Alerts {
       @Nullable Set<String> networks,
       SortedMap<StationKey, Long> firing,
       List<DestinationState> destinations,
-      List<String> problems,
+      List<Notice> problems,
       Evaluation evaluation,
       @Nullable AlertDefinition definition,
       @Nullable AlertTerms terms) {
@@ -104,7 +105,7 @@ public interface Alerts {
    *
    * @param state of the rule while no station is firing: "ok", "idle" if none can fire, or
    *     "unknown"
-   * @param warnings what may be a mistake in the rule
+   * @param notices what may be a mistake in the rule
    * @param note why some stations do not fire or resolve; may be empty
    * @param failures the stations whose values are unknown, with causes that may name other networks
    * @param clusters the peer at which each selected station reports; empty for this cluster
@@ -113,7 +114,7 @@ public interface Alerts {
   @Internal(shared = true)
   record Evaluation(
       String state,
-      List<String> warnings,
+      List<Notice> notices,
       String note,
       SortedMap<StationKey, String> failures,
       Map<StationKey, String> clusters,
@@ -121,6 +122,10 @@ public interface Alerts {
     /** Before the first evaluation, after a failed one, and on a follower. */
     public static final Evaluation UNKNOWN =
         new Evaluation("unknown", List.of(), "", Collections.emptySortedMap(), Map.of(), Set.of());
+
+    public List<String> warnings() {
+      return Notice.texts(notices);
+    }
 
     /** The state for a caller who sees only some stations. */
     public String stateOf(Predicate<StationKey> shown) {

@@ -70,6 +70,24 @@ public final class ApiException extends RuntimeException implements Noticed {
     this.notice = notice;
   }
 
+  /** For a released message that is not the text of its notice. */
+  @Internal(shared = true)
+  public static ApiException of(Reason reason, String message, Notice notice) {
+    return new ApiException(notice, reason, message);
+  }
+
+  /** A refusal of one field of a request, whose message does not begin with the field. */
+  @Internal(shared = true)
+  public static ApiException invalidField(String field, Notice notice) {
+    return of(Reason.INVALID, notice.text(), notice.at(field));
+  }
+
+  private ApiException(Notice notice, Reason reason, String message) {
+    super(message);
+    this.reason = reason;
+    this.notice = notice;
+  }
+
   @Internal(shared = true)
   public static ApiException invalid(Notice notice) {
     return new ApiException(Reason.INVALID, notice);

@@ -4,6 +4,7 @@ import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
 import org.mesohub.Internal;
+import org.mesohub.notice.ChangeCode;
 
 /**
  * The networks that a caller may read and change.
@@ -50,11 +51,16 @@ public record NetworkScope(Set<String> networks, boolean publicOnly) {
 
   /** The error for something outside this scope. */
   public ApiException forbidden(String object) {
-    return new ApiException(
+    if (publicOnly) {
+      return ApiException.of(
+          ApiException.Reason.FORBIDDEN,
+          "no anonymous access to " + object + ": send a token with the right to read",
+          ChangeCode.NO_ANONYMOUS_ACCESS.of(object));
+    }
+    return ApiException.of(
         ApiException.Reason.FORBIDDEN,
-        publicOnly
-            ? "no anonymous access to " + object + ": send a token with the right to read"
-            : "no access to %s: this token is limited to the networks %s; use those, or another token"
-                .formatted(object, networks));
+        "no access to %s: this token is limited to the networks %s; use those, or another token"
+            .formatted(object, networks),
+        ChangeCode.ACCESS_IS_LIMITED.of(object, networks));
   }
 }

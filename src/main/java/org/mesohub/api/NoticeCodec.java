@@ -75,14 +75,16 @@ public final class NoticeCodec {
             .setField(notice.field())
             .setStatement(notice.statement())
             .setRemedy(notice.remedy(audience));
-    notice.arguments().forEach((name, value) -> message.addArguments(write(value).setName(name)));
+    notice
+        .arguments()
+        .forEach((name, value) -> message.addArguments(write(value, audience).setName(name)));
     return message.build();
   }
 
-  private static NoticeArgument.Builder write(Argument argument) {
+  private static NoticeArgument.Builder write(Argument argument, Audience audience) {
     var message = NoticeArgument.newBuilder();
     if (argument instanceof Argument.Many many) {
-      many.items().forEach(item -> message.addItems(write(item)));
+      many.items().forEach(item -> message.addItems(write(item, audience)));
       return message.setType(Type.LIST);
     }
     if (argument instanceof Argument.Count count) {
@@ -101,6 +103,8 @@ public final class NoticeCodec {
       message.setVariable(quantity.variable()).setDifference(quantity.isDifference());
     } else if (argument instanceof Argument.Time time) {
       message.setType(Type.TIME).setTimeUs(time.micros());
+    } else if (argument instanceof Argument.Nested nested) {
+      message.setType(Type.NOTICE).setNotice(write(nested.notice(), audience));
     }
     return message.setText(argument.text());
   }
@@ -110,6 +114,11 @@ public final class NoticeCodec {
     return notices.stream()
         .map(notice -> json(write(notice, audience)))
         .collect(Collectors.joining(",", "[", "]"));
+  }
+
+  /** A JSON object. */
+  public static String json(Notice notice, Audience audience) {
+    return json(write(notice, audience));
   }
 
   private static String json(org.mesohub.proto.v1.Notice message) {
@@ -160,6 +169,7 @@ public final class NoticeCodec {
               message.getDifference(),
               text);
       case TIME -> new Argument.Time(message.getTimeUs(), text);
+      case NOTICE -> new Argument.Nested(read(message.getNotice()));
       case LIST ->
           new Argument.Many(message.getItemsList().stream().map(NoticeCodec::read).toList());
     };

@@ -6,13 +6,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.Question;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.Severity;
 
 /**
  * Diagnostics of a put's input, besides rejected rows.
  *
  * @param rejectedCells unreadable cells in otherwise valid rows
- * @param notes how the input was interpreted, such as the variable and unit of each column
- * @param warnings assumptions and alterations that the sender should check
+ * @param notices the notes and the warnings
  * @param preview null unless the put asked for one
  * @param extent null unless the put may be a download, and has changed rows
  * @param questions those that are open
@@ -21,8 +22,7 @@ import org.mesohub.format.Question;
  */
 public record PutFindings(
     long rejectedCells,
-    List<String> notes,
-    List<String> warnings,
+    @Internal(shared = true) List<Notice> notices,
     @Internal(shared = true) @Nullable PutPreview preview,
     @Internal(shared = true) @Nullable PutExtent extent,
     @Internal(shared = true) List<Question> questions,
@@ -31,17 +31,36 @@ public record PutFindings(
   public static final PutFindings NONE = new PutFindings(0, List.of(), List.of());
 
   public PutFindings(long rejectedCells, List<String> notes, List<String> warnings) {
-    this(rejectedCells, notes, warnings, null, null);
+    this(
+        rejectedCells,
+        Stream.concat(notes.stream().map(Notice::note), warnings.stream().map(Notice::warning))
+            .toList(),
+        null,
+        null,
+        List.of(),
+        List.of(),
+        Map.of());
   }
 
   @Internal(shared = true)
-  public PutFindings(
-      long rejectedCells,
-      List<String> notes,
-      List<String> warnings,
-      @Nullable PutPreview preview,
-      @Nullable PutExtent extent) {
-    this(rejectedCells, notes, warnings, preview, extent, List.of(), List.of(), Map.of());
+  public static PutFindings of(long rejectedCells, List<Notice> notices) {
+    return new PutFindings(rejectedCells, notices, null, null, List.of(), List.of(), Map.of());
+  }
+
+  /** How the input was understood. */
+  public List<String> notes() {
+    return Notice.texts(notices.stream().filter(one -> one.severity() == Severity.NOTE).toList());
+  }
+
+  /** What the sender should check. */
+  public List<String> warnings() {
+    return Notice.texts(notices.stream().filter(one -> one.severity() != Severity.NOTE).toList());
+  }
+
+  @Internal(shared = true)
+  public PutFindings withExtent(@Nullable PutExtent other) {
+    return new PutFindings(
+        rejectedCells, notices, preview, other, questions, otherReadings, variables);
   }
 
   /** Returns a copy with what the sender may act on. */
@@ -51,32 +70,27 @@ public record PutFindings(
       List<Question> open,
       List<String> puts,
       Map<String, String> read) {
-    return new PutFindings(rejectedCells, notes, warnings, shown, extent, open, puts, read);
+    return new PutFindings(rejectedCells, notices, shown, extent, open, puts, read);
   }
 
   @Internal(shared = true)
-  public PutFindings withNote(String note) {
-    List<String> all = Stream.concat(notes.stream(), Stream.of(note)).distinct().toList();
-    return new PutFindings(
-        rejectedCells, all, warnings, preview, extent, questions, otherReadings, variables);
+  public PutFindings with(Notice notice) {
+    return withNotices(Stream.concat(notices.stream(), Stream.of(notice)).distinct().toList());
   }
 
   @Internal(shared = true)
   public PutFindings withWarning(String warning) {
+    return with(Notice.warning(warning));
+  }
+
+  @Internal(shared = true)
+  public PutFindings withNotices(List<Notice> all) {
     return new PutFindings(
-        rejectedCells,
-        notes,
-        Stream.concat(warnings.stream(), Stream.of(warning)).distinct().toList(),
-        preview,
-        extent,
-        questions,
-        otherReadings,
-        variables);
+        rejectedCells, all, preview, extent, questions, otherReadings, variables);
   }
 
   @Internal(shared = true)
   public PutFindings {
-    notes = List.copyOf(notes);
-    warnings = List.copyOf(warnings);
+    notices = List.copyOf(notices);
   }
 }

@@ -1,10 +1,12 @@
 package org.mesohub.api;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.InputTable;
 import org.mesohub.format.Question;
 import org.mesohub.format.StationRecord;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 
@@ -21,6 +23,7 @@ import org.mesohub.observation.StationKey;
  * @param listed the first entries of a station list
  * @param named the stations that title lines name; a put does not store these names
  * @param stations the first distinct ones
+ * @param notice the refusal as data; null if it has no code
  */
 @Internal(shared = true)
 public record PutPreview(
@@ -33,7 +36,8 @@ public record PutPreview(
     List<Row> rows,
     List<StationRecord> listed,
     List<StationRecord> named,
-    List<StationKey> stations) {
+    List<StationKey> stations,
+    @Nullable Notice notice) {
   /** A row with one text for each column; empty for no value. */
   @Internal(shared = true)
   public record Row(StationKey station, long timeMicros, List<String> cells) {}

@@ -4,7 +4,9 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException.Reason;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.CellLimitException;
 import org.mesohub.query.InvalidQueryException;
 import org.slf4j.Logger;
@@ -14,12 +16,21 @@ import org.slf4j.LoggerFactory;
  * An error as reported to clients, independent of the protocol.
  *
  * @param text a message that names the next step
+ * @param notice the message as data; null if it has no code
  */
-public record Refusal(Reason reason, String text) {
+public record Refusal(
+    Reason reason, String text, @Internal(shared = true) @Nullable Notice notice) {
   /** Longest text, in characters: it travels in headers, and clients limit those to 8 KiB. */
   public static final int TEXT_LENGTH_MAX = 1_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(Refusal.class);
+
+  @Internal(shared = true)
+  public Refusal {}
+
+  public Refusal(Reason reason, String text) {
+    this(reason, text, null);
+  }
 
   /**
    * Maps any throwable to a refusal. An unexpected one is logged here, once, with a reference that
@@ -31,10 +42,11 @@ public record Refusal(Reason reason, String text) {
             ? failure.getCause()
             : failure;
     if (cause instanceof ApiException api && api.reason() != Reason.INTERNAL) {
-      return of(api.reason(), api.getMessage());
+      return of(api.reason(), api.getMessage()).with(api.notice());
     }
     if (cause instanceof InvalidQueryException query) {
-      return of(query.isTooLarge() ? Reason.TOO_LARGE : Reason.INVALID, query.getMessage());
+      return of(query.isTooLarge() ? Reason.TOO_LARGE : Reason.INVALID, query.getMessage())
+          .with(query.notice());
     }
     if (cause instanceof RejectedExecutionException) { // the workers have ended during the call
       return of(
@@ -57,6 +69,10 @@ public record Refusal(Reason reason, String text) {
   /** The refusal for an expected reason. */
   public static Refusal of(Reason reason, @Nullable String text) {
     return new Refusal(reason, truncate(text == null ? reason.name() : text));
+  }
+
+  private Refusal with(@Nullable Notice other) {
+    return new Refusal(reason, text, other);
   }
 
   public int httpStatus() {

@@ -1,6 +1,9 @@
 package org.mesohub.api;
 
 import io.vertx.core.Future;
+import java.util.List;
+import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
 
 /**
  * Manages the peers that are added at run time, in addition to the configured ones, and replicated
@@ -18,4 +21,10 @@ public interface SharedPeers {
    * it.
    */
   Future<String> remove(String cluster);
+
+  /** As {@link #remove}, with the lines of the result as data. */
+  @Internal(shared = true)
+  default Future<List<Notice>> removal(String cluster) {
+    return remove(cluster).map(Notice::notes);
+  }
 }

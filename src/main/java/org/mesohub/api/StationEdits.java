@@ -9,6 +9,7 @@ import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -116,7 +117,11 @@ public interface StationEdits {
    * @param edits the new edits; in place of a withdrawal, what it undoes
    */
   @Internal(shared = true)
-  record Outcome(long commit, List<Edit> edits, int unchanged, List<String> warnings) {}
+  record Outcome(long commit, List<Edit> edits, int unchanged, List<Notice> notices) {
+    public List<String> warnings() {
+      return Notice.texts(notices);
+    }
+  }
 
   /**
    * Which edits to list.

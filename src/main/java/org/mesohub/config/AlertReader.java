@@ -84,8 +84,10 @@ final class AlertReader {
     Rule rule =
         rule(new Section("", YamlTrees.of(keys), problems), !keys.containsKey("noMessages"));
     if (!problems.isEmpty()) {
-      throw ApiException.invalid(
-          String.join("; ", problems.stream().map(String::valueOf).toList()));
+      throw ApiException.of(
+          ApiException.Reason.INVALID,
+          String.join("; ", problems.stream().map(String::valueOf).toList()),
+          problems.get(0).notice());
     }
     return rule;
   }

@@ -1,5 +1,9 @@
 package org.mesohub.config;
 
+import org.mesohub.Internal;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
+
 /**
  * One thing wrong in a configuration file.
  *
@@ -11,5 +15,13 @@ public record ConfigProblem(int line, String key, String message) {
   @Override
   public String toString() {
     return (line > 0 ? "line " + line + ": " : "") + (key.isEmpty() ? "" : key + ": ") + message;
+  }
+
+  /** The problem of a key that was a field of a request. An item of a list counts as the list. */
+  @Internal(shared = true)
+  public Notice notice() {
+    return ChangeCode.INVALID_VALUE
+        .of(message)
+        .at(key.replaceFirst("\\[\\d+]$", "").replaceFirst(".*\\.", ""));
   }
 }

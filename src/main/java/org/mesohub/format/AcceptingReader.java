@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.mesohub.format.binary.container.InputSpool;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.ObservationBatch;
 
 /**
@@ -109,8 +110,7 @@ final class AcceptingReader implements FormatReader {
           && !later.column().isEmpty()
           && accepted.stream().anyMatch(one -> one.column().equals(later.column()))) {
         throw new FormatException(
-            "%s; nothing was stored: put each table alone, or state the column in a --mapping, such as %s"
-                .formatted(later.reason(), later.describe(later.proposal())));
+            PutCode.TABLES_DISAGREE.of(later.notice(), later.describe(later.proposal())));
       }
     }
   }

@@ -3,22 +3,38 @@ package org.mesohub.format;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.Noticed;
+import org.mesohub.notice.PutCode;
 
 /**
  * The input as a whole cannot be read (a bad row is a reject instead). The message says what was
  * seen, where, and what is accepted.
  */
-public final class FormatException extends RuntimeException {
+public final class FormatException extends RuntimeException implements Noticed {
   private static final long serialVersionUID = 1L;
 
   private final long offset;
   private transient List<Question> questions = List.of();
   private transient @Nullable InputTable table;
+  private transient @Nullable Notice notice;
 
   /** A refusal that concerns no particular byte; its offset is 0. */
   @Internal
   public FormatException(String message) {
     this(message, 0);
+  }
+
+  @Internal
+  public FormatException(Notice notice) {
+    this(notice.text(), notice);
+  }
+
+  /** For a released message that is not the text of its notice. */
+  @Internal
+  public FormatException(String message, Notice notice) {
+    this(message);
+    this.notice = notice;
   }
 
   public FormatException(String message, long offset) {
@@ -32,7 +48,22 @@ public final class FormatException extends RuntimeException {
     if (cause instanceof FormatException inner) {
       questions = inner.questions;
       table = inner.table;
+      notice = message.equals(inner.getMessage()) ? inner.notice : null;
     }
+  }
+
+  /** The same refusal of one file of an archive, or of one sheet. */
+  @Internal
+  public FormatException inMember(String name) {
+    var named = new FormatException(name + ": " + getMessage(), offset, this);
+    named.notice = notice == null ? null : PutCode.IN_MEMBER.of(name, notice);
+    return named;
+  }
+
+  @Internal(shared = true)
+  @Override
+  public @Nullable Notice notice() {
+    return notice;
   }
 
   /** A refusal of the whole input that the sender can answer. */

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 
 /**
@@ -24,7 +25,7 @@ public record InputTable(List<String> settings, List<Source> columns, String dra
    * @param part its position among the columns of its role
    * @param target the column that stores its values; the unit is {@code ?} if it must be asked for
    * @param own the target that keeps it under its own name; lazy, as it parses cells
-   * @param doubt why the sender should check the target; may be empty
+   * @param notice why the sender should check the target; null for no doubt
    */
   @Internal(shared = true)
   public record Source(
@@ -35,5 +36,10 @@ public record InputTable(List<String> settings, List<Source> columns, String dra
       int part,
       @Nullable Column target,
       Supplier<Column> own,
-      String doubt) {}
+      @Nullable Notice notice) {
+    /** The text of the notice; empty for none. */
+    public String doubt() {
+      return notice == null ? "" : notice.text();
+    }
+  }
 }

@@ -2,12 +2,14 @@ package org.mesohub.format;
 
 import java.util.List;
 import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 
 /**
  * What the sender must state before an input can be read, or should confirm.
  *
  * @param option the name of the option that answers it, such as {@code zone} or {@code mapping}
- * @param reason why it is asked; names no flag
+ * @param notice why it is asked; names no flag
  * @param choices the likely answers; empty if they cannot be listed
  * @param column how a mapping names the column concerned; empty if it concerns the table
  * @param proposal the default answer; empty if the sender must decide. For the option {@code
@@ -17,14 +19,32 @@ import org.mesohub.Internal;
 @Internal(shared = true)
 public record Question(
     String option,
-    String reason,
+    Notice notice,
     List<Choice> choices,
     String column,
     String proposal,
     List<String> headings) {
   /** A value of the option, and its meaning. */
   @Internal(shared = true)
-  public record Choice(String value, String label) {}
+  public record Choice(String value, Notice notice) {
+    public Choice(String value, String label) {
+      this(value, Notice.note(label));
+    }
+
+    public String label() {
+      return notice.text();
+    }
+  }
+
+  public Question(
+      String option,
+      String reason,
+      List<Choice> choices,
+      String column,
+      String proposal,
+      List<String> headings) {
+    this(option, Notice.note(reason), choices, column, proposal, headings);
+  }
 
   public Question(String option, String reason, List<Choice> choices) {
     this(option, reason, choices, "", "");
@@ -38,23 +58,32 @@ public record Question(
   /** A question that mapping lines answer. One of the choices keeps the column as it is. */
   public static Question ofColumn(
       String column, String reason, String proposal, List<Choice> choices) {
-    return new Question("mapping", reason, List.copyOf(choices), column, proposal);
+    return ofColumn(column, Notice.note(reason), proposal, choices);
+  }
+
+  public static Question ofColumn(
+      String column, Notice reason, String proposal, List<Choice> choices) {
+    return new Question("mapping", reason, List.copyOf(choices), column, proposal, List.of());
   }
 
   public static Question of(ReadOption option, String reason, List<Choice> choices) {
-    return new Question(option.flag().substring("--".length()), reason, List.copyOf(choices));
+    return new Question(option.parameter(), reason, List.copyOf(choices));
   }
 
   public static Question of(ReadOption option, String reason) {
     return of(option, reason, List.of());
   }
 
+  public String reason() {
+    return notice.text();
+  }
+
   public Question withProposal(String value) {
-    return new Question(option, reason, choices, column, value, headings);
+    return new Question(option, notice, choices, column, value, headings);
   }
 
   public Question withHeadings(List<String> others) {
-    return new Question(option, reason, choices, column, proposal, List.copyOf(others));
+    return new Question(option, notice, choices, column, proposal, List.copyOf(others));
   }
 
   /** An answer as messages show it: quoted mapping lines, or a flag with its value. */
@@ -65,13 +94,12 @@ public record Question(
   }
 
   /** The warning for a question that did not refuse the input. */
-  public String warning() {
+  public Notice warning() {
     if (!proposal.isEmpty()) {
-      return "%s; proposed, but not applied: %s; confirm it with --accept, or answer on a terminal or with --%s"
-          .formatted(reason, describe(proposal), option);
+      return PutCode.PROPOSAL_NOT_APPLIED.of(notice, describe(proposal), option);
     }
     List<String> answers = choices.stream().map(choice -> describe(choice.value())).toList();
-    return "%s; answer on a terminal or with --%s%s"
-        .formatted(reason, option, answers.isEmpty() ? "" : ": " + String.join(" or ", answers));
+    return PutCode.QUESTION_NOT_ANSWERED.of(
+        notice, option, answers.isEmpty() ? "" : ": " + String.join(" or ", answers));
   }
 }

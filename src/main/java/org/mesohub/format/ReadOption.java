@@ -31,6 +31,12 @@ public enum ReadOption {
     return flag;
   }
 
+  /** Its name in the URL of an upload, and in a {@link Question}. */
+  @Internal
+  public String parameter() {
+    return flag.substring("--".length());
+  }
+
   /** Why an input has no use for the option, as a clause about "it". */
   public String whyUnused() {
     return whyUnused;

@@ -3,6 +3,8 @@ package org.mesohub.format;
 import java.util.List;
 import java.util.function.Supplier;
 import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.WholeReports;
@@ -21,6 +23,11 @@ public interface RowSink {
   /** How the input was understood, such as the meaning of a column. May be repeated. */
   default void note(String text) {}
 
+  @Internal(shared = true)
+  default void note(Notice notice) {
+    note(notice.text());
+  }
+
   /** How a table's columns were understood. The supplier is valid only during the call. */
   @Internal(shared = true)
   default void table(Supplier<InputTable> table) {}
@@ -32,6 +39,11 @@ public interface RowSink {
   /** An assumption or alteration that the sender should check. May be repeated. */
   default void warn(String text) {}
 
+  @Internal(shared = true)
+  default void warn(Notice notice) {
+    warn(notice.text());
+  }
+
   /** A question that did not refuse the table with these headings. May be repeated. */
   @Internal(shared = true)
   default void proposed(List<String> headings, Question question) {
@@ -41,7 +53,7 @@ public interface RowSink {
   /** Reports, before the rows, that the proposal is taken as the answer. */
   @Internal(shared = true)
   default void accepted(Question question) {
-    warn(question.reason() + "; accepted: " + question.describe(question.proposal()));
+    warn(PutCode.PROPOSAL_ACCEPTED.of(question.notice(), question.describe(question.proposal())));
   }
 
   /** The question that a column would raise if its reading were not stated; a warning follows. */

@@ -45,6 +45,7 @@ import org.mesohub.forward.listing.StationListing;
 import org.mesohub.forward.query.FanOutPlan;
 import org.mesohub.forward.query.RedirectedResult;
 import org.mesohub.forward.query.RouteCounts;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -568,7 +569,7 @@ record FederatedNode(
         done.commit(),
         done.edits(),
         done.unchanged(),
-        Stream.concat(done.warnings().stream(), older).toList());
+        Stream.concat(done.notices().stream(), older.map(Notice::warning)).toList());
   }
 
   @Override

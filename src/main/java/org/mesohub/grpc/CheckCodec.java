@@ -4,7 +4,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.grpc.wire.ColumnCodec;
+import org.mesohub.notice.Audience;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.CheckEvent;
@@ -30,6 +33,7 @@ public final class CheckCodec {
         .addAllVariables(event.variables())
         .setCheck(findings.get(0).getCheck())
         .setText(event.text())
+        .setNotice(NoticeCodec.write(event.notice(), Audience.COMMAND))
         .addAllNeighbours(findings.get(0).getNeighboursList())
         .setOngoing(event.ongoing())
         .addAllFindings(findings)
@@ -73,7 +77,9 @@ public final class CheckCodec {
 
   public static Event read(CheckEvent event) {
     var findings = event.getFindingsList().stream().map(one -> read(event.getStation(), one));
-    return new Event(findings.toList(), event.getOngoing(), event.getText());
+    Notice notice =
+        event.hasNotice() ? NoticeCodec.read(event.getNotice()) : Notice.warning(event.getText());
+    return new Event(findings.toList(), event.getOngoing(), event.getText(), notice);
   }
 
   private static Finding read(Station station, CheckFinding one) {

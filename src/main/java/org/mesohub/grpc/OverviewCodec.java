@@ -5,6 +5,8 @@ import java.util.EnumMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.api.NoticeCodec;
+import org.mesohub.notice.Notice;
 import org.mesohub.overview.OpenFindings;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.Overview.Heading;
@@ -30,7 +32,8 @@ public final class OverviewCodec {
             .setUnchecked(overview.unchecked())
             .setCluster(overview.cluster())
             .addAllIncomplete(overview.incomplete())
-            .addAllNotices(overview.notices());
+            .addAllNotices(overview.notices())
+            .addAllTypedNotices(NoticeCodec.write(overview.typedNotices()));
     overview.counts().forEach((state, count) -> header.putCounts(state.toString(), count));
     for (Heading heading : overview.headings()) {
       header
@@ -103,8 +106,15 @@ public final class OverviewCodec {
         header.getTotal(),
         counts,
         header.getUnchecked(),
-        header.getNoticesList(),
+        notices(header),
         header.getCluster(),
         header.getIncompleteList());
+  }
+
+  /** An earlier release sends only the texts. */
+  private static List<Notice> notices(OverviewHeader header) {
+    return header.getTypedNoticesCount() > 0
+        ? NoticeCodec.read(header.getTypedNoticesList())
+        : header.getNoticesList().stream().map(Notice::note).toList();
   }
 }

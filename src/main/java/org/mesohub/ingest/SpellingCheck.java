@@ -13,6 +13,8 @@ import java.util.function.Supplier;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.ingest.commit.PutInfo;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.Severity;
 import org.mesohub.retrieval.NetworkSpellings;
 
 /**
@@ -52,7 +54,7 @@ final class SpellingCheck {
     }
     CompletableFuture<PutOutcome> outcome = CompletableFuture.completedFuture(null);
     try {
-      outcome = commit.apply(with(info, List.of(), warnings(networks, others)));
+      outcome = commit.apply(with(info, Severity.WARNING, warnings(networks, others)));
       return outcome;
     } finally {
       outcome.whenComplete((done, failure) -> removePending(info.putId()));
@@ -107,12 +109,11 @@ final class SpellingCheck {
                     "network '%s' matches the rows of '%s'; select them by that spelling"
                         .formatted(network, rows.of(network).get(0)))
             .toList();
-    return with(info, notes, List.of());
+    return with(info, Severity.NOTE, notes);
   }
 
-  private static PutInfo with(PutInfo info, List<String> notes, List<String> warnings) {
+  private static PutInfo with(PutInfo info, Severity severity, List<String> texts) {
     return info.with(
-        notes.stream().limit(MESSAGES_MAX).toList(),
-        warnings.stream().limit(MESSAGES_MAX).toList());
+        texts.stream().limit(MESSAGES_MAX).map(text -> Notice.plain(severity, text)).toList());
   }
 }

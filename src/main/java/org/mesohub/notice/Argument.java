@@ -21,10 +21,16 @@ public sealed interface Argument {
     return this;
   }
 
-  /** Converts a station key, a whole number or a collection; anything else becomes its text. */
+  /**
+   * Converts a notice, a station key, a whole number or a collection; anything else becomes its
+   * text.
+   */
   static Argument of(Object value) {
     if (value instanceof Argument argument) {
       return argument;
+    }
+    if (value instanceof Notice notice) {
+      return new Nested(notice);
     }
     if (value instanceof StationKey key) {
       return new Station(key);
@@ -94,6 +100,20 @@ public sealed interface Argument {
   /** An instant, in microseconds since 1970. */
   @Internal(shared = true)
   record Time(long micros, String text) implements Argument {}
+
+  /** Another notice, such as a refusal to which the name of its file is added. */
+  @Internal(shared = true)
+  record Nested(Notice notice) implements Argument {
+    @Override
+    public String text() {
+      return notice.text();
+    }
+
+    @Override
+    public Argument mapNetworks(UnaryOperator<String> names) {
+      return new Nested(notice.mapNetworks(names));
+    }
+  }
 
   /** A list, which is written with commas. */
   @Internal(shared = true)

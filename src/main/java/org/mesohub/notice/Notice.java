@@ -26,6 +26,14 @@ public record Notice(Code code, Severity severity, String field, Map<String, Arg
     return ReadCode.TEXT.of(text).as(severity);
   }
 
+  public static Notice note(String text) {
+    return plain(Severity.NOTE, text);
+  }
+
+  public static Notice warning(String text) {
+    return plain(Severity.WARNING, text);
+  }
+
   public Notice as(Severity other) {
     return new Notice(code, other, field, arguments);
   }
@@ -67,5 +75,15 @@ public record Notice(Code code, Severity severity, String field, Map<String, Arg
 
   public static List<String> texts(Collection<Notice> notices) {
     return notices.stream().map(Notice::text).toList();
+  }
+
+  /** A line for each notice. */
+  public static String lines(Collection<Notice> notices) {
+    return String.join("\n", texts(notices));
+  }
+
+  /** A plain note for each line that is not empty. */
+  public static List<Notice> notes(String lines) {
+    return lines.lines().filter(line -> !line.isEmpty()).map(Notice::note).toList();
   }
 }

@@ -100,7 +100,8 @@ public final class Wording {
   }
 
   /** Any unit but the dictionary's is the reader's choice. */
-  private static String shownUnit(Column column) {
+  /** The unit in which {@link #value} writes the values of a column. */
+  public static String shownUnit(Column column) {
     return VariableDictionary.variable(column.variable())
         .filter(variable -> variable.unit().equals(column.unit()))
         .map(variable -> unit(variable, DisplayUnits.of(UnitSystem.METRIC)))

@@ -5,6 +5,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.notice.FindingCode;
+import org.mesohub.notice.Notice;
 
 /**
  * The table of an overview.
@@ -24,7 +26,7 @@ public record Overview(
     int total,
     Map<State, Integer> counts,
     int unchecked,
-    List<String> notices,
+    List<Notice> typedNotices,
     String cluster,
     List<String> incomplete) {
   @Internal(shared = true)
@@ -47,9 +49,7 @@ public record Overview(
 
   /** For a request that would include other clusters if it were a query. */
   public Overview withoutPeers() {
-    return with(
-        "only stations stored in this cluster are listed; scope all adds those of peers",
-        incomplete);
+    return with(FindingCode.PEERS_NOT_LISTED.of(), incomplete);
   }
 
   /** Adds a notice if there are peers that cannot list their stations. */
@@ -57,7 +57,8 @@ public record Overview(
     return peers.isEmpty() || cluster.isEmpty()
         ? this
         : with(
-            "the 2018 contract cannot list the stations of " + String.join(", ", peers),
+            Notice.warning(
+                "the 2018 contract cannot list the stations of " + String.join(", ", peers)),
             incomplete);
   }
 
@@ -65,27 +66,21 @@ public record Overview(
   public Overview without(List<String> clusters) {
     return clusters.isEmpty()
         ? this
-        : with(
-            "incomplete: no response from %s, whose stations are unavailable or missing; see 'mesohub peer status'"
-                .formatted(String.join(", ", clusters)),
-            clusters);
+        : with(FindingCode.OVERVIEW_LACKS_PEERS.of(String.join(", ", clusters)), clusters);
   }
 
   /** Adds a notice if there are networks whose stations could not all be listed. */
   public Overview withDamaged(List<String> networks) {
     return networks.isEmpty()
         ? this
-        : with(
-            "stations of %s may be missing, because stored rows are lost; see 'mesohub status'"
-                .formatted(String.join(", ", networks)),
-            incomplete);
+        : with(FindingCode.OVERVIEW_LACKS_ROWS.of(String.join(", ", networks)), incomplete);
   }
 
   public Overview withNotices(List<String> more) {
-    return more.isEmpty() ? this : with(String.join("; ", more), incomplete);
+    return more.isEmpty() ? this : with(Notice.warning(String.join("; ", more)), incomplete);
   }
 
-  private Overview with(String notice, List<String> clusters) {
+  private Overview with(Notice notice, List<String> clusters) {
     return new Overview(
         timeMicros,
         headings,
@@ -93,7 +88,7 @@ public record Overview(
         total,
         counts,
         unchecked,
-        Stream.concat(notices.stream(), Stream.of(notice)).toList(),
+        Stream.concat(typedNotices.stream(), Stream.of(notice)).toList(),
         cluster,
         clusters);
   }
@@ -105,5 +100,9 @@ public record Overview(
       at--;
     }
     return at;
+  }
+
+  public List<String> notices() {
+    return Notice.texts(typedNotices);
   }
 }

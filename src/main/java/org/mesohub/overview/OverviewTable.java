@@ -17,6 +17,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.FindingCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Named;
@@ -63,7 +66,7 @@ public final class OverviewTable {
   private final long nowMicros;
   private final ColumnUnits units;
   private final List<Field> fields = new ArrayList<>();
-  private final List<String> unitNotices = new ArrayList<>();
+  private final List<Notice> unitNotices = new ArrayList<>();
 
   /**
    * Throws {@link InvalidQueryException} for an unknown variable or column.
@@ -250,8 +253,8 @@ public final class OverviewTable {
             .count();
     if (others > 0) {
       unitNotices.add(
-          "%s is empty at %s, whose unit cannot be converted to '%s'; select them separately"
-              .formatted(name, share(others), unit));
+          FindingCode.UNIT_NOT_CONVERTIBLE.of(
+              new Argument.Variable(name), share(others), new Argument.Unit(unit)));
     }
   }
 
@@ -288,12 +291,10 @@ public final class OverviewTable {
         List.of());
   }
 
-  private List<String> notices(int unchecked) {
+  private List<Notice> notices(int unchecked) {
     var notices = new ArrayList<>(unitNotices);
     if (unchecked > 0) {
-      notices.add(
-          "the checks of %s are not done, so findings may be missing or outdated"
-              .formatted(share(unchecked)));
+      notices.add(FindingCode.CHECKS_PENDING.of(share(unchecked)));
     }
     selected.stream()
         .filter(row -> row.checked() != null && row.checked().hasFailed())
@@ -301,15 +302,12 @@ public final class OverviewTable {
         .forEach(
             row ->
                 notices.add(
-                    "the checks of %s failed: %s"
-                        .formatted(
-                            row.status().key(), Objects.requireNonNull(row.checked()).failure())));
+                    FindingCode.CHECKS_FAILED.of(
+                        row.status().key(), Objects.requireNonNull(row.checked()).failure())));
     long partial =
         selected.stream().filter(row -> row.checked() != null && row.checked().partial()).count();
     if (partial > 0) {
-      notices.add(
-          "the checks of %s lack the neighbours of a peer that does not respond; see 'mesohub peer status'"
-              .formatted(share(partial)));
+      notices.add(FindingCode.CHECKS_LACK_NEIGHBOURS.of(share(partial)));
     }
     selected.stream()
         .map(StationStatus::checked)
@@ -317,16 +315,10 @@ public final class OverviewTable {
         .mapToLong(one -> one.checkedMicros() - one.range().fromMicros())
         .filter(length -> length < Checked.RANGE_MICROS)
         .min()
-        .ifPresent(
-            length ->
-                notices.add(
-                    "with so many rows, findings cover only the last %d days; 'mesohub check' finds earlier ones"
-                        .formatted(length / Day.MICROS)));
+        .ifPresent(length -> notices.add(FindingCode.CHECKS_SHORTENED.of(length / Day.MICROS)));
     long inUtc = selected.stream().filter(row -> row.status().assumesUtc(nowMicros)).count();
     if (inUtc > 0) {
-      notices.add(
-          "today is the UTC day at %s, for lack of a time zone; record one with 'mesohub station set ID --time-zone ZONE'"
-              .formatted(share(inUtc)));
+      notices.add(FindingCode.TODAY_IN_UTC.of(share(inUtc)));
     }
     return notices;
   }

@@ -14,6 +14,8 @@ import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.SharedRows;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.proto.internal.v1.NameSetting;
 import org.mesohub.proto.internal.v1.PartnerSetting;
@@ -75,7 +77,7 @@ public record ClusterName(
 
   private @Nullable Void adoptConfiguration() {
     requireSameOrNone(NameRegisters.cluster(catalogue.confirmed().registers(), id));
-    set(configured()).lines().forEach(LOG::info);
+    set(configured()).forEach(line -> LOG.info(line.text()));
     return null;
   }
 
@@ -88,21 +90,22 @@ public record ClusterName(
   }
 
   /** Changes the name and describes the result. Blocks; call it on the leader. */
-  public String set(String name) {
+  public List<Notice> set(String name) {
     check(name);
     String former = get();
     if (former.equals(name)) {
-      return "this cluster is already named " + name;
+      return Notice.notes("this cluster is already named " + name);
     }
     settings.update(KIND, "name", stored -> NameSetting.newBuilder().setName(name).build());
     String result =
         "this cluster is now named %s; a configured member still needs the cluster.id %s"
             .formatted(name, id);
-    return peerNames().isEmpty()
-        ? result
-        : result
-            + "\nits peers (%s) must replace %s by %s in peers or peer add, token principals, owner and policies; until then, queries between them and this cluster may be incomplete"
-                .formatted(String.join(", ", peerNames()), former, name);
+    return Notice.notes(
+        peerNames().isEmpty()
+            ? result
+            : result
+                + "\nits peers (%s) must replace %s by %s in peers or peer add, token principals, owner and policies; until then, queries between them and this cluster may be incomplete"
+                    .formatted(String.join(", ", peerNames()), former, name));
   }
 
   /** Fails as INVALID if the cluster cannot take a name. Blocks; call it on the leader. */
@@ -110,8 +113,10 @@ public record ClusterName(
     CatalogueState state = catalogue.confirmed();
     String refusal = name.equals(get()) ? null : refusal(name, state);
     if (refusal != null) {
-      throw ApiException.invalid(
-          "cluster %s cannot be named '%s': %s".formatted(get(), name, refusal));
+      throw ApiException.invalidField(
+          "name",
+          ChangeCode.INVALID_VALUE.of(
+              "cluster %s cannot be named '%s': %s".formatted(get(), name, refusal)));
     }
   }
 

@@ -22,6 +22,9 @@ import org.mesohub.config.NodeConfig;
 import org.mesohub.forward.LinkRoute;
 import org.mesohub.hash.Sha256;
 import org.mesohub.host.HostNames;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.proto.internal.v1.PartnerLink;
 import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.proto.internal.v1.PendingInvitation;
@@ -63,7 +66,7 @@ public record Inviter(
     requireNoPartner(settings.all(Partner.KIND).get(peer));
     List<NetworkShare> shared = shares.validated(peer, request.getSharesList());
     long expiresMicros = expiry(request.getValidSeconds(), VALIDITY);
-    var notes = new ArrayList<String>();
+    var notes = new ArrayList<Notice>();
     List<String> addresses = addresses(request.getAddressesList(), notes);
     if (name.isGenerated()) {
       notes.add(nameAfterHost(peer));
@@ -82,17 +85,15 @@ public record Inviter(
                   .build();
             });
     if (former != null && former.hasInvitation()) {
-      notes.add("the earlier invitation for " + peer + " is no longer valid");
+      notes.add(Notice.note("the earlier invitation for " + peer + " is no longer valid"));
     }
-    notes.add("once it has joined, " + shares.describe(peer, shared));
+    List<Notice> described = shares.describe(peer, shared);
+    notes.add(Notice.note("once it has joined, " + described.get(0).text()));
+    notes.addAll(described.subList(1, described.size()));
     notes.add(
-        "send the invitation privately; %s can use it once until %s, and connects to %s: mesohub peer join INVITATION"
-            .formatted(peer, time(expiresMicros), String.join(", ", addresses)));
+        ChangeCode.PEER_INVITED.of(peer, expiryTime(expiresMicros), String.join(", ", addresses)));
 
-    return IssuedSecret.newBuilder()
-        .setToken(InvitationText.PEER.write(invitation))
-        .setText(String.join("\n", notes))
-        .build();
+    return SettingsCalls.issued(InvitationText.PEER.write(invitation), notes);
   }
 
   Invitation create(String invited, List<String> urls) {
@@ -129,9 +130,8 @@ public record Inviter(
 
   private static void requireNoPartner(@Nullable PartnerSetting stored) {
     if (stored != null && stored.hasLink()) {
-      throw invalid(
-          "the name %s is taken by a partner: invite another name, or first run mesohub peer remove %<s"
-              .formatted(stored.getCluster()));
+      throw ApiException.invalidField(
+          "cluster", ChangeCode.NAME_TAKEN_BY_PARTNER.of(stored.getCluster()));
     }
   }
 
@@ -143,37 +143,31 @@ public record Inviter(
         + TimeUnit.SECONDS.toMicros(seconds == 0 ? fallback.toSeconds() : seconds);
   }
 
-  private List<String> addresses(List<String> requested, List<String> notes) {
+  private List<String> addresses(List<String> requested, List<Notice> notes) {
     List<String> chosen = requested.isEmpty() ? members.get() : requested;
     if (chosen.isEmpty()) {
       HostPort listen = config.listen();
       if (listen.isWildcard()) {
         listen = new HostPort(HostNames.address(), listen.port());
-        notes.add(
-            "assumed the address "
-                + listen
-                + "; if the peer knows this node by another, invite again with --address");
+        notes.add(ChangeCode.ADDRESS_ASSUMED.of(listen));
       }
       chosen = List.of(listen.toString());
     }
     List<String> urls =
         chosen.stream().map(one -> LinkRoute.url(one, config.secure() != null)).distinct().toList();
     if (urls.stream().map(LinkRoute::hostPort).anyMatch(HostPort::isLoopback)) {
-      notes.add(
-          "warning: only this machine reaches a loopback address; for a peer elsewhere, invite again with --address");
+      notes.add(ChangeCode.ADDRESS_IS_LOOPBACK.of());
     }
     return urls;
   }
 
-  private String nameAfterHost(String peer) {
+  private Notice nameAfterHost(String peer) {
     String host = HostNames.shortName();
     if (host.isEmpty() || host.equals(peer) || !federation.peers().isEmpty()) {
-      throw invalid(
-          "this cluster has only a generated id, and partners need a name: first run mesohub cluster name NAME");
+      throw invalid(ChangeCode.CLUSTER_HAS_NO_NAME.of());
     }
     name.set(host);
-    return "this cluster is now named %s, after its host; for another name, run mesohub peer remove %s and mesohub cluster name NAME, then invite again"
-        .formatted(host, peer);
+    return ChangeCode.NAMED_AFTER_HOST.of(host, peer);
   }
 
   /** Makes a partner of the key with this fingerprint. Refusals are worded for the joiner. */
@@ -246,6 +240,10 @@ public record Inviter(
         ApiException.Reason.FORBIDDEN,
         "the invitation %s; ask for a new one (mesohub %s invite)"
             .formatted(cause, request.getNode().isEmpty() ? "peer" : "node"));
+  }
+
+  static Argument expiryTime(long micros) {
+    return new Argument.Time(micros, time(micros).toString());
   }
 
   static Instant time(long micros) {

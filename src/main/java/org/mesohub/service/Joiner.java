@@ -1,7 +1,5 @@
 package org.mesohub.service;
 
-import static org.mesohub.api.ApiException.invalid;
-
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -15,6 +13,8 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.forward.InviterClient;
 import org.mesohub.forward.LinkRoute;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.proto.internal.v1.PartnerLink;
 import org.mesohub.proto.internal.v1.PartnerSetting;
@@ -45,7 +45,7 @@ public record Joiner(
   private static final long POLL_MS = 100;
 
   /** Returns the result for the operator. Blocks; call it on the leader. */
-  public synchronized String join(JoinPeerRequest request) {
+  public synchronized List<Notice> join(JoinPeerRequest request) {
     try {
       return join(InvitationText.PEER.read(request.getToken()), request);
     } catch (InterruptedException e) {
@@ -54,16 +54,15 @@ public record Joiner(
     }
   }
 
-  private String join(Invitation invitation, JoinPeerRequest request) throws InterruptedException {
+  private List<Notice> join(Invitation invitation, JoinPeerRequest request)
+      throws InterruptedException {
     String peer = invitation.getCluster();
     PartnerLink link = link(invitation, request);
     var keys = new ClusterKeys(settings);
     PinnedKey trial = keys.stored().orElseGet(PinnedKey::create);
     if (trial.fingerprint().equals(link.getFingerprint())) {
-      throw invalid(
-          "this cluster, or the one whose data folder it was copied from, has issued the invitation: run peer join at "
-              + invitation.getInvited()
-              + " (--node)");
+      throw ApiException.invalidField(
+          "token", ChangeCode.INVITATION_IS_OWN.of(invitation.getInvited()));
     }
     requireInvitedName(invitation);
     registry.requireFree(peer);
@@ -74,9 +73,7 @@ public record Joiner(
     PartnerSetting known = partners.getOrDefault(peer, PartnerSetting.getDefaultInstance());
     PartnerLink joined = known.getLink().toBuilder().clearMembers().clearVerified().build();
     if (inviter.redeem(trial, true).getRepeated() && joined.equals(link)) {
-      throw invalid(
-          "the invitation was already used: this cluster has joined %s; see mesohub peer status, and change what it reads with mesohub peer share %<s"
-              .formatted(peer));
+      throw ApiException.invalidField("token", ChangeCode.INVITATION_WAS_USED.of(peer));
     }
 
     if (!known.hasLink()) {
@@ -84,16 +81,16 @@ public record Joiner(
     }
     PinnedKey key = keys.getOrCreate();
     RedeemResponse response = inviter.redeem(key, false);
-    var lines = new ArrayList<>(List.of("joined " + peer + " as " + invitation.getInvited()));
+    var lines = new ArrayList<>(Notice.notes("joined " + peer + " as " + invitation.getInvited()));
     name.set(invitation.getInvited());
     List<NetworkShare> stored = store(peer, inviter.withMembers(key), shared);
-    lines.add(shares.describe(peer, stored));
-    lines.add("this cluster can read " + received(peer, response.getSharesList(), stored));
+    lines.addAll(shares.describe(peer, stored));
+    lines.add(
+        Notice.note("this cluster can read " + received(peer, response.getSharesList(), stored)));
     if (!awaitConnection(inviter, key)) {
-      lines.add(
-          "warning: the link does not work in both directions yet: see mesohub peer status on both sides");
+      lines.add(ChangeCode.LINK_IS_ONE_WAY.of());
     }
-    return String.join("\n", lines);
+    return lines;
   }
 
   private static PartnerLink link(Invitation invitation, JoinPeerRequest request) {
@@ -115,19 +112,16 @@ public record Joiner(
       return;
     }
     if (name.get().equals(invitation.getCluster())) {
-      throw invalid(
-          "the inviter and this cluster are both named %s: run mesohub cluster name %s here, or ask for an invitation under another name"
-              .formatted(name.get(), invited));
+      throw ApiException.invalidField(
+          "token", ChangeCode.INVITER_HAS_SAME_NAME.of(name.get(), invited));
     }
     if (!name.isGenerated()) {
-      throw invalid(
-          "the invitation is for %s, but this cluster is named %s: ask %s for the result of mesohub peer invite %2$s"
-              .formatted(invited, name.get(), invitation.getCluster()));
+      throw ApiException.invalidField(
+          "token",
+          ChangeCode.INVITATION_FOR_OTHER_NAME.of(invited, name.get(), invitation.getCluster()));
     }
     if (!federation.peers().isEmpty()) {
-      throw invalid(
-          "the invitation is for %s, but peers know this cluster by its generated id: first run mesohub cluster name %<s"
-              .formatted(invited));
+      throw ApiException.invalidField("token", ChangeCode.CLUSTER_KNOWN_BY_ID.of(invited));
     }
     name.check(invited);
   }
@@ -137,14 +131,11 @@ public record Joiner(
     boolean sameName = other.getCluster().equals(peer);
     boolean sameKey = other.getLink().getFingerprint().equals(link.getFingerprint());
     if (sameName && !sameKey && (other.hasLink() || other.hasInvitation())) {
-      throw invalid(
-          "the inviter's name %s is taken here by another partner or an invitation: first run mesohub peer remove %<s, or ask the inviter to take another name"
-              .formatted(peer));
+      throw ApiException.invalidField("token", ChangeCode.INVITER_NAME_TAKEN.of(peer));
     }
     if (sameKey && !sameName) {
-      throw invalid(
-          "the inviter is already the partner %s: first run mesohub peer remove %<s"
-              .formatted(other.getCluster()));
+      throw ApiException.invalidField(
+          "token", ChangeCode.INVITER_IS_PARTNER.of(other.getCluster()));
     }
   }
 

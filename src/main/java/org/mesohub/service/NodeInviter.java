@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,8 @@ import org.mesohub.api.ClusterApi;
 import org.mesohub.catalog.Rosters;
 import org.mesohub.config.MemberFolder;
 import org.mesohub.forward.LinkRoute;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
@@ -108,25 +111,18 @@ public final class NodeInviter {
             .setInvitation(Inviter.pending(invitation, expiresMicros))
             .setNumber(number);
     settings.update(NodeInvitations.KIND, id, old -> stored.build());
-    String text =
-        "send the invitation privately, since a member gets all data and keys; %s can use it once until %s, and connects to %s: mesohub serve --join INVITATION"
-            .formatted(id, Inviter.time(expiresMicros), String.join(", ", addresses));
+    var lines = new ArrayList<Notice>();
+    lines.add(ChangeCode.NODE_INVITED.of(id, Inviter.expiryTime(expiresMicros), addresses));
     if (inviter.config().listen().isLoopback() && request.getAddressesCount() == 0) {
-      text +=
-          "\nwarning: only this machine reaches %s; for a node elsewhere, run mesohub token create, listen on 0.0.0.0, and invite again"
-              .formatted(inviter.config().listen());
+      lines.add(ChangeCode.NODE_LISTENS_ON_LOOPBACK.of(inviter.config().listen()));
     }
-    return IssuedSecret.newBuilder()
-        .setToken(InvitationText.NODE.write(invitation))
-        .setText(text)
-        .build();
+    return SettingsCalls.issued(InvitationText.NODE.write(invitation), lines);
   }
 
   private ClusterKey authority() {
     PeerTls tls = inviter.config().cluster().tls();
     if (tls == null) {
-      throw ApiException.invalid(
-          "a cluster with tls.plaintext cannot invite: use mesohub node add");
+      throw ApiException.invalid(ChangeCode.PLAINTEXT_CANNOT_INVITE.of());
     }
     Path key = tls.authority().resolveSibling(MemberFolder.AUTHORITY_KEY);
     try {
@@ -136,8 +132,7 @@ public final class NodeInviter {
           .build();
     } catch (IOException e) {
       throw ApiException.invalid(
-          "the leader %s cannot read %s, the key of the certificate authority, which invited members get: put it there, or use mesohub node add"
-              .formatted(membership.now().selfId(), key));
+          ChangeCode.AUTHORITY_KEY_UNREADABLE.of(membership.now().selfId(), key));
     }
   }
 

@@ -10,6 +10,7 @@ import org.mesohub.Internal;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.proto.v1.CopyRequest;
 import org.mesohub.routing.Grant;
@@ -25,7 +26,7 @@ import org.mesohub.settings.Settings;
 public record PeerCopies(
     Settings settings, FederationApi federation, Predicate<String> configured) {
   /** Serves {@code SettingsService.Copy}; blocks. */
-  public String change(CopyRequest request) {
+  public List<Notice> change(CopyRequest request) {
     String peer = request.getCluster();
     if (configured.test(peer)) {
       throw ApiException.invalid(
@@ -54,13 +55,14 @@ public record PeerCopies(
           }
           return old.toBuilder().clearCopies().addAllCopies(copies).build();
         });
-    return "copying %s from %s; mesohub peer status shows %s"
-        .formatted(
-            copies.isEmpty() ? "nothing" : String.join(", ", copies),
-            peer,
-            request.getStop()
-                ? "the copies that stay stored, and how to delete them"
-                : "the progress");
+    return Notice.notes(
+        "copying %s from %s; mesohub peer status shows %s"
+            .formatted(
+                copies.isEmpty() ? "nothing" : String.join(", ", copies),
+                peer,
+                request.getStop()
+                    ? "the copies that stay stored, and how to delete them"
+                    : "the progress"));
   }
 
   private static List<String> names(String peer, String network) {

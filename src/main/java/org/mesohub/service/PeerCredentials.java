@@ -14,6 +14,8 @@ import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.grpc.Principals;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.routing.AccessRules;
 import org.mesohub.settings.Partner;
@@ -54,35 +56,46 @@ public final class PeerCredentials implements SharedPeers {
 
   @Override
   public Future<String> remove(String cluster) {
+    return removal(cluster).map(Notice::lines);
+  }
+
+  @Override
+  public Future<List<Notice>> removal(String cluster) {
     Registers registers = catalogue.state().registers();
     boolean partner = Partner.all(Partner.KIND.in(registers)).containsKey(cluster);
     if (registers.get(StoredAccess.ADDED + cluster) == null && !partner) {
       return peers
-          .remove(cluster)
+          .removal(cluster)
           .recover(
               failure ->
                   failure instanceof ApiException e
                           && e.reason() == ApiException.Reason.NOT_FOUND
                           && principals.stored().removed().contains(cluster)
                           && registers.get(AccessRules.REMOVED + cluster) == null
-                      ? discardRemoval(cluster)
-                      : Future.<String>failedFuture(failure));
+                      ? discardRemoval(cluster).map(Notice::notes)
+                      : Future.<List<Notice>>failedFuture(failure));
     }
     boolean invited = principals.stored().invited().containsValue(cluster);
-    String open =
-        invited || principals.requiresTokens()
-            ? ""
-            : "\nthis node requires no token, so whoever reaches its port can read everything: see mesohub token create";
+    boolean isOpen = !invited && !principals.requiresTokens();
     // The mark comes first: it has no effect until the peer is gone, and then leaves no gap.
     return set(StoredAccess.REMOVED + cluster, true)
-        .compose(marked -> peers.remove(cluster))
+        .compose(marked -> peers.removal(cluster))
         .compose(
-            text ->
+            lines ->
                 principals.stored().removed().contains(cluster)
                     ? set(StoredAccess.TOKEN_HOLDER + cluster, false)
-                        .map(text + open + remainingAccess(cluster))
-                    : Future.succeededFuture(
-                        partner ? text + open + remainingAccess(cluster) : text));
+                        .map(withAccess(lines, cluster, isOpen))
+                    : Future.succeededFuture(partner ? withAccess(lines, cluster, isOpen) : lines));
+  }
+
+  /** Adds what a removed cluster can still read. */
+  private List<Notice> withAccess(List<Notice> lines, String cluster, boolean isOpen) {
+    var all = new ArrayList<>(lines);
+    if (isOpen) {
+      all.add(ChangeCode.NODE_NEEDS_NO_TOKEN.of());
+    }
+    all.addAll(Notice.notes(remainingAccess(cluster)));
+    return all;
   }
 
   /** Lets a removed peer have a new token, although this cluster does not query it. */

@@ -33,6 +33,8 @@ import org.mesohub.config.ConfigProblem;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.forward.ExchangedRows;
 import org.mesohub.grpc.FederationCodec;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.proto.internal.v1.PartnerSetting;
@@ -225,6 +227,11 @@ public final class PeerRegistry implements SharedPeers {
 
   @Override
   public Future<String> remove(String name) {
+    return removal(name).map(Notice::lines);
+  }
+
+  @Override
+  public Future<List<Notice>> removal(String name) {
     return ApiErrors.translated(vertx.executeBlocking(() -> removing(name), false));
   }
 
@@ -245,10 +252,10 @@ public final class PeerRegistry implements SharedPeers {
     }
   }
 
-  private String removing(String name) {
+  private List<Notice> removing(String name) {
     PartnerSetting partner = settings.all(Partner.KIND).get(name);
     if (partner == null) {
-      return removeAdded(name);
+      return Notice.notes(removeAdded(name));
     }
     if (!partner.hasInvitation()) {
       announceRemoval(partner);
@@ -265,20 +272,19 @@ public final class PeerRegistry implements SharedPeers {
         isConfigured(name) ? PartnerSetting.newBuilder().setCluster(name).build() : null;
     PartnerSetting former = settings.update(Partner.KIND, name, stored -> rest);
     if (former != null && former.hasInvitation()) {
-      return "the invitation of " + name + " is cancelled";
+      return Notice.notes("the invitation of " + name + " is cancelled");
     }
     ExchangedRows rows = exchangedWith(name);
-    return (rest == null
+    String outcome =
+        rest == null
             ? result
             : name
-                + " can read nothing; it stays a partner until you remove it from peers in the nodes' configuration and repeat this command")
-        + "\n"
-        + rows.remainingThere()
-        + (rows.received().isEmpty()
-            ? ""
-            : "\nany copied rows of "
-                + String.join(", ", rows.received())
-                + " remain here: see mesohub delete --help");
+                + " can read nothing; it stays a partner until you remove it from peers in the nodes' configuration and repeat this command";
+    var lines = new ArrayList<>(Notice.notes(outcome + "\n" + rows.remainingThere()));
+    if (!rows.received().isEmpty()) {
+      lines.add(ChangeCode.COPIED_ROWS_REMAIN.of(rows.received()));
+    }
+    return lines;
   }
 
   /** The configured or added peer of a name. */
@@ -322,18 +328,22 @@ public final class PeerRegistry implements SharedPeers {
   /** Fails as INVALID unless a partner by invitation can have this name. */
   void requireFree(String name) {
     if (!QualifiedName.isPart(name)) {
-      throw invalid("'" + name + "' is not a cluster name: use " + QualifiedName.PART_SYNTAX);
+      throw ApiException.invalidField(
+          "cluster",
+          ChangeCode.INVALID_VALUE.of(
+              "'" + name + "' is not a cluster name: use " + QualifiedName.PART_SYNTAX));
     }
     if (name.equals(cluster.get())) {
-      throw invalid(
-          "the name " + name + " is taken by this cluster itself: name the other cluster");
+      throw ApiException.invalidField(
+          "cluster",
+          ChangeCode.INVALID_VALUE.of(
+              "the name " + name + " is taken by this cluster itself: name the other cluster"));
     }
     if (isConfigured(name) || entries().containsKey(PREFIX + name)) {
-      throw invalid(
-          "the name %s is taken by a peer: make that one a partner with mesohub peer separate %<s, or first remove it %s"
-              .formatted(
-                  name,
-                  isConfigured(name) ? "from the configuration" : "with mesohub peer remove"));
+      throw ApiException.invalidField(
+          "cluster",
+          ChangeCode.NAME_TAKEN_BY_PEER.of(
+              name, isConfigured(name) ? "from the configuration" : "with mesohub peer remove"));
     }
     Set<String> others = new HashSet<>(Partner.KIND.in(catalogue.state().registers()).keySet());
     Stream.concat(configured.stream(), peers().stream())

@@ -2,6 +2,7 @@ package org.mesohub.service;
 
 import static org.mesohub.api.ApiException.invalid;
 
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -10,6 +11,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
@@ -17,6 +19,8 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.forward.ExchangedRows;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -66,9 +70,8 @@ public record PeerShares(
       } else if (!share.getJoint()
           && StationKey.isTooLong(QualifiedName.of(network, federation.cluster()))) {
         throw invalid(
-            "%s would be longer than %d bytes: see mesohub network rename"
-                .formatted(
-                    QualifiedName.of(network, federation.cluster()), StationKey.ID_BYTES_MAX));
+            ChangeCode.SHARED_NAME_TOO_LONG.of(
+                QualifiedName.of(network, federation.cluster()), StationKey.ID_BYTES_MAX));
       }
       shares.merge(network, share.toBuilder().setNetwork(network).build(), PeerShares::regranted);
     }
@@ -88,8 +91,8 @@ public record PeerShares(
     }
     if (!received.contains(Grant.FORWARD) || !received.containsAll(Partner.grants(share))) {
       throw invalid(
-          "%s cannot be passed on like this: ask %s to share it with --allow forward%s"
-              .formatted(network, owner, share.getAnonymous() ? ",anonymous" : ""));
+          ChangeCode.FORWARDING_NOT_GRANTED.of(
+              network, owner, share.getAnonymous() ? ",anonymous" : ""));
     }
   }
 
@@ -116,24 +119,26 @@ public record PeerShares(
   }
 
   /** What a partner with these shares can read, for the operator. */
-  public String describe(String peer, List<NetworkShare> shares) {
+  public List<Notice> describe(String peer, List<NetworkShare> shares) {
     Set<String> stored = stored();
     AccessRules now = federation.shares();
-    var text = new StringBuilder(peer + " can read " + Partner.describe(shares));
+    var lines = new ArrayList<>(Notice.notes(peer + " can read " + Partner.describe(shares)));
     for (NetworkShare share : shares) {
       String network = share.getNetwork();
       if (now.isForeign(network)) {
-        text.append("\n%s is passed on only as far as its owner allows".formatted(network));
+        lines.add(
+            Notice.note("%s is passed on only as far as its owner allows".formatted(network)));
       } else if (now.policy().closed().containsKey(network)) {
-        text.append("\na policy restricts %s further: see mesohub peer status".formatted(network));
+        lines.add(ChangeCode.POLICY_RESTRICTS_SHARE.of(network));
       } else if (!stored.contains(network) && !network.equals(Digest.OBJECTS)) {
-        text.append("\nnetwork %s has no rows here yet: check its name".formatted(network));
+        lines.add(
+            Notice.note("network %s has no rows here yet: check its name".formatted(network)));
       }
     }
-    return text.toString();
+    return lines;
   }
 
-  private String separate(ShareRequest request) {
+  private List<Notice> separate(ShareRequest request) {
     String name = request.getCluster();
     if (settings.all(Partner.KIND).containsKey(name)) {
       throw invalid(name + " is already a partner or invited: use mesohub peer share and unshare");
@@ -149,7 +154,7 @@ public record PeerShares(
     }
     List<NetworkShare> requested = validated(name, request.getSharesList());
     SortedSet<String> replicated = replicated(peer);
-    String text =
+    List<Notice> described =
         change(
             name,
             PartnerSetting.newBuilder().setCluster(name).build(),
@@ -160,12 +165,21 @@ public record PeerShares(
                 shares.put(network, share.toBuilder().setJoint(true).setCopy(true).build());
               }
             });
-    return "%1$s is a partner: its networks are named NETWORK@%1$s here, unless they are joint\n%2$s"
-            .formatted(name, text)
-        + (replicated.isEmpty()
-            ? ""
-            : "\nthese stay joint because of push, pull or overflow: "
-                + String.join(", ", replicated));
+    var lines =
+        new ArrayList<>(
+            Notice.notes(
+                "%1$s is a partner: its networks are named NETWORK@%1$s here, unless they are joint"
+                    .formatted(name)));
+    lines.addAll(described);
+    return replicated.isEmpty()
+        ? lines
+        : followedBy(
+            lines,
+            "these stay joint because of push, pull or overflow: " + String.join(", ", replicated));
+  }
+
+  private static List<Notice> followedBy(List<Notice> lines, String more) {
+    return Stream.concat(lines.stream(), Notice.notes(more).stream()).toList();
   }
 
   /** The networks whose rows would be missed, or appear twice, if they were kept apart. */
@@ -187,18 +201,20 @@ public record PeerShares(
     return networks;
   }
 
-  private String share(ShareRequest request) {
+  private List<Notice> share(ShareRequest request) {
     List<NetworkShare> added = validated(request.getCluster(), request.getSharesList());
     Set<String> copyable = federation.shares().granted(request.getCluster(), Grant.COPY);
-    String text =
+    List<Notice> described =
         change(
             request.getCluster(),
             null,
             shares ->
                 added.forEach(one -> shares.merge(one.getNetwork(), one, PeerShares::regranted)));
     return added.stream().anyMatch(one -> !one.getCopy() && copyable.contains(one.getNetwork()))
-        ? text + "\ncopying ends; " + registry.exchangedWith(request.getCluster()).remainingThere()
-        : text;
+        ? followedBy(
+            described,
+            "copying ends; " + registry.exchangedWith(request.getCluster()).remainingThere())
+        : described;
   }
 
   /** A network stays joint when its other grants are replaced. */
@@ -206,11 +222,11 @@ public record PeerShares(
     return after.toBuilder().setJoint(before.getJoint() || after.getJoint()).build();
   }
 
-  private String unshare(PeerNetworks request) {
+  private List<Notice> unshare(PeerNetworks request) {
     String peer = request.getCluster();
     ExchangedRows rows = registry.exchangedWith(peer);
     var notes = new TreeSet<String>();
-    String text =
+    List<Notice> described =
         change(
             peer,
             null,
@@ -237,13 +253,13 @@ public record PeerShares(
                 shares.remove(network);
               }
             });
-    return text + String.join("", notes) + "\n" + rows.remainingThere();
+    return followedBy(described, String.join("", notes) + "\n" + rows.remainingThere());
   }
 
   /**
    * @param initial the setting of a peer that has none; null to refuse such a peer
    */
-  private String change(
+  private List<Notice> change(
       String peer, @Nullable PartnerSetting initial, Consumer<Map<String, NetworkShare>> edit) {
     var shares = new TreeMap<String, NetworkShare>();
     settings.update(

@@ -2,10 +2,12 @@ package org.mesohub.service;
 
 import static org.mesohub.api.ApiException.invalid;
 
+import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.mesohub.Internal;
 import org.mesohub.grpc.Principal;
+import org.mesohub.notice.Notice;
 import org.mesohub.proto.internal.v1.NameSetting;
 import org.mesohub.proto.v1.PublishRequest;
 import org.mesohub.query.Selection;
@@ -20,13 +22,14 @@ public record PublicNetworks(Settings settings, AccessList access, Supplier<Stri
     calls.addChange("Publish", PublishRequest.parser(), this::change);
   }
 
-  private String change(PublishRequest request) {
+  private List<Notice> change(PublishRequest request) {
     Principal visitor = access.principals().visitor();
     if (visitor.isAnonymous() && !visitor.scope().isPublishedOnly()) {
       throw invalid("reading needs no token here: first create one, or remove security.anonymous");
     }
     String network = storedName(request.getNetwork());
-    return (request.getStop() ? withdraw(network) : publish(network)) + awaitMembers.get();
+    return Notice.notes(
+        (request.getStop() ? withdraw(network) : publish(network)) + awaitMembers.get());
   }
 
   private String publish(String network) {

@@ -10,7 +10,10 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.mesohub.Internal;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.grpc.SettingsCall;
+import org.mesohub.notice.Notice;
+import org.mesohub.proto.v1.IssuedSecret;
 import org.mesohub.proto.v1.SettingChange;
 import org.mesohub.retrieval.ApiErrors;
 
@@ -39,11 +42,25 @@ public final class SettingsCalls {
   }
 
   /** Adds a method whose handler describes what it has changed. */
-  public <T> void addChange(String method, Parser<T> parser, Function<T, String> handler) {
+  public <T> void addChange(String method, Parser<T> parser, Function<T, List<Notice>> handler) {
     add(
         method,
         parser,
-        (principal, request) -> SettingChange.newBuilder().setText(handler.apply(request)).build());
+        (principal, request) -> {
+          List<Notice> lines = handler.apply(request);
+          return SettingChange.newBuilder()
+              .setText(Notice.lines(lines))
+              .addAllTypedNotices(NoticeCodec.write(lines))
+              .build();
+        });
+  }
+
+  static IssuedSecret issued(String secret, List<Notice> lines) {
+    return IssuedSecret.newBuilder()
+        .setToken(secret)
+        .setText(Notice.lines(lines))
+        .addAllTypedNotices(NoticeCodec.write(lines))
+        .build();
   }
 
   /** Adds a method whose handler does not block, for work that outlasts a worker's time limit. */

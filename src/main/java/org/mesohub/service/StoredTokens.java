@@ -19,9 +19,12 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.Right;
 import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigFile;
+import org.mesohub.config.ConfigProblem;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.grpc.Principals;
 import org.mesohub.hash.Sha256;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.proto.v1.IssuedSecret;
 import org.mesohub.proto.v1.ListTokensRequest;
@@ -81,7 +84,7 @@ public record StoredTokens(
     var stored =
         TokenSetting.newBuilder().setInfo(token).setHash(ByteString.copyFrom(Sha256.of(secret)));
     settings.update(StoredAccess.TOKEN, token.getId(), none -> stored.build());
-    return IssuedSecret.newBuilder().setToken(secret).setText(text + awaitMembers.get()).build();
+    return SettingsCalls.issued(secret, Notice.notes(text + awaitMembers.get()));
   }
 
   private static NodeConfig.Token validated(TokenInfo request, String secret) {
@@ -96,7 +99,11 @@ public record StoredTokens(
     try {
       return ConfigFile.token(item);
     } catch (ConfigException e) {
-      throw invalid(e.problems().get(0).toString().replace("tokens[0].", ""));
+      ConfigProblem problem = e.problems().get(0);
+      throw ApiException.of(
+          ApiException.Reason.INVALID,
+          problem.toString().replace("tokens[0].", ""),
+          problem.notice());
     }
   }
 
@@ -108,12 +115,10 @@ public record StoredTokens(
 
   private void requireUsable(TokenInfo token) {
     if (cluster.members() != null && cluster.tls() == null) {
-      throw invalid(
-          "with tls.plaintext, any local process could bypass tokens through the internal port: first give the members certificates (mesohub cert)");
+      throw invalid(ChangeCode.TOKENS_NEED_CERTIFICATES.of());
     }
     if (!principals.requiresTokens() && !has(token, Right.ADMIN)) {
-      throw invalid(
-          "the first token ends all access without one, so it needs the right admin: first run mesohub token create ops --rights read,put,delete,curate,admin");
+      throw invalid(ChangeCode.FIRST_TOKEN_NEEDS_ADMIN.of());
     }
     String refusal = principals.stored().peerRefusal(token.getPrincipal());
     if (refusal != null && has(token, Right.PEER)) {
@@ -123,13 +128,10 @@ public record StoredTokens(
       if (other.getPrincipal().equals(token.getPrincipal())
           && !(other.getRightsList().equals(token.getRightsList())
               && other.getNetworksList().equals(token.getNetworksList()))) {
-        throw invalid(
-            "%s has a token with other rights or networks: choose another principal, or %s"
-                .formatted(
-                    other.getPrincipal(),
-                    other.getConfigured()
-                        ? "change security.tokens"
-                        : "revoke token " + other.getId()));
+        String otherwise =
+            other.getConfigured() ? "change security.tokens" : "revoke token " + other.getId();
+        throw ApiException.invalidField(
+            "principal", ChangeCode.PRINCIPAL_HAS_OTHER_RIGHTS.of(other.getPrincipal(), otherwise));
       }
     }
   }
@@ -151,7 +153,7 @@ public record StoredTokens(
     return text;
   }
 
-  private synchronized String revoke(RevokeTokenRequest request) {
+  private synchronized List<Notice> revoke(RevokeTokenRequest request) {
     String name = request.getName();
     List<TokenInfo> all = principals.tokens();
     List<TokenInfo> named =
@@ -162,9 +164,7 @@ public record StoredTokens(
                         || (!name.isEmpty() && one.getId().equals(name)))
             .toList();
     if (named.isEmpty()) {
-      throw new ApiException(
-          ApiException.Reason.NOT_FOUND,
-          "no token has that id or principal: see mesohub token list");
+      throw new ApiException(ApiException.Reason.NOT_FOUND, ChangeCode.UNKNOWN_TOKEN.of());
     }
     List<String> ids =
         named.stream().filter(one -> !one.getConfigured()).map(TokenInfo::getId).toList();
@@ -176,10 +176,11 @@ public record StoredTokens(
       throw invalid("no token with the right admin would remain: first create another");
     }
     ids.forEach(id -> settings.update(StoredAccess.TOKEN, id, stored -> null));
-    return "revoked token %s of %s; open requests end within seconds"
-            .formatted(String.join(", ", ids), named.get(0).getPrincipal())
-        + (ids.size() < named.size() ? "\n" + configured : "")
-        + awaitMembers.get();
+    return Notice.notes(
+        "revoked token %s of %s; open requests end within seconds"
+                .formatted(String.join(", ", ids), named.get(0).getPrincipal())
+            + (ids.size() < named.size() ? "\n" + configured : "")
+            + awaitMembers.get());
   }
 
   private static String random(int length) {

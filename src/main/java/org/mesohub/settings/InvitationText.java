@@ -8,6 +8,7 @@ import java.util.Base64;
 import java.util.zip.CRC32;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
+import org.mesohub.notice.ChangeCode;
 import org.mesohub.proto.v1.Invitation;
 
 /**
@@ -38,9 +39,7 @@ public record InvitationText(String kind) {
   public Invitation read(String text) {
     String word = text.replaceAll("(?U)\\s", "");
     if (!word.startsWith(prefix())) {
-      throw ApiException.invalid(
-          "that is not a %s invitation, which begins with %s: pass the line that mesohub %1$s invite has printed"
-              .formatted(kind, prefix()));
+      throw ApiException.invalidField("token", ChangeCode.NOT_AN_INVITATION.of(kind, prefix()));
     }
     try {
       byte[] bytes = Base64.getUrlDecoder().decode(word.substring(prefix().length()));
@@ -60,7 +59,9 @@ public record InvitationText(String kind) {
   }
 
   private static ApiException damaged() {
-    return ApiException.invalid(
-        "the invitation is truncated or altered: copy the whole line again, or ask for a new one");
+    return ApiException.invalidField(
+        "token",
+        ChangeCode.INVALID_VALUE.of(
+            "the invitation is truncated or altered: copy the whole line again, or ask for a new one"));
   }
 }

@@ -95,7 +95,7 @@ class RuleSetTest {
   @Test
   void a_restored_rule_is_reported_until_it_has_a_destination() {
     var restored = Map.of("a", rule("a").toBuilder().clearNotify().build());
-    assertThat(new RuleSet(CONFIGURED, restored).inactive.get(0).problems().get(0))
+    assertThat(new RuleSet(CONFIGURED, restored).inactive.get(0).problems().get(0).text())
         .contains("set again", "no destination");
   }
 }

@@ -22,6 +22,7 @@ import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.layout.TableLayouts;
 import org.mesohub.format.text.CsvFields;
 import org.mesohub.format.text.LineSplitter;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Timestamps;
 
 /**
@@ -29,12 +30,8 @@ import org.mesohub.observation.Timestamps;
  */
 final class FormatDetector {
   /** What is accepted, for messages. */
-  static final String ACCEPTED =
-      "supported formats are CSV and other tables with a heading or a --mapping, station lists,"
-          + " JSON rows, NCCSV, TOA5, METAR, SYNOP, BUFR, MADIS netCDF, Synoptic JSON and CSV, IEM, Oklahoma MDF"
-          + " and MTS, MesoWest .out and .dat, and the others in docs/formats/files.md, plain or compressed";
-
   private static final int LINES_MAX = 100;
+
   private static final int QUOTED_CHARS_MAX = 60;
 
   private static final Pattern ERDDAP_NUMBER = Pattern.compile("NaN|-?[0-9]+\\.(?:0|[0-9]*[1-9])");
@@ -66,11 +63,11 @@ final class FormatDetector {
       return new LineProtocolReader(options, sink);
     }
     if (lines.isEmpty()) {
-      throw new FormatException("input holds only blank lines; " + ACCEPTED);
+      throw new FormatException(PutCode.FORMAT_UNKNOWN.of("input holds only blank lines"));
     }
     if (lines.get(0).indexOf(0) >= 0) {
       throw new FormatException(
-          "input is binary data, its first line holds a zero byte; " + ACCEPTED);
+          PutCode.FORMAT_UNKNOWN.of("input is binary data, its first line holds a zero byte"));
     }
     FormatReader json = JsonReaders.reader(b, from, to, options, sink);
     if (json != null) {
@@ -161,18 +158,18 @@ final class FormatDetector {
     String line = firstLine.strip();
     String cut = LongValues.truncate(line, QUOTED_CHARS_MAX);
     if (!line.startsWith("<") && TIME_CELL.matcher(line).find()) {
-      return new FormatException(
-          "the table has no heading, as ERDDAP's .csv0 and .tsv0 have none; nothing was stored:"
-              + " request .csvp instead, or name the columns in a --mapping with 'header : none'");
+      return new FormatException(PutCode.TABLE_LACKS_HEADING.of());
     }
     if (ALIGNED_HEADING.matcher(line).lookingAt()) {
       return new FormatException(
-          "the input is a table that 'mesohub get' aligned for reading; get it with --format csv or json");
+          "the input is a table that 'mesohub get' aligned for reading; get it with --format csv or json",
+          PutCode.TABLE_IS_ALIGNED.of());
     }
     String hint =
         line.startsWith("<") ? " (HTML or XML: perhaps an error page was downloaded)" : "";
     return new FormatException(
-        "not a known format: first line is '%s'%s; %s"
-            .formatted(cut.replaceAll("\\p{Cntrl}", "?"), hint, ACCEPTED));
+        PutCode.FORMAT_UNKNOWN.of(
+            "not a known format: first line is '%s'%s"
+                .formatted(cut.replaceAll("\\p{Cntrl}", "?"), hint)));
   }
 }

@@ -16,6 +16,7 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.StationRecord;
 import org.mesohub.format.read.ForwardingSink;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 
@@ -72,6 +73,9 @@ public final class OptionCheck implements FormatReader {
       unused.remove(ReadOption.ZONE);
     }
     if (hadRows && !unused.isEmpty()) {
+      // A form corrects one field at a time, and proposes a network before it knows the file.
+      ReadOption first =
+          unused.contains(ReadOption.NETWORK) ? ReadOption.NETWORK : unused.iterator().next();
       throw new FormatException(
           unused.stream()
                   .map(
@@ -80,7 +84,10 @@ public final class OptionCheck implements FormatReader {
                               .formatted(option.flag(), format(), option.whyUnused()))
                   .collect(Collectors.joining("; "))
               + "; nothing was stored: put it without "
-              + unused.stream().map(ReadOption::flag).collect(Collectors.joining(" and ")));
+              + unused.stream().map(ReadOption::flag).collect(Collectors.joining(" and ")),
+          PutCode.OPTION_UNUSED
+              .of(first.parameter(), format(), first.whyUnused())
+              .at(first.parameter()));
     }
   }
 

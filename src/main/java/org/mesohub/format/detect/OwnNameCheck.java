@@ -10,6 +10,8 @@ import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.UnitNames;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -51,7 +53,7 @@ public final class OwnNameCheck extends ForwardingSink {
     int interval = own.intervalSeconds() == 0 ? known.intervalSeconds() : own.intervalSeconds();
     Column meant = own.withVariable(known.variable()).withUnit(known.unit()).withInterval(interval);
     warn(
-        "column '%s' was stored under its own name, so totals, checks and alerts of the known variable do not read it: if it is that variable, write %s as its heading or mapping target"
-            .formatted(ColumnNames.describe(own), ColumnNames.describe(meant)));
+        PutCode.OWN_NAME_KEPT.of(
+            ColumnNames.describe(own), new Argument.Variable(ColumnNames.describe(meant))));
   }
 }

@@ -10,6 +10,7 @@ import org.mesohub.format.profile.Profile;
 import org.mesohub.format.records.IsdRecordReader;
 import org.mesohub.format.table.layout.TableLayouts;
 import org.mesohub.format.text.LineSplitter;
+import org.mesohub.notice.PutCode;
 
 /**
  * The reader of any text: buffers its beginning, removes what differs between systems (byte order
@@ -71,7 +72,7 @@ public final class TextDetector implements FormatReader {
       return known;
     }
     if (headLen == 0) {
-      throw new FormatException("input is empty; " + FormatDetector.ACCEPTED);
+      throw new FormatException(PutCode.FORMAT_UNKNOWN.of("input is empty"));
     }
     int from = 0;
     // A script that saves a download with a mark may add it to the download's own.

@@ -18,6 +18,7 @@ import org.mesohub.Internal;
 import org.mesohub.Resources;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.table.mapping.Glob;
+import org.mesohub.notice.PutCode;
 
 /** The profiles that a reader may use, in the order in which they are tried. Immutable. */
 @Internal(shared = true)
@@ -208,9 +209,7 @@ public final class Profiles {
     }
     // Variants differ in the meaning of their columns, so none is a safe default.
     if (candidates.size() > 1) {
-      throw new FormatException(
-          "the input is none of the variants of %s; nothing was stored: put the file as its producer wrote it, or with a --mapping"
-              .formatted(selected));
+      throw new FormatException(PutCode.PROFILE_UNFIT.of(selected));
     }
     return candidates.get(0);
   }

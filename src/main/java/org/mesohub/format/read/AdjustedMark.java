@@ -2,6 +2,7 @@ package org.mesohub.format.read;
 
 import java.util.Map;
 import org.mesohub.format.FormatException;
+import org.mesohub.notice.PutCode;
 
 /**
  * Refuses a download that marks values as adjusted: as observations, they would be adjusted again.
@@ -20,10 +21,6 @@ public final class AdjustedMark {
   }
 
   public static FormatException refusal(String mark, String names) {
-    return new FormatException(
-        ("%s says that values of %.80s are adjusted; they would replace the originals, and be adjusted"
-                + " again; nothing was stored: get the rows with --raw (&.raw=true; raw=1 in /v2), or remove"
-                + " the mark to store them where no adjustment applies")
-            .formatted(mark, names));
+    return new FormatException(PutCode.VALUES_MARKED_ADJUSTED.of(mark, "%.80s".formatted(names)));
   }
 }

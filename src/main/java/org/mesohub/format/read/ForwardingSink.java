@@ -8,6 +8,7 @@ import org.mesohub.format.ReadOption;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.StationRecord;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.WholeReports;
@@ -41,6 +42,11 @@ public abstract class ForwardingSink implements RowSink {
   }
 
   @Override
+  public void note(Notice notice) {
+    sink.note(notice);
+  }
+
+  @Override
   public void table(Supplier<InputTable> table) {
     sink.table(table);
   }
@@ -63,6 +69,11 @@ public abstract class ForwardingSink implements RowSink {
   @Override
   public void warn(String text) {
     sink.warn(text);
+  }
+
+  @Override
+  public void warn(Notice notice) {
+    sink.warn(notice);
   }
 
   @Override

@@ -14,6 +14,7 @@ import org.mesohub.format.text.LineCutter;
 import org.mesohub.format.text.LineDecoder;
 import org.mesohub.format.text.LineRules;
 import org.mesohub.format.text.LineSplitter;
+import org.mesohub.notice.PutCode;
 
 /**
  * The reader of all delimited tables. It detects the separator from the first lines, samples the
@@ -92,8 +93,7 @@ public final class DelimitedReader implements FormatReader, LineSplitter.Lines {
     section.finish();
     context.filler.flush();
     if (decoder.isImplausible()) {
-      context.warn(
-          "the text is not UTF-8, and does not look like Windows-1252, as which it was read, so names and texts may be garbled; save it as UTF-8, or pass a --mapping with a line such as 'encoding : windows-1251'");
+      context.warn(PutCode.ENCODING_UNKNOWN.of());
     } else if (decoder.fellBack()) {
       context.note("the text is not UTF-8, and was read as Windows-1252");
     }

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.text.CsvFields;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.StationKey;
 
 /**
@@ -169,7 +170,8 @@ public final class KeyField {
       noteGiven();
     } else if (!Arrays.equals(out, at, end, first, 0, first.length)) {
       throw new FormatException(
-          "--station was given, but the rows name several stations; nothing was stored: put it without --station");
+          "--station was given, but the rows name several stations; nothing was stored: put it without --station",
+          PutCode.STATIONS_ARE_NAMED.of());
     }
     return copy(replacement, 0, replacement.length, out, at);
   }

@@ -17,6 +17,7 @@ import org.mesohub.format.read.LongValues;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.heading.UnitNames;
+import org.mesohub.notice.Notice;
 
 /** A sample seen under one heading: the names and units of its columns, and its first rows. */
 public final class Table {
@@ -112,8 +113,16 @@ public final class Table {
     context().warn(text);
   }
 
+  public void warn(Notice notice) {
+    context().warn(notice);
+  }
+
   public void note(String text) {
     context().note(text);
+  }
+
+  public void note(Notice notice) {
+    context().note(notice);
   }
 
   public boolean hasHeading() {

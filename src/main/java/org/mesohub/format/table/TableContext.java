@@ -12,6 +12,8 @@ import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.time.DateOrder;
 import org.mesohub.format.text.LineDecoder;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Day;
 
 /** The state of one input that all its tables share. */
@@ -88,8 +90,16 @@ public final class TableContext {
     sink.warn(text);
   }
 
+  public void warn(Notice notice) {
+    sink.warn(notice);
+  }
+
   public void note(String text) {
     sink.note(text);
+  }
+
+  public void note(Notice notice) {
+    sink.note(notice);
   }
 
   public CellWriter cells() {
@@ -103,8 +113,7 @@ public final class TableContext {
   /** Refuses a text whose headings would be unreadable in the encoding that was assumed. */
   public void checkEncoding() {
     if (decoder.isShiftJis()) {
-      throw new FormatException(
-          "the text is not UTF-8, and looks like Shift_JIS; nothing was stored: save it as UTF-8, or pass a --mapping with the line 'encoding : Shift_JIS'");
+      throw new FormatException(PutCode.TEXT_IS_SHIFT_JIS.of());
     }
   }
 

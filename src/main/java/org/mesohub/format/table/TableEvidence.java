@@ -26,6 +26,8 @@ import org.mesohub.format.table.evidence.Replacements;
 import org.mesohub.format.table.evidence.Steps;
 import org.mesohub.format.table.evidence.ValueCheck;
 import org.mesohub.format.table.evidence.ValueSample;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Timestamps;
@@ -188,7 +190,7 @@ public final class TableEvidence {
 
   private static String describe(Question question) {
     String kept = question.describe(question.choices().get(question.choices().size() - 1).value());
-    return (question.choices().size() > 1 ? question.warning() : question.reason())
+    return (question.choices().size() > 1 ? question.warning().text() : question.reason())
         + "; to store it as it was read, pass a --mapping with "
         + kept;
   }
@@ -231,7 +233,7 @@ public final class TableEvidence {
 
   private void judgeRows(@Nullable Finding finding) {
     if (finding != null) {
-      report(finding, finding.question("", "", timeLine), false);
+      report(finding, finding.question("", finding.reason(), timeLine), false);
     }
   }
 
@@ -258,7 +260,7 @@ public final class TableEvidence {
 
   private void judgeTimes(@Nullable Finding finding) {
     if (finding != null && !timeLine.isEmpty()) {
-      report(finding, finding.question("", "", timeLine), isTimeStated);
+      report(finding, finding.question("", finding.reason(), timeLine), isTimeStated);
     }
   }
 
@@ -326,7 +328,7 @@ public final class TableEvidence {
   private void report(Finding finding, Question question, boolean isStated) {
     Recall recall = table.context().options().answers().recall().apply(table.signature());
     if (isStated && finding.isDecisive() && recall.reopens(question)) {
-      String reason = "a remembered answer does not fit: " + question.reason();
+      Notice reason = PutCode.REMEMBERED_ANSWER_UNFIT.of(question.notice());
       report(
           finding,
           Question.ofColumn(question.column(), reason, question.proposal(), question.choices()),
@@ -334,9 +336,7 @@ public final class TableEvidence {
     } else if (isStated) {
       table.context().sink().contradicted(question);
       String remedy = finding.proposes() ? " with " + question.describe(question.proposal()) : "";
-      table.warn(
-          "%s; it was stored as stated: if that is wrong, undo this put with 'mesohub revert --put ID', correct it%s and put the file again"
-              .formatted(question.reason(), remedy));
+      table.warn(PutCode.STATED_READING_DOUBTED.of(question.notice(), remedy));
     } else {
       if (finding.isDecisive() || !questions.containsKey(question.column())) {
         questions.put(question.column(), question);

@@ -13,6 +13,7 @@ import org.mesohub.format.read.LocalTimeResolver;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.ZoneNames;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 
@@ -58,7 +59,8 @@ final class TableZone {
     if (given != null && stated != null && !isSame(given, stated)) {
       throw new FormatException(
           "the zone %s was given, but the table's header states %s; nothing was stored: put it without --zone"
-              .formatted(name(given), name(stated)));
+              .formatted(name(given), name(stated)),
+          PutCode.ZONE_CONTRADICTED.of(name(given), name(stated)));
     }
     use(stated == null ? given : stated);
   }
@@ -148,7 +150,7 @@ final class TableZone {
 
   void finish() {
     if (assumed && sawLocal) {
-      context.warn("times without an offset were read as UTC; pass --zone if they are local");
+      context.warn(PutCode.TIMES_READ_AS_UTC.of());
     }
     if (given == null) {
       return;

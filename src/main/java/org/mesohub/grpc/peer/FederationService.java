@@ -20,6 +20,7 @@ import org.mesohub.api.FederationApi.Overflowing;
 import org.mesohub.api.FederationApi.Passed;
 import org.mesohub.api.FederationApi.PeerState;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.Reach;
 import org.mesohub.api.RelayedQuery;
 import org.mesohub.api.Right;
@@ -38,6 +39,7 @@ import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.service.ObservationReads;
 import org.mesohub.hash.Sha256;
 import org.mesohub.http.WebGuard;
+import org.mesohub.notice.Notice;
 import org.mesohub.proto.v1.AddPeerRequest;
 import org.mesohub.proto.v1.ClusterBehind;
 import org.mesohub.proto.v1.ConfirmedVersions;
@@ -129,7 +131,14 @@ public final class FederationService {
             Right.ADMIN,
             RemovePeerRequest.parser(),
             (principal, request) ->
-                list.remove(request.getCluster()).map(FederationService::change))
+                list.removal(request.getCluster()).map(FederationService::removal))
+        .build();
+  }
+
+  private static PeerChange removal(List<Notice> lines) {
+    return PeerChange.newBuilder()
+        .setText(Notice.lines(lines))
+        .addAllTypedNotices(NoticeCodec.write(lines))
         .build();
   }
 

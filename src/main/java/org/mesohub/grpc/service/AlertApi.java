@@ -17,9 +17,13 @@ import org.mesohub.api.Alerts.RuleState;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.KnownHoldings;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
+import org.mesohub.notice.Audience;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.AlertDefinition;
@@ -148,24 +152,27 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
             .setPending(to.pending())
             .setFailure(failure);
         if (!failure.isEmpty()) {
-          response.addProblems(
-              "%s: delivery to %s failed and is retried: %s"
-                  .formatted(state.name(), destination, failure));
+          addProblem(
+              response,
+              state,
+              Notice.warning(
+                  "delivery to %s failed and is retried: %s".formatted(destination, failure)));
         }
       }
-      for (String problem : state.problems()) {
-        response.addProblems(
-            state.name() + ": " + (unlimited ? problem : "the rule has a problem; " + WITHHELD));
+      for (Notice problem : state.problems()) {
+        addProblem(
+            response,
+            state,
+            unlimited ? problem : Notice.warning("the rule has a problem; " + WITHHELD));
       }
       addFailures(state, view, response);
       if (unlimited || rule.getDefinition().getScope().equals("local")) {
-        state
-            .evaluation()
-            .warnings()
-            .forEach(one -> response.addProblems(state.name() + ": " + one));
+        state.evaluation().notices().forEach(one -> addProblem(response, state, one));
       } else if (hasOutage(state, shown)) {
-        response.addProblems(
-            state.name() + ": some stations are not watched, as a partner does not respond");
+        addProblem(
+            response,
+            state,
+            Notice.warning("some stations are not watched, as a partner does not respond"));
       }
     }
     return response.build();
@@ -220,17 +227,26 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
         .limit(FAILURES_MAX)
         .forEach(
             one ->
-                response.addProblems(
-                    "%s: values of %s are unknown: %s"
-                        .formatted(
-                            state.name(),
-                            one.getKey(),
-                            view.scope().isAll() ? one.getValue() : WITHHELD)));
+                addProblem(
+                    response,
+                    state,
+                    Notice.warning(
+                        "values of %s are unknown: %s"
+                            .formatted(
+                                one.getKey(), view.scope().isAll() ? one.getValue() : WITHHELD))));
     if (failures.size() > FAILURES_MAX) {
-      response.addProblems(
-          "%s: values of %d more stations are unknown"
-              .formatted(state.name(), failures.size() - FAILURES_MAX));
+      addProblem(
+          response,
+          state,
+          Notice.warning(
+              "values of %d more stations are unknown".formatted(failures.size() - FAILURES_MAX)));
     }
+  }
+
+  private static void addProblem(
+      ListAlertsResponse.Builder response, RuleState rule, Notice problem) {
+    Notice named = ChangeCode.ALERT_PROBLEM.of(rule.name(), problem);
+    response.addProblems(named.text()).addTypedNotices(NoticeCodec.write(named, Audience.COMMAND));
   }
 
   private Future<TestAlertsResponse> test(Principal principal, TestAlertsRequest request) {

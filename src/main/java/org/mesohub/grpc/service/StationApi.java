@@ -20,12 +20,14 @@ import org.mesohub.analysis.RuleEnding;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.Reach;
 import org.mesohub.api.Right;
 import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.grpc.AnnouncementCodec;
 import org.mesohub.grpc.Principal;
+import org.mesohub.grpc.TypedNotes;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;
@@ -95,9 +97,14 @@ public record StationApi(NodeApi node) {
                 EditResponse.newBuilder()
                     .setCommit(done.commit())
                     .addAllEdits(
-                        done.edits().stream().limit(2L * EDITS_MAX).map(EditCodec::write).toList())
+                        done.edits().stream()
+                            .limit(2L * EDITS_MAX)
+                            .map(EditCodec::write)
+                            .map(TypedNotes::withFields)
+                            .toList())
                     .setUnchanged(done.unchanged())
                     .addAllWarnings(done.warnings())
+                    .addAllTypedNotices(NoticeCodec.write(done.notices()))
                     .build());
   }
 
@@ -134,7 +141,7 @@ public record StationApi(NodeApi node) {
 
   private static Edit read(StationEdit message) {
     try {
-      return EditCodec.read(message).stamped(Stamp.NONE, 0);
+      return EditCodec.read(TypedNotes.withNote(message)).stamped(Stamp.NONE, 0);
     } catch (IllegalArgumentException e) {
       throw invalid("edits: " + e.getMessage());
     }
@@ -203,7 +210,7 @@ public record StationApi(NodeApi node) {
           for (int bytes = 0; remaining.hasNext() && bytes < MESSAGE_BYTES; ) {
             StationEdits.Entry entry = remaining.next();
             StationEdit edit =
-                EditCodec.write(entry.edit()).toBuilder()
+                TypedNotes.withFields(EditCodec.write(entry.edit())).toBuilder()
                     .setWithdrawnBy(entry.withdrawnBy())
                     .build();
             bytes += edit.getSerializedSize();
@@ -239,7 +246,7 @@ public record StationApi(NodeApi node) {
                           .addStationsBuilder()
                           .setNetwork(key.network())
                           .setStation(key.station())
-                          .setHistory(EditCodec.write(history)));
+                          .setHistory(TypedNotes.withFields(EditCodec.write(history))));
               return response.build();
             });
   }

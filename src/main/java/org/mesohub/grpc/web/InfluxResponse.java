@@ -7,7 +7,9 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.grpc.InfluxState;
+import org.mesohub.notice.Notice;
 import org.mesohub.proto.v1.PutResponse;
 
 /**
@@ -41,7 +43,7 @@ final class InfluxResponse extends TranscodedPutResponse {
   }
 
   @Override
-  void fail(GrpcStatus status, String text, boolean tooLarge) {
+  void fail(GrpcStatus status, String text, @Nullable Notice notice, boolean tooLarge) {
     switch (status) {
       case INVALID_ARGUMENT -> invalid(text, tooLarge);
       case UNKNOWN ->

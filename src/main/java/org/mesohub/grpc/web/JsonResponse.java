@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.admission.SendBudget.Charge;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.Refusal;
 import org.mesohub.grpc.StatusText;
 import org.mesohub.grpc.call.JsonResponseHandler;
@@ -31,6 +32,8 @@ import org.mesohub.grpc.call.PeerFailures;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.wire.GrpcDeframer;
 import org.mesohub.http.Completeness;
+import org.mesohub.notice.Audience;
+import org.mesohub.notice.Notice;
 import org.mesohub.proto.v1.QueryResponse;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -151,7 +154,7 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
                 .putHeader("content-type", "application/json")
                 .putHeader("cache-control", "no-store")
                 .putHeader("retry-after", "1")
-                .end(error(refusal.text())));
+                .end(error(refusal.text(), refusal.notice())));
     return Future.failedFuture(failure);
   }
 
@@ -233,11 +236,20 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
       reset();
       return Future.succeededFuture();
     }
-    return response.end(error(StatusText.decoded(trailers.get(RawStatus.MESSAGE))));
+    String text = StatusText.decoded(trailers.get(RawStatus.MESSAGE));
+    return response.end(error(text, NoticeCodec.ofTrailer(trailers.get(NoticeCodec.TRAILER))));
   }
 
   public static Buffer error(String text) {
-    return new JsonObject().put("error", text).toBuffer().appendString("\n");
+    return error(text, null);
+  }
+
+  static Buffer error(String text, @Nullable Notice notice) {
+    var body = new JsonObject().put("error", text);
+    if (notice != null) {
+      body.put("notice", new JsonObject(NoticeCodec.json(notice, Audience.URL)));
+    }
+    return body.toBuffer().appendString("\n");
   }
 
   /**

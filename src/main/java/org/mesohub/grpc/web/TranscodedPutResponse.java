@@ -7,11 +7,13 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.grpc.common.GrpcStatus;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.grpc.StatusText;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.wire.GrpcDeframer;
 import org.mesohub.grpc.wire.Messages;
+import org.mesohub.notice.Notice;
 import org.mesohub.proto.v1.PutResponse;
 
 /** Collects the response of a gRPC put, for a subclass to report over HTTP. */
@@ -28,7 +30,7 @@ abstract class TranscodedPutResponse extends TranscodedResponse {
 
   abstract void report(PutResponse done);
 
-  abstract void fail(GrpcStatus status, String text, boolean tooLarge);
+  abstract void fail(GrpcStatus status, String text, @Nullable Notice notice, boolean tooLarge);
 
   @Override
   final Future<Void> messages(Buffer bytes) {
@@ -48,7 +50,9 @@ abstract class TranscodedPutResponse extends TranscodedResponse {
       report(Messages.parse(PutResponse.parser(), payload));
     } else {
       String text = StatusText.decoded(trailers.get(RawStatus.MESSAGE));
-      fail(status, text, trailers.contains(Call.TOO_LARGE) || text.contains(SIZE_LIMIT_KEY));
+      Notice notice = NoticeCodec.ofTrailer(trailers.get(NoticeCodec.TRAILER));
+      fail(
+          status, text, notice, trailers.contains(Call.TOO_LARGE) || text.contains(SIZE_LIMIT_KEY));
     }
     return Future.succeededFuture();
   }

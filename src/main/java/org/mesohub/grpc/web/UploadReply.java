@@ -1,12 +1,17 @@
 package org.mesohub.grpc.web;
 
 import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.http.Responses;
+import org.mesohub.notice.Audience;
+import org.mesohub.notice.Notice;
 
 /** Sends the one response of an upload, which may precede the end of its body. */
 final class UploadReply {
@@ -25,8 +30,15 @@ final class UploadReply {
   }
 
   void error(int status, String text) {
+    error(status, text, null);
+  }
+
+  void error(int status, String text, @Nullable Notice notice) {
     var body = new JsonObject();
     body.addProperty("error", text);
+    if (notice != null) {
+      body.add("notice", JsonParser.parseString(NoticeCodec.json(notice, Audience.URL)));
+    }
     send(status, body);
   }
 

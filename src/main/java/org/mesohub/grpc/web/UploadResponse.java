@@ -5,6 +5,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.grpc.common.GrpcStatus;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.grpc.MessageJson;
+import org.mesohub.notice.Notice;
 import org.mesohub.proto.v1.PutResponse;
 
 /** Transcodes the response of a gRPC put to the status and the JSON report of an upload. */
@@ -62,9 +63,9 @@ final class UploadResponse extends TranscodedPutResponse {
   }
 
   @Override
-  void fail(GrpcStatus status, String text, boolean tooLarge) {
+  void fail(GrpcStatus status, String text, @Nullable Notice notice, boolean tooLarge) {
     switch (status) {
-      case INVALID_ARGUMENT -> invalid(text, tooLarge);
+      case INVALID_ARGUMENT -> invalid(text, notice, tooLarge);
       case ALREADY_EXISTS ->
           reply.error(
               409,
@@ -77,17 +78,17 @@ final class UploadResponse extends TranscodedPutResponse {
       case UNKNOWN ->
           reply.error(
               504, text.replace("the same token", "the same body and the same Idempotency-Key"));
-      default -> reply.error(JsonResponse.httpStatus(status), text);
+      default -> reply.error(JsonResponse.httpStatus(status), text, notice);
     }
   }
 
-  private void invalid(String text, boolean tooLarge) {
+  private void invalid(String text, @Nullable Notice notice, boolean tooLarge) {
     if (tooLarge) {
-      reply.error(413, text);
+      reply.error(413, text, notice);
     } else if (body.isEmpty()) {
       reply.error(400, "the body is empty: send the file, as in curl --data-binary @FILE URL");
     } else {
-      reply.error(400, withHint(text));
+      reply.error(400, withHint(text), notice);
     }
   }
 

@@ -56,7 +56,7 @@ public record UploadTranscoder(
           principals.refused(request, refused);
         }
         Refusal refusal = Refusal.of(e);
-        reply.error(refusal.httpStatus(), refusal.text());
+        reply.error(refusal.httpStatus(), refusal.text(), refusal.notice());
       }
     }
   }

@@ -1,10 +1,13 @@
 package org.mesohub.grpc.wire;
 
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PutPreview;
 import org.mesohub.format.InputTable;
 import org.mesohub.format.Question;
 import org.mesohub.format.StationRecord;
 import org.mesohub.format.TargetChoices;
+import org.mesohub.notice.Audience;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
@@ -18,6 +21,9 @@ final class PreviewCodec {
 
   static Preview of(PutPreview preview) {
     var out = Preview.newBuilder().setRefusal(preview.refusal()).addAllSheets(preview.sheets());
+    if (preview.notice() != null) {
+      out.setNotice(message(preview.notice()));
+    }
     preview.questions().forEach(question -> question(question, out.addQuestionsBuilder()));
     preview.contradictions().forEach(one -> question(one, out.addContradictionsBuilder()));
     preview.tables().forEach(table -> table(table, out.addTablesBuilder()));
@@ -57,13 +63,19 @@ final class PreviewCodec {
   }
 
   static void question(Question question, Preview.Question.Builder out) {
-    out.setOption(question.option()).setReason(question.reason());
+    out.setOption(question.option())
+        .setReason(question.reason())
+        .setNotice(message(question.notice()));
     out.setColumn(question.column()).setProposal(question.proposal());
     out.addAllHeadings(question.headings());
     question
         .choices()
         .forEach(
-            choice -> out.addChoicesBuilder().setValue(choice.value()).setLabel(choice.label()));
+            choice ->
+                out.addChoicesBuilder()
+                    .setValue(choice.value())
+                    .setLabel(choice.label())
+                    .setNotice(message(choice.notice())));
   }
 
   private static void table(InputTable table, Preview.Table.Builder out) {
@@ -78,10 +90,17 @@ final class PreviewCodec {
               .setPart(source.part())
               .setOwn(ColumnCodec.identity(source.own().get()))
               .setDoubt(source.doubt());
+      if (source.notice() != null) {
+        column.setNotice(message(source.notice()));
+      }
       Column target = source.target();
       if (target != null) {
         column.setTarget(ColumnCodec.identity(target));
       }
     }
+  }
+
+  private static org.mesohub.proto.v1.Notice message(Notice notice) {
+    return NoticeCodec.write(notice, Audience.COMMAND);
   }
 }

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutPreview;
 import org.mesohub.cache.ResultCache;
@@ -15,6 +16,7 @@ import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.format.Question;
 import org.mesohub.grpc.FederationCodec;
+import org.mesohub.grpc.TypedNotes;
 import org.mesohub.grpc.VersionCodec;
 import org.mesohub.observation.Day;
 import org.mesohub.proto.v1.CacheStatus;
@@ -76,6 +78,7 @@ public final class ResponseCodec {
         .addAllOtherReadings(outcome.findings().otherReadings())
         .putAllVariables(outcome.findings().variables())
         .addAllWarnings(outcome.findings().warnings())
+        .addAllTypedNotices(NoticeCodec.write(outcome.findings().notices()))
         .build();
   }
 
@@ -159,7 +162,7 @@ public final class ResponseCodec {
   public static StationInfo station(NodeApi.StationInfo station) {
     var info = StationInfo.newBuilder();
     if (station.history().isDetailed()) {
-      info.setHistory(EditCodec.write(station.history()));
+      info.setHistory(TypedNotes.withFields(EditCodec.write(station.history())));
     }
     NodeApi.ListedPlace listed = station.listed();
     if (!station.places().isEmpty()

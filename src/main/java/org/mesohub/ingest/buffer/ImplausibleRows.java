@@ -2,6 +2,7 @@ package org.mesohub.ingest.buffer;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Timestamps;
@@ -26,7 +27,7 @@ final class ImplausibleRows {
   }
 
   /** Returns the warnings, preceded by one about implausible rows if there were any. */
-  List<String> prependWarning(List<String> warnings) {
+  List<Notice> prependWarning(List<Notice> warnings) {
     if (rows == 0) {
       return warnings;
     }
@@ -34,6 +35,6 @@ final class ImplausibleRows {
         ("%s more than a day in the future, such as %s; 'latest' and max(time) ignore such rows:"
                 + " check the logger's clock and the date format")
             .formatted(rows == 1 ? "1 row is" : rows + " rows are", example);
-    return Stream.concat(Stream.of(warning), warnings.stream()).toList();
+    return Stream.concat(Stream.of(Notice.warning(warning)), warnings.stream()).toList();
   }
 }

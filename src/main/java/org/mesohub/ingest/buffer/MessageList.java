@@ -4,21 +4,29 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.Severity;
 
 /** A reader's distinct messages in their order, bounded in number and length. */
 final class MessageList {
   private static final int CHARS_MAX = 1_000;
 
+  private final Severity severity;
   private final int countMax;
-  private final Set<String> messages = new LinkedHashSet<>();
+  private final Set<Notice> messages = new LinkedHashSet<>();
   private long omitted;
 
-  MessageList(int countMax) {
+  MessageList(Severity severity, int countMax) {
+    this.severity = severity;
     this.countMax = countMax;
   }
 
-  void add(String text) {
-    String message = text.length() <= CHARS_MAX ? text : text.substring(0, CHARS_MAX) + "...";
+  void add(Notice notice) {
+    String text = notice.text();
+    Notice message =
+        text.length() <= CHARS_MAX
+            ? notice.as(severity)
+            : Notice.plain(severity, text.substring(0, CHARS_MAX) + "...");
     if (messages.size() < countMax) {
       messages.add(message);
     } else if (!messages.contains(message)) {
@@ -26,10 +34,10 @@ final class MessageList {
     }
   }
 
-  List<String> toList() {
+  List<Notice> toList() {
     var all = new ArrayList<>(messages);
     if (omitted > 0) {
-      all.add("and " + omitted + " more");
+      all.add(Notice.plain(severity, "and " + omitted + " more"));
     }
     return all;
   }

@@ -128,7 +128,8 @@ public final class PreviewCollector {
         rows.stream().map(this::aligned).toList(),
         List.copyOf(listed),
         List.copyOf(named.values()),
-        List.copyOf(stations));
+        List.copyOf(stations),
+        refusal == null ? null : refusal.notice());
   }
 
   private PutPreview.Row aligned(Row row) {

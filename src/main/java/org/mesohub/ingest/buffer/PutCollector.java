@@ -34,6 +34,9 @@ import org.mesohub.format.StationRecord;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.ingest.IngestLimits;
 import org.mesohub.ingest.NetworkRules;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
+import org.mesohub.notice.Severity;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -104,8 +107,8 @@ public final class PutCollector implements RowSink {
   private final Set<Integer> days = new HashSet<>();
   private final Set<Column> columns = new HashSet<>();
   private final List<Rejected> firstRejects = new ArrayList<>();
-  private final MessageList notes = new MessageList(NOTES_MAX);
-  private final MessageList warnings = new MessageList(WARNINGS_MAX);
+  private final MessageList notes = new MessageList(Severity.NOTE, NOTES_MAX);
+  private final MessageList warnings = new MessageList(Severity.WARNING, WARNINGS_MAX);
   private final ImplausibleRows implausibleRows =
       new ImplausibleRows(System.currentTimeMillis() * 1_000);
   private final List<Edit> stationEdits = new ArrayList<>();
@@ -301,8 +304,7 @@ public final class PutCollector implements RowSink {
     if (!scope.permits(network)) {
       throw new ApiException(
           ApiException.Reason.FORBIDDEN,
-          "nothing was stored: the input has network '%s', and this token is limited to the networks %s; remove those rows, or give --network if the input names none"
-              .formatted(given.isEmpty() ? network : given, scope.networks()));
+          PutCode.NETWORK_NOT_ALLOWED.of(given.isEmpty() ? network : given, scope.networks()));
     }
     if (ownerCheck != null
         && !network.equals(lastChecked)
@@ -362,12 +364,22 @@ public final class PutCollector implements RowSink {
 
   @Override
   public void note(String text) {
-    notes.add(text);
+    note(Notice.note(text));
+  }
+
+  @Override
+  public void note(Notice notice) {
+    notes.add(notice);
   }
 
   @Override
   public void warn(String text) {
-    warnings.add(text);
+    warn(Notice.warning(text));
+  }
+
+  @Override
+  public void warn(Notice notice) {
+    warnings.add(notice);
   }
 
   @Override
@@ -500,8 +512,11 @@ public final class PutCollector implements RowSink {
   }
 
   public PutFindings findings() {
-    return new PutFindings(
-        rejectedCells, notes.toList(), implausibleRows.prependWarning(warnings.toList()));
+    return PutFindings.of(
+        rejectedCells,
+        Stream.concat(
+                notes.toList().stream(), implausibleRows.prependWarning(warnings.toList()).stream())
+            .toList());
   }
 
   private void retainReject(Reject reject) {

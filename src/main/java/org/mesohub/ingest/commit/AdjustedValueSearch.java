@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.api.PutExtent;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
@@ -101,14 +103,14 @@ final class AdjustedValueSearch {
 
     Renames renames = store.at().edits().ledger().renames();
     PutTally.warnOfOtherStations(renames, rows, putOf, tallies);
-    if (Stream.of(tallies).anyMatch(tally -> tally.adjusted().caution().isEmpty())) {
+    if (Stream.of(tallies).anyMatch(tally -> tally.adjusted().caution() == null)) {
       Map<RowKey, Edit> covered =
           coveredOldRows(store.at().edits().rules(), changed.rows(), nowMicros);
       for (int row = 0; !covered.isEmpty() && row < rows.rows(); row++) {
         Edit edit = covered.get(RowKey.of(rows, row));
-        if (edit != null && tallies[putOf[row]].adjusted().caution().isEmpty()) {
+        if (edit != null && tallies[putOf[row]].adjusted().caution() == null) {
           tallies[putOf[row]] =
-              tallies[putOf[row]].plus(new AdjustedValues(0, 0, "", Overlaps.putWarning(edit)));
+              tallies[putOf[row]].plus(new AdjustedValues(0, 0, "", caution(edit)));
         }
       }
     }
@@ -242,10 +244,10 @@ final class AdjustedValueSearch {
     for (int row = 0; row < rows.rows(); row++) {
       PutTally tally = tallies[putOf[row]];
       if (column.has(row) && !column.adjusted[row]) {
-        tallies[putOf[row]] = tally.plus(new AdjustedValues(0, 1, "", ""));
+        tallies[putOf[row]] = tally.plus(new AdjustedValues(0, 1, "", null));
       } else if (column.has(row) && !column.raw[row]) {
         String example = tally.adjusted().equal() == 0 ? example(column.cells, row) : "";
-        tallies[putOf[row]] = tally.plus(new AdjustedValues(1, 0, example, ""));
+        tallies[putOf[row]] = tally.plus(new AdjustedValues(1, 0, example, null));
       }
     }
   }
@@ -256,5 +258,11 @@ final class AdjustedValueSearch {
             cells.column().variable(),
             rows.stationAt(row),
             Instant.ofEpochMilli(rows.timeMicros()[row] / 1_000));
+  }
+
+  private static Notice caution(Edit edit) {
+    return edit.change() instanceof Change.Adjust
+        ? PutCode.ADJUSTMENT_APPLIES.of(Overlaps.name(edit))
+        : Notice.warning(Overlaps.putWarning(edit));
   }
 }

@@ -5,6 +5,8 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 
 /**
  * The evidence that a put is a download of adjusted values, which reads would adjust again.
@@ -13,10 +15,10 @@ import org.mesohub.api.ApiException;
  * @param others number of values under an adjustment that are new, or differ from the adjusted
  *     value
  * @param example describes the first equal value; empty for none
- * @param caution the warning for a possible download in which no value is equal; may be empty
+ * @param caution the warning for a possible download in which no value is equal; null for none
  */
-public record AdjustedValues(long equal, long others, String example, String caution) {
-  static final AdjustedValues NONE = new AdjustedValues(0, 0, "", "");
+public record AdjustedValues(long equal, long others, String example, @Nullable Notice caution) {
+  static final AdjustedValues NONE = new AdjustedValues(0, 0, "", null);
 
   /**
    * The formats in which a download may lack a mark. Others are feeds, which cannot act on a
@@ -40,7 +42,7 @@ public record AdjustedValues(long equal, long others, String example, String cau
         equal + more.equal,
         others + more.others,
         equal > 0 ? example : more.example,
-        caution.isEmpty() ? more.caution : caution);
+        caution == null ? more.caution : caution);
   }
 
   static boolean mayBeDownload(String format) {
@@ -54,18 +56,13 @@ public record AdjustedValues(long equal, long others, String example, String cau
   @Nullable ApiException refusal(String format) {
     return equal == 0 || equal < others || !mayBeDownload(format)
         ? null
-        : ApiException.invalid(
-            finding()
-                + ", and would be adjusted twice; nothing was stored: get the rows with --raw"
-                + " (&.raw=true); if these are new readings, put them together with more unchanged rows, or first delete the stored ones");
+        : ApiException.invalid(PutCode.VALUES_LOOK_ADJUSTED.of(finding()));
   }
 
-  List<String> warnings(String format) {
+  List<Notice> warnings(String format) {
     return equal == 0
-        ? (caution.isEmpty() || !mayBeDownload(format) ? List.of() : List.of(caution))
-        : List.of(
-            finding()
-                + "; if the input is a download, they are now adjusted twice: revert this put, and get the rows with --raw");
+        ? (caution == null || !mayBeDownload(format) ? List.of() : List.of(caution))
+        : List.of(PutCode.VALUES_MAY_BE_ADJUSTED.of(finding()));
   }
 
   private String finding() {

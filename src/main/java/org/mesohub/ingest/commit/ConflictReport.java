@@ -1,9 +1,11 @@
 package org.mesohub.ingest.commit;
 
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.mesohub.api.PutFindings;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.segment.Conflicts;
 
 /** Reports the rows of a put that contradict each other. */
@@ -39,17 +41,12 @@ final class ConflictReport {
                 conflicts.rows(),
                 conflicts.rows() == 1 ? "row contradicts" : "rows contradict",
                 conflicts.example());
-    var notes = new ArrayList<>(findings.notes());
-    var warnings = new ArrayList<>(findings.warnings());
     if (Arrays.stream(format.split("\\+", -1)).allMatch(WITH_PRECEDENCE::contains)) {
-      notes.add(text + "; the format's order of precedence applies");
-    } else {
-      warnings.add(
-          0,
-          text
-              + "; the later value is kept. Check the stations, times and --zone, or put the parts separately"
-              + (format.contains("xls") ? " with --sheet" : ""));
+      return findings.with(Notice.note(text + "; the format's order of precedence applies"));
     }
-    return new PutFindings(findings.rejectedCells(), notes, warnings);
+    Notice warning =
+        PutCode.ROWS_CONTRADICT.of(text, format.contains("xls") ? " with --sheet" : "");
+    return findings.withNotices(
+        Stream.concat(Stream.of(warning), findings.notices().stream()).toList());
   }
 }

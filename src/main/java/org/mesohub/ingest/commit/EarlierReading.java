@@ -1,6 +1,8 @@
 package org.mesohub.ingest.commit;
 
 import java.util.List;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.proto.internal.v1.TableReading;
 
 /**
@@ -27,25 +29,27 @@ public record EarlierReading(
         : List.of();
   }
 
-  public static String warning(List<EarlierReading> others) {
+  public static Notice warning(List<EarlierReading> others) {
     List<String> toRevert = toRevert(others);
-    return "this file, or its beginning, was stored before under other columns, stations or times (commit %d), and that reading stays; it may be right, as for two stations with equal files; only if it is wrong, "
-            .formatted(others.get(0).commit())
-        + (toRevert.size() == 1
-            ? "run 'mesohub revert --put %s --yes' and repeat this put".formatted(toRevert.get(0))
-            : toRevert.isEmpty()
-                ? "put the file with --replace, which also removes what other files of the same name stored, in any network"
-                : "run 'mesohub revert --put ID --yes' for each of %s, and repeat this put"
-                    .formatted(String.join(", ", toRevert)));
+    return PutCode.FILE_READ_DIFFERENTLY.of(others.get(0).commit(), undoing(toRevert));
+  }
+
+  private static String undoing(List<String> puts) {
+    if (puts.isEmpty()) {
+      return "put the file with --replace, which also removes what other files of the same name stored, in any network";
+    }
+    return puts.size() == 1
+        ? "run 'mesohub revert --put %s --yes' and repeat this put".formatted(puts.get(0))
+        : "run 'mesohub revert --put ID --yes' for each of %s, and repeat this put"
+            .formatted(String.join(", ", puts));
   }
 
   /** For a file that may have other rows, so that a revert is not offered. */
-  public static String conflictWarning(List<EarlierReading> others) {
+  public static Notice conflictWarning(List<EarlierReading> others) {
     EarlierReading last = others.get(others.size() - 1);
-    return "these headings were read with other columns or another zone for this station and period, from '%s'%s, and those values may remain; only if that reading is wrong, run 'mesohub revert --put %s', which undoes all its rows, and repeat this put"
-        .formatted(
-            last.source(),
-            others.size() > 1 ? " and " + (others.size() - 1) + " more" : "",
-            last.putId());
+    return PutCode.HEADINGS_READ_DIFFERENTLY.of(
+        last.source(),
+        others.size() > 1 ? " and " + (others.size() - 1) + " more" : "",
+        last.putId());
   }
 }

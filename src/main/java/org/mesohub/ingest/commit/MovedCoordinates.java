@@ -9,6 +9,8 @@ import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.mesohub.api.ApiException;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
@@ -50,7 +52,7 @@ final class MovedCoordinates {
       StoredVersions store,
       ObservationBatch rows,
       PutDiff.Result diff,
-      ObjIntConsumer<String> warn) {
+      ObjIntConsumer<Notice> warn) {
     VersionBatch changed = diff.changed();
     if (changed == null || store.at().edits().isEmpty()) {
       return;
@@ -64,10 +66,7 @@ final class MovedCoordinates {
     var warned = new HashSet<StationKey>();
     for (int row = 0; !found.isEmpty() && row < rows.rows(); row++) {
       if (found.contains(RowKey.of(rows, row)) && warned.add(rows.stationAt(row))) {
-        warn.accept(
-            "stored rows of %s now have the coordinates of its move, and keep them if the move is withdrawn; if the input is a download, revert this put, and get the rows with --raw"
-                .formatted(rows.stationAt(row)),
-            row);
+        warn.accept(PutCode.COORDINATES_OF_MOVE.of(rows.stationAt(row)), row);
       }
     }
   }

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
+import org.mesohub.notice.Notice;
 import org.mesohub.proto.internal.v1.TableReading;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.RejectStore.Rejected;
@@ -36,12 +37,11 @@ public record PutInfo(
     PutFindings findings,
     TableReading reading) {
 
-  public PutInfo with(List<String> notes, List<String> warnings) {
-    var all =
-        new PutFindings(
+  public PutInfo with(List<Notice> notices) {
+    PutFindings all =
+        PutFindings.of(
             findings.rejectedCells(),
-            Stream.concat(findings.notes().stream(), notes.stream()).toList(),
-            Stream.concat(findings.warnings().stream(), warnings.stream()).toList());
+            Stream.concat(findings.notices().stream(), notices.stream()).toList());
     return new PutInfo(
         putId,
         options,

@@ -12,6 +12,7 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.TokenWindow;
+import org.mesohub.notice.Notice;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.Put;
 import org.mesohub.proto.internal.v1.Token;
@@ -32,7 +33,7 @@ public final class PutOutcomes {
 
   static PutOutcome of(PutJob job, PutTally tally, long commit, Conflicts conflicts) {
     PutInfo info = job.info();
-    PutFindings own = info.with(List.of(), tally.warnings(info.format())).findings();
+    PutFindings own = info.with(tally.warnings(info.format())).findings();
     PutFindings all = ConflictReport.addTo(own, info.format(), conflicts);
     PutOutcome.Span days = info.span();
     // A file that repeats stored rows is a growing one, not a peer's download.
@@ -43,13 +44,7 @@ public final class PutOutcomes {
                 && AdjustedValues.mayBeDownload(info.format())
             ? job.rows().extent(days)
             : null;
-    return of(
-        info,
-        tally,
-        commit,
-        false,
-        "",
-        new PutFindings(all.rejectedCells(), all.notes(), all.warnings(), null, extent));
+    return of(info, tally, commit, false, "", all.withExtent(extent));
   }
 
   private static PutOutcome of(
@@ -81,11 +76,14 @@ public final class PutOutcomes {
   /** Returns the outcome of an overflow put, whose rows another cluster has stored. */
   public static PutOutcome overflowed(PutInfo info, PutTally tally, PutOutcome remote) {
     PutFindings own = info.findings();
-    List<String> warnings =
-        Stream.concat(own.warnings().stream(), remote.findings().warnings().stream())
-            .distinct()
-            .toList();
-    var findings = new PutFindings(own.rejectedCells(), own.notes(), warnings);
+    Stream<Notice> warnings =
+        remote.findings().warnings().stream()
+            .filter(text -> !own.warnings().contains(text))
+            .map(Notice::warning);
+    var findings =
+        PutFindings.of(
+            own.rejectedCells(),
+            Stream.concat(own.notices().stream(), warnings).distinct().toList());
     return of(info, tally, 0, remote.replayed(), remote.takenBy(), findings);
   }
 

@@ -2,6 +2,7 @@ package org.mesohub.ingest.commit;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.segment.PutDiff;
@@ -18,7 +19,7 @@ public record PutTally(
     long corrected,
     long future,
     AdjustedValues adjusted,
-    List<String> remarks) {
+    List<Notice> remarks) {
   private static final int REMARKS_MAX = 5;
 
   static final PutTally NONE = new PutTally(0, 0, 0, 0);
@@ -45,7 +46,11 @@ public record PutTally(
    * Returns this tally with a further warning, unless that is empty, a duplicate or over the limit.
    */
   PutTally warned(String text) {
-    return text.isEmpty() || remarks.contains(text) || remarks.size() >= REMARKS_MAX
+    return text.isEmpty() ? this : warned(Notice.warning(text));
+  }
+
+  PutTally warned(Notice warning) {
+    return remarks.contains(warning) || remarks.size() >= REMARKS_MAX
         ? this
         : new PutTally(
             stored,
@@ -53,7 +58,7 @@ public record PutTally(
             corrected,
             future,
             adjusted,
-            Stream.concat(remarks.stream(), Stream.of(text)).toList());
+            Stream.concat(remarks.stream(), Stream.of(warning)).toList());
   }
 
   /** Returns this tally with the earlier counts of some rows replaced by their new counts. */
@@ -95,7 +100,7 @@ public record PutTally(
             .formatted(id, corrected);
   }
 
-  List<String> warnings(String format) {
+  List<Notice> warnings(String format) {
     return Stream.concat(adjusted.warnings(format).stream(), remarks.stream()).toList();
   }
 

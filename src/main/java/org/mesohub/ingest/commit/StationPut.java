@@ -19,6 +19,7 @@ import org.mesohub.ingest.IngestLimits;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.ingest.station.EditWriter;
 import org.mesohub.ingest.station.ListDiff;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.CommitRecord;
@@ -55,7 +56,7 @@ public record StationPut(EditWriter writer, RejectStore rejects) {
     if (replayed != null) {
       return replayed;
     }
-    var warnings = new ArrayList<String>();
+    var warnings = new ArrayList<Notice>();
     boolean dated = writer.isSupported(state);
     var diff = new ListDiff(writer.described(state), dated ? list : undated(state, list, warnings));
     if (diff.stations() > IngestLimits.STATIONS_MAX) {
@@ -67,7 +68,7 @@ public record StationPut(EditWriter writer, RejectStore rejects) {
               + "; nothing was stored: put a list of fewer stations");
     }
     warnings.addAll(diff.warnings());
-    PutInfo info = read.with(List.of(), warnings);
+    PutInfo info = read.with(warnings);
     var tally = new PutTally(diff.stored(), diff.unchanged(), diff.corrected(), 0);
     if (!rejectsStored.getAndSet(true)) {
       Blocking.await(rejects.add(info.firstRejects()), REJECTS_TIMEOUT_MS, "the store");
@@ -113,7 +114,7 @@ public record StationPut(EditWriter writer, RejectStore rejects) {
   /**
    * Reduces a list to the fields that older members can store. Throws UNAVAILABLE if it has dates.
    */
-  private List<Edit> undated(CatalogueState state, List<Edit> list, List<String> warnings) {
+  private List<Edit> undated(CatalogueState state, List<Edit> list, List<Notice> warnings) {
     var plain = new ArrayList<Edit>();
     for (Edit line : list) {
       if (!line.period().equals(TimeRange.ALL)) {
@@ -124,10 +125,11 @@ public record StationPut(EditWriter writer, RejectStore rejects) {
       }
     }
     warnings.add(
-        "not every member is known to support station records, so this list cannot be reverted"
-            + (plain.equals(list)
-                ? ""
-                : ", and its further columns were not stored: put it again after the upgrade"));
+        Notice.warning(
+            "not every member is known to support station records, so this list cannot be reverted"
+                + (plain.equals(list)
+                    ? ""
+                    : ", and its further columns were not stored: put it again after the upgrade")));
     return plain;
   }
 

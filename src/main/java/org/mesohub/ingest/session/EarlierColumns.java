@@ -8,6 +8,9 @@ import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.format.Answers;
 import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnLabels;
 import org.mesohub.observation.PlainNames;
@@ -31,19 +34,17 @@ record EarlierColumns(Set<String> networks, Set<Column> columns, Set<Column> for
   }
 
   /** The columns to look up, each with its warning. */
-  Map<Column, String> suspects(PutOutcome outcome) {
-    var suspects = new LinkedHashMap<Column, String>();
+  Map<Column, Notice> suspects(PutOutcome outcome) {
+    var suspects = new LinkedHashMap<Column, Notice>();
     for (Column own : outcome.stored() > 0 ? former : Set.<Column>of()) {
       suspects.put(
           own,
-          "earlier rows of the network stay under '%s', so queries of the variable omit them; put their files again with the same answers"
-              .formatted(ColumnLabels.write(own)));
+          PutCode.EARLIER_ROWS_UNDER_OWN_NAME.of(new Argument.Variable(ColumnLabels.write(own))));
     }
     for (Column column : columns) {
       if (outcome.corrected() > 0 && COUNTERS.contains(column.variable())) {
         suspects.put(
-            column.withVariable(PlainNames.PRECIPITATION),
-            "a rain counter was stored in existing rows, and any amounts in them still count in totals; if an earlier put took the counter for amounts, undo it with 'mesohub revert --put ID' (see mesohub commits) and repeat this put");
+            column.withVariable(PlainNames.PRECIPITATION), PutCode.COUNTER_BESIDE_AMOUNTS.of());
       }
     }
     suspects.keySet().removeAll(columns);
@@ -53,9 +54,9 @@ record EarlierColumns(Set<String> networks, Set<Column> columns, Set<Column> for
   /** Blocks. */
   PutOutcome addTo(PutOutcome outcome, Answers answers) {
     PutFindings findings = outcome.findings();
-    for (Map.Entry<Column, String> suspect : suspects(outcome).entrySet()) {
+    for (Map.Entry<Column, Notice> suspect : suspects(outcome).entrySet()) {
       if (networks.stream().anyMatch(network -> answers.isStored(network, suspect.getKey()))) {
-        findings = findings.withWarning(suspect.getValue());
+        findings = findings.with(suspect.getValue());
       }
     }
     return outcome.with(findings);

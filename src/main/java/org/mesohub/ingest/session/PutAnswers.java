@@ -22,6 +22,8 @@ import org.mesohub.format.Recall;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.MappingLine;
 import org.mesohub.ingest.buffer.PutCollector;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.RememberedAnswer;
 import org.mesohub.retrieval.ApiErrors;
@@ -122,9 +124,7 @@ public final class PutAnswers {
       }
     }
     if (!lines.isEmpty()) {
-      collector.note(
-          "used the remembered answer %s; 'mesohub answers list' shows it"
-              .formatted(answer.getId()));
+      collector.note(PutCode.ANSWER_USED.of(answer.getId()));
     }
     return String.join("\n", lines);
   }
@@ -161,26 +161,27 @@ public final class PutAnswers {
    */
   PutFindings remember(Set<String> networks, PutFindings findings) {
     if (tables.size() > TABLES_MAX) {
-      return findings.withWarning(
-          "nothing was remembered: the input has over %d kinds of table; put it in parts"
-              .formatted(TABLES_MAX));
+      return findings.with(
+          Notice.warning(
+              "nothing was remembered: the input has over %d kinds of table; put it in parts"
+                  .formatted(TABLES_MAX)));
     }
     tables
         .keySet()
         .removeIf(
             one -> networks.isEmpty() || !store.permits(NetworkScope.of(networks), one.network));
     if (tables.isEmpty()) {
-      return findings.withWarning(
-          "nothing was remembered: --remember needs rows from a table that is read by its headings; save a complete mapping as a profile, and use 'mesohub answers set' for senders");
+      return findings.with(PutCode.NOTHING_TO_REMEMBER.of());
     }
     for (Table table : tables.keySet()) {
       try {
         findings = remember(table, findings);
       } catch (RuntimeException e) {
         findings =
-            findings.withWarning(
-                "the rows are stored, but their answers could not be remembered: "
-                    + ApiErrors.toApi(e).getMessage());
+            findings.with(
+                Notice.warning(
+                    "the rows are stored, but their answers could not be remembered: "
+                        + ApiErrors.toApi(e).getMessage()));
       }
     }
     return findings;
@@ -202,14 +203,11 @@ public final class PutAnswers {
       } else if (line.key().equals("zone") && !station.isEmpty() && isZoneComplete) {
         zones = Map.of(station, line.text().split("[:=]", 2)[1].strip());
       } else {
-        findings =
-            findings.withWarning(
-                "'%s' is not remembered, because it may not hold for another file with these headings; give it with each put"
-                    .formatted(line.text()));
+        findings = findings.with(PutCode.LINE_NOT_REMEMBERED.of(line.text()));
       }
     }
     if (kept.isEmpty() && zones.isEmpty()) {
-      return findings.withNote("the put had no new answers to remember");
+      return findings.with(Notice.note("the put had no new answers to remember"));
     }
     var replaced = new ArrayList<>(store.lines(table.network, table.headings).lines().toList());
     String id =
@@ -221,16 +219,14 @@ public final class PutAnswers {
             tables.getOrDefault(table, Set.of()));
     replaced.removeAll(store.lines(table.network, table.headings).lines().toList());
     if (!replaced.isEmpty()) {
-      findings =
-          findings.withWarning(
-              "answer %s no longer has '%s', for any station; files that were stored with it keep that reading: if it was wrong for them, put them again"
-                  .formatted(id, String.join("' and '", replaced)));
+      findings = findings.with(PutCode.ANSWER_REPLACED.of(id, String.join("' and '", replaced)));
     }
-    return findings.withNote(
-        "remembered as answer %s for these headings in network '%s'%s"
-            .formatted(
-                id,
-                table.network,
-                zones.isEmpty() ? "" : "; the zone only with --station " + station));
+    return findings.with(
+        Notice.note(
+            "remembered as answer %s for these headings in network '%s'%s"
+                .formatted(
+                    id,
+                    table.network,
+                    zones.isEmpty() ? "" : "; the zone only with --station " + station)));
   }
 }

@@ -8,7 +8,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.concurrent.Optimistic;
@@ -18,6 +17,8 @@ import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.ingest.commit.SourceCleanup;
 import org.mesohub.ingest.commit.SourceCleanup.Survey;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.StationKey;
 
 /**
@@ -117,20 +118,24 @@ public record ReplacingPut(
 
   private static PutOutcome reported(
       PutOutcome put, PutOptions options, Survey survey, long commit) {
-    List<String> notes = new ArrayList<>(put.findings().notes());
-    List<String> warnings = new ArrayList<>(put.findings().warnings());
+    List<Notice> notices = new ArrayList<>(put.findings().notices());
+    long deleted = survey.deletedRows();
+    long changed = survey.correctedRows();
     if (survey.days().isEmpty()) {
-      warnings.add("nothing to replace: no stored row has the source " + options.source());
+      notices.add(
+          Notice.warning("nothing to replace: no stored row has the source " + options.source()));
+    } else if (options.dryRun()) {
+      notices.add(
+          PutCode.REPLACEMENT_PLANNED.of(
+              options.source(), deleted, noun(deleted), changed, noun(changed)));
     } else {
-      notes.add(
-          (options.dryRun()
-                  ? "replacing source %s would delete %s and withdraw cells of %s"
-                  : "replaced source %s: deleted %s and withdrew cells of %s")
-              .formatted(
-                  options.source(), rows(survey.deletedRows()), rows(survey.correctedRows())));
+      notices.add(
+          Notice.note(
+              "replaced source %s: deleted %d %s and withdrew cells of %d %s"
+                  .formatted(options.source(), deleted, noun(deleted), changed, noun(changed))));
     }
     if (!survey.others().isEmpty() && (options.dryRun() || commit > 0)) {
-      warnings.add(0, otherStations(options, survey.others(), commit));
+      notices.add(0, otherStations(options, survey.others(), commit));
     }
     return new PutOutcome(
         put.stored(),
@@ -148,22 +153,21 @@ public record ReplacingPut(
         put.span(),
         put.takenBy(),
         put.withoutPosition(),
-        new PutFindings(
-                put.findings().rejectedCells(), notes, warnings, null, put.findings().extent())
+        put.findings()
+            .withNotices(notices)
             .with(null, List.of(), List.of(), put.findings().variables()));
   }
 
-  private static String otherStations(PutOptions options, List<StationKey> others, long commit) {
-    return "--replace %s values that files named %s stored for stations that are not in this one (%d; networks: %s): %s; if those are right, %s, and undo only the wrong put with 'mesohub revert --put ID' before you put the file again"
-        .formatted(
-            options.dryRun() ? "would remove" : "removed",
-            options.source(),
-            others.size(),
-            some(others.stream().map(StationKey::network).distinct().toList()),
-            some(others.stream().map(StationKey::toString).toList()),
-            options.dryRun()
-                ? "omit --replace"
-                : "run 'mesohub revert --commit %d --yes'".formatted(commit));
+  private static Notice otherStations(PutOptions options, List<StationKey> others, long commit) {
+    return PutCode.REPLACEMENT_AFFECTS_OTHERS.of(
+        options.dryRun() ? "would remove" : "removed",
+        options.source(),
+        others.size(),
+        some(others.stream().map(StationKey::network).distinct().toList()),
+        some(others.stream().map(StationKey::toString).toList()),
+        options.dryRun()
+            ? "omit --replace"
+            : "run 'mesohub revert --commit %d --yes'".formatted(commit));
   }
 
   private static String some(List<String> names) {
@@ -172,7 +176,7 @@ public record ReplacingPut(
         : String.join(", ", names);
   }
 
-  private static String rows(long count) {
-    return count + (count == 1 ? " row" : " rows");
+  private static String noun(long count) {
+    return count == 1 ? "row" : "rows";
   }
 }

@@ -509,12 +509,12 @@ public final class StreamingPutSession implements PutSession {
         earlier.stream().filter(one -> collector.fingerprint().differsFrom(one.reading())).toList();
     if (!others.isEmpty()) {
       otherReadings = EarlierReading.toRevert(others);
-      info = info.with(List.of(), List.of(EarlierReading.warning(others)));
+      info = info.with(List.of(EarlierReading.warning(others)));
     } else if (info.reading().getBytes() > 0 && !replaces() && rows.rows() > 0) {
       earlierColumns = EarlierColumns.of(rows, options.answering());
       others = shared.target.conflictingReadings(collector.fingerprint(), rows.networks(), options);
       if (!others.isEmpty()) {
-        info = info.with(List.of(), List.of(EarlierReading.conflictWarning(others)));
+        info = info.with(List.of(EarlierReading.conflictWarning(others)));
       }
     }
     return new Prepared(info, rows, ticket == null ? null : PutFootprint.of(info, rows));

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.ingest.NetworkRules;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -94,7 +95,7 @@ public record EditService(
    * warning.
    */
   private Outcome reranked(Outcome done, String principal) {
-    var warnings = new ArrayList<>(done.warnings());
+    var warnings = new ArrayList<>(done.notices());
     for (Edit edit : done.edits()) {
       Join join = edit.change() instanceof Change.Rename rename ? rename.join() : null;
       if (join != null && !join.overlap().isEmpty() && done.commit() != 0) {
@@ -102,8 +103,9 @@ public record EditService(
           ranks.rerank(done.commit(), edit.station().network(), join.overlap(), principal);
         } catch (RuntimeException e) {
           warnings.add(
-              "values that a revert restored may hide later ones in the join of %s (%s); withdraw the rename and repeat it"
-                  .formatted(edit.station(), e.getMessage()));
+              Notice.warning(
+                  "values that a revert restored may hide later ones in the join of %s (%s); withdraw the rename and repeat it"
+                      .formatted(edit.station(), e.getMessage())));
         }
       }
     }

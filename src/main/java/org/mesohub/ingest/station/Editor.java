@@ -14,6 +14,8 @@ import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.StationEdits.Outcome;
 import org.mesohub.api.StationEdits.Request;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.proto.internal.v1.CommitRecord;
@@ -41,7 +43,7 @@ final class Editor {
   private final UnmarkedJoins unmarked;
   private final List<Edit> added = new ArrayList<>();
   private final Set<Edit> withdrawn = new LinkedHashSet<>();
-  private final Set<String> warnings = new LinkedHashSet<>();
+  private final Set<Notice> warnings = new LinkedHashSet<>();
   private final Map<StationKey, HistoryBuilder> histories = new HashMap<>();
   private final Map<StationKey, List<Edit>> addedRules = new HashMap<>();
 
@@ -73,7 +75,7 @@ final class Editor {
       unchanged += changes ? 0 : 1;
     }
     dropEntriesWithoutEffect();
-    warnings.addAll(IdChanges.check(writer, state, added));
+    IdChanges.check(writer, state, added).forEach(text -> warnings.add(Notice.warning(text)));
     withdrawn.stream()
         .filter(edit -> edit.change() instanceof Change.Adjust)
         .forEach(this::warnOfRepeats);
@@ -101,8 +103,9 @@ final class Editor {
         state.edits().rules().select(undone.period(), List.of(station), Set.of()).edits()) {
       if (!withdrawn.contains(other) && Overlaps.countOnce(undone, other)) {
         warnings.add(
-            "%s repeats %s, and still applies; withdraw it too if it is the same correction"
-                .formatted(Overlaps.name(other), undone.id()));
+            Notice.warning(
+                "%s repeats %s, and still applies; withdraw it too if it is the same correction"
+                    .formatted(Overlaps.name(other), undone.id())));
       }
     }
   }
@@ -190,9 +193,7 @@ final class Editor {
             .toList();
     if (named.isEmpty()) {
       throw new ApiException(
-          Reason.NOT_FOUND,
-          "there is no edit '%.64s' to withdraw; 'mesohub flag --list' and 'mesohub adjust --list' show the ids"
-              .formatted(target));
+          Reason.NOT_FOUND, ChangeCode.UNKNOWN_EDIT.of("%.64s".formatted(target)));
     }
     List<Edit> inForce =
         named.stream()
@@ -220,7 +221,11 @@ final class Editor {
       EditCheck.check(edit);
       return edit;
     } catch (IllegalArgumentException e) {
-      throw ApiException.invalid("%.140s: %s".formatted(edit.station(), e.getMessage()));
+      String cause = String.valueOf(e.getMessage());
+      throw ApiException.of(
+          Reason.INVALID,
+          "%.140s: %s".formatted(edit.station(), cause),
+          ChangeCode.INVALID_VALUE.of(cause).at(FaultyField.of(edit, cause)));
     }
   }
 
@@ -244,9 +249,7 @@ final class Editor {
           !rename.id().equals(station.station())
               && !(isOwn && rename.join() != null && !requested.station().equals(station));
       if (isOwn && rename.join() != null && !state.edits().ledger().renames().isJoined(station)) {
-        warnings.add(
-            "%s was renamed without a join; to make it one, withdraw that rename ('mesohub commits' has its id) and repeat this command"
-                .formatted(station));
+        warnings.add(ChangeCode.RENAMED_WITHOUT_JOIN.of(station));
       }
       edit = isOwn ? edit.with(new Change.Rename(rename.id(), null)) : edit;
     } else if (edit.change() instanceof Change.Release release) {
@@ -288,8 +291,9 @@ final class Editor {
     }
     amended.add(stored);
     warnings.add(
-        "the stored rename of %s becomes a join, which cannot be reverted: earlier edits now cover only the rows of their own id"
-            .formatted(stored.station()));
+        Notice.warning(
+            "the stored rename of %s becomes a join, which cannot be reverted: earlier edits now cover only the rows of their own id"
+                .formatted(stored.station())));
     return state.edits().ledger().withdrawalOf(stored) == null;
   }
 
@@ -327,7 +331,7 @@ final class Editor {
     if (!repeated) {
       overlapping.stream()
           .limit(WARNINGS_MAX)
-          .map(other -> warning(edit, other))
+          .map(other -> Notice.warning(warning(edit, other)))
           .forEach(warnings::add);
     }
     return !repeated;

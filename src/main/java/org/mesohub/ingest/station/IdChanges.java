@@ -6,6 +6,9 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.Severity;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
@@ -69,22 +72,26 @@ final class IdChanges {
     var known = new HashSet<>(before.renames().conflicts());
     for (Edit edit : after.renames().conflicts()) {
       if (!known.contains(edit)) {
-        throw invalid(changed.contains(edit) ? conflict(edit) : dependency(edit));
+        throw changed.contains(edit)
+            ? ApiException.invalidField(
+                edit.change().kind(), ChangeCode.NOTHING_CHANGED.of(conflict(edit)))
+            : invalid(dependency(edit));
       }
     }
   }
 
-  private String conflict(Edit edit) {
+  private Notice conflict(Edit edit) {
     if (edit.change() instanceof Change.Rename rename) {
       var id = new StationKey(edit.station().network(), rename.id());
-      return ("%1$s is a former id of %2$s; free it with 'mesohub station release %1$s --from TIME', or make the two stations one with --join")
-          .formatted(id, before.renames().current(id));
+      return ChangeCode.ID_IS_FORMER.of(id, before.renames().current(id));
     }
-    return before.renames().current(edit.station()).equals(edit.station())
-        ? "%s is the current id of its station, and only a former id can be released; rename the station first"
-            .formatted(edit.station())
-        : "%s was already released from a later time; give a time after that one"
-            .formatted(edit.station());
+    return Notice.plain(
+        Severity.ERROR,
+        before.renames().current(edit.station()).equals(edit.station())
+            ? "%s is the current id of its station, and only a former id can be released; rename the station first"
+                .formatted(edit.station())
+            : "%s was already released from a later time; give a time after that one"
+                .formatted(edit.station()));
   }
 
   /**
@@ -101,17 +108,18 @@ final class IdChanges {
     }
   }
 
-  private static String dependency(Edit edit) {
-    return "the later edit %1$s (%2$s of %3$s) depends on it; undo that first with 'mesohub station withdraw %1$s'"
-        .formatted(edit.id(), edit.change().kind(), edit.station());
+  private static Notice dependency(Edit edit) {
+    return ChangeCode.LATER_EDIT_DEPENDS.of(edit.id(), edit.change().kind(), edit.station());
   }
 
   private void refuseTooManyIds(StationKey station) {
     if (after.renames().related(station).size()
         > Math.max(IDS_MAX, before.renames().related(station).size())) {
       throw invalid(
-          "%s would have more than %,d ids, which is the limit; give its sender a fixed id"
-              .formatted(station, IDS_MAX));
+          Notice.plain(
+              Severity.ERROR,
+              "%s would have more than %,d ids, which is the limit; give its sender a fixed id"
+                  .formatted(station, IDS_MAX)));
     }
   }
 
@@ -146,7 +154,7 @@ final class IdChanges {
     }
   }
 
-  private static ApiException invalid(String cause) {
-    return ApiException.invalid("nothing was changed: " + cause);
+  private static ApiException invalid(Notice cause) {
+    return ApiException.invalid(ChangeCode.NOTHING_CHANGED.of(cause));
   }
 }

@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.mesohub.catalog.Edits;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
@@ -189,20 +191,15 @@ public final class ListDiff {
     return corrected;
   }
 
-  public List<String> warnings() {
+  public List<Notice> warnings() {
     return overruled.isEmpty()
         ? List.of()
         : List.of(
-            ("the list differs from the dated records of %s%s, which a line without a date does not"
-                    + " change; add a column 'from', or use 'mesohub station move' or 'set'")
-                .formatted(
-                    overruled.stream()
-                        .limit(NAMED_MAX)
-                        .map(Object::toString)
-                        .collect(joining(", ")),
-                    overruled.size() > NAMED_MAX
-                        ? " and " + (overruled.size() - NAMED_MAX) + " more"
-                        : ""));
+            PutCode.LIST_DIFFERS_FROM_RECORDS.of(
+                overruled.stream().limit(NAMED_MAX).map(Object::toString).collect(joining(", ")),
+                overruled.size() > NAMED_MAX
+                    ? " and " + (overruled.size() - NAMED_MAX) + " more"
+                    : ""));
   }
 
   /** The argument of {@link #shortened} for a catalogue. */

@@ -5,11 +5,21 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Commits;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.notice.ChangeCode;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.Severity;
 
 /** Builds the errors that refuse a revert. */
 record Refusals(Commits.Revert request) {
   ApiException because(Reason reason, String why) {
-    return new ApiException(reason, "cannot revert " + request.target() + ": " + why);
+    return because(reason, Notice.plain(Severity.ERROR, why));
+  }
+
+  ApiException because(Reason reason, Notice why) {
+    return ApiException.of(
+        reason,
+        "cannot revert " + request.target() + ": " + why.text(),
+        ChangeCode.CANNOT_REVERT.of(why));
   }
 
   ApiException copied() {
@@ -19,11 +29,7 @@ record Refusals(Commits.Revert request) {
 
   void requireHistory(long commit, CatalogueState state) {
     if (commit <= state.floor()) {
-      throw because(
-          Reason.HISTORY_EXPIRED,
-          ("the history before commit %d has expired, and only commits after %d can be reverted;"
-                  + " use delete and put, or restore a backup")
-              .formatted(commit, state.floor()));
+      throw because(Reason.HISTORY_EXPIRED, ChangeCode.HISTORY_EXPIRED.of(commit, state.floor()));
     }
   }
 

@@ -12,6 +12,7 @@ import org.mesohub.api.Commits;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Reversals;
 import org.mesohub.catalog.Tombstones;
+import org.mesohub.notice.ChangeCode;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.RepeatedStation;
@@ -134,10 +135,7 @@ final class RevertSurvey {
         ? days.isEmpty() && !target.range().isEmpty()
         : found.isEmpty() && !onlyRepeated()) {
       throw target.onlyPuts() && target.days() == 0
-          ? refuse.because(
-              Reason.NOT_FOUND,
-              "no stored row was put by it at this cluster; see mesohub commits. Objects, copies,"
-                  + " rows past retention and station lists of earlier releases cannot be reverted")
+          ? refuse.because(Reason.NOT_FOUND, ChangeCode.NOTHING_TO_REVERT.of())
           : refuse.because(
               Reason.HISTORY_EXPIRED,
               "retention, a purge or a repair has dropped its rows; only a backup has them");
@@ -149,10 +147,7 @@ final class RevertSurvey {
         && sources.size() > 1
         && !request.allSources()) {
       throw refuse.because(
-          Reason.INVALID,
-          ("puts of %d sources share it; revert one with --put (see mesohub commits --commit %d) or"
-                  + " --source, or all of them with --all-sources")
-              .formatted(sources.size(), request.commit()));
+          Reason.INVALID, ChangeCode.COMMIT_IS_SHARED.of(sources.size(), request.commit()));
     }
     return pending;
   }

@@ -12,6 +12,7 @@ import org.mesohub.api.Commits;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Journal;
 import org.mesohub.ingest.commit.PutShares;
+import org.mesohub.notice.ChangeCode;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -58,7 +59,7 @@ final class TargetResolver {
     }
     if (request.commit() > state.commit()) {
       throw refuse.because(
-          Reason.NOT_FOUND, "the newest commit is " + state.commit() + "; see mesohub commits");
+          Reason.NOT_FOUND, ChangeCode.UNKNOWN_CHANGE.of("the newest commit is " + state.commit()));
     }
     if (!request.putId().isEmpty()) {
       return ofPut(request.putId());
@@ -75,10 +76,10 @@ final class TargetResolver {
         .noneMatch(r -> request.commit() == 0 || r.getCommit() == request.commit())) {
       throw refuse.because(
           Reason.NOT_FOUND,
-          (request.commit() == 0
+          ChangeCode.UNKNOWN_CHANGE.of(
+              request.commit() == 0
                   ? "no recorded commit has it"
-                  : "it is not recorded as part of commit " + request.commit())
-              + "; see mesohub commits");
+                  : "it is not recorded as part of commit " + request.commit()));
     }
     CommitRecord first = records.get(0);
     if (first.getPutsCount() > 1) {
@@ -152,19 +153,13 @@ final class TargetResolver {
   private void requireOwnRows(CommitRecord record) {
     switch (record.getKind()) {
       case COPY -> throw refuse.copied();
-      case STATIONS ->
-          throw refuse.because(
-              Reason.INVALID,
-              "an earlier release stored this station list, or later lists have superseded it; put the correct list, or use 'mesohub station set'");
-      case OBJECT ->
-          throw refuse.because(
-              Reason.INVALID, "objects have no history; use put --object or delete --object");
+      case STATIONS -> throw refuse.because(Reason.INVALID, ChangeCode.LIST_NOT_REVERTIBLE.of());
+      case OBJECT -> throw refuse.because(Reason.INVALID, ChangeCode.OBJECT_NOT_REVERTIBLE.of());
       case REPAIR ->
           throw refuse.because(
               Reason.INVALID, "it dropped lost chunks; put their files again, or restore a backup");
       case RENAME ->
-          throw refuse.because(
-              Reason.INVALID, "it renamed a network; rename it back with 'mesohub network rename'");
+          throw refuse.because(Reason.INVALID, ChangeCode.NETWORK_RENAME_NOT_REVERTIBLE.of());
       default -> {}
     }
   }

@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
 import org.mesohub.Internal;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 
@@ -18,7 +19,12 @@ import org.mesohub.observation.TimeRange;
  * @param text a sentence in everyday words, the units of the findings and the station's local time
  */
 @Internal(shared = true)
-public record Event(List<Finding> findings, boolean ongoing, String text) {
+public record Event(List<Finding> findings, boolean ongoing, String text, Notice notice) {
+  /** An event whose text has no code, as one from an earlier release. */
+  public Event(List<Finding> findings, boolean ongoing, String text) {
+    this(findings, ongoing, text, Notice.warning(text));
+  }
+
   /**
    * What the text of an event depends on beside its findings.
    *

@@ -8,7 +8,13 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.FindingCode;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Trace;
+import org.mesohub.observation.Units;
 import org.mesohub.observation.Wording;
 
 /** Describes a group of findings to the person who looks after the station. */
@@ -18,11 +24,13 @@ record EventText(FindingGroup group, Event.Context station) {
   private static final DateTimeFormatter ZONE = DateTimeFormatter.ofPattern(" z", Locale.US);
 
   Event event() {
-    String text = sentence();
+    Notice notice = notice();
+    String text = notice.text();
     return new Event(
         List.copyOf(group.findings),
         isOngoing(),
-        Character.toUpperCase(text.charAt(0)) + text.substring(1));
+        Character.toUpperCase(text.charAt(0)) + text.substring(1),
+        notice);
   }
 
   private boolean isOngoing() {
@@ -37,18 +45,20 @@ record EventText(FindingGroup group, Event.Context station) {
     };
   }
 
-  private String sentence() {
+  private Notice notice() {
     Finding cause = group.cause;
     Column column = cause.column();
     String subject = subject();
     String label = Wording.label(column);
-    String value =
-        (subject.equals(label) ? "" : label + " ") + Wording.value(column, cause.value());
+    Notice value =
+        subject.equals(label)
+            ? FindingCode.MEASURED.of(value(cause.value()))
+            : FindingCode.MEASURED_BY.of(label, value(cause.value()));
     boolean compared = !Double.isNaN(cause.expected());
-    String versus =
-        value + (compared ? ", expected about " + Wording.value(column, cause.expected()) : "");
+    Notice versus = compared ? FindingCode.EXPECTED.of(value, value(cause.expected())) : value;
     double error = cause.value() - cause.expected();
     String side = error > 0 ? "high" : "low";
+    FindingCode offset = error > 0 ? FindingCode.TOO_HIGH : FindingCode.TOO_LOW;
     String gauge = "rain gauge" + (column.sensor() == 0 ? "" : " " + (column.sensor() + 1));
     double last = group.latest.getOrDefault(column, cause).value();
     boolean moved = group.first < group.from && last != cause.value();
@@ -56,11 +66,10 @@ record EventText(FindingGroup group, Event.Context station) {
       case PERSISTENCE ->
           phrase(
               Gauges.VARIABLES.contains(column.variable()) ? gauge + " stuck" : subject + " frozen",
-              moved ? value + " at first, last " + Wording.value(column, last) : value);
+              moved ? FindingCode.FIRST_AND_LAST.of(value, value(last)) : value);
       case RANGE -> phrase("impossible " + subject, value);
       case SPIKE -> phrase("spike in " + subject, versus);
-      case STEP ->
-          phrase("jump in " + subject, value + " to " + Wording.value(column, cause.next()));
+      case STEP -> phrase("jump in " + subject, FindingCode.JUMP.of(value, value(cause.next())));
       case CONSISTENCY ->
           phrase(subject + " too " + side + " for the station's other values", value);
       case CLIMATE -> phrase(subject + " unusually " + side + " for the month", value);
@@ -68,17 +77,35 @@ record EventText(FindingGroup group, Event.Context station) {
       case OFFSET, LEVEL ->
           phrase(
               subject + " unlike nearby stations",
-              compared
-                  ? label + " about " + Wording.difference(column, Math.abs(error)) + " too " + side
-                  : "");
+              compared ? offset.of(label, difference(Math.abs(error))) : null);
       case DRY_GAUGE -> phrase(gauge + " may be blocked", versus);
-      case STOPPED -> phrase(subject + " not reported", "");
-      case BATTERY -> phrase("battery low", cause.evidence());
+      case STOPPED -> phrase(subject + " not reported", null);
+      case BATTERY ->
+          phrase("battery low", cause.evidence().isEmpty() ? null : Notice.note(cause.evidence()));
       case WET_GAUGE ->
           phrase(gauge + " may read too much", cause.neighbours().isEmpty() ? value : versus);
-      default ->
-          phrase(subject + " " + cause.check().toString().replace('_', ' '), cause.evidence());
     };
+  }
+
+  /** A value of the column that caused the event. */
+  private Argument value(double value) {
+    Column column = group.cause.column();
+    String text = Wording.value(column, value);
+    if (Trace.is(column, value)) {
+      return new Argument.Text(text);
+    }
+    String unit = Wording.shownUnit(column);
+    return new Argument.Quantity(
+        Units.convert(value, column.unit(), unit), unit, column.variable(), false, text);
+  }
+
+  private Argument difference(double difference) {
+    Column column = group.cause.column();
+    String unit = Wording.shownUnit(column);
+    Units.Conversion conversion = Units.conversion(column.unit(), unit);
+    double shown = conversion.apply(difference) - conversion.apply(0);
+    return new Argument.Quantity(
+        shown, unit, column.variable(), true, Wording.rounded(shown, unit));
   }
 
   /** Names each sensor once. */
@@ -102,7 +129,7 @@ record EventText(FindingGroup group, Event.Context station) {
     return all ? "all sensors" : names.isEmpty() ? last : String.join(", ", names) + " and " + last;
   }
 
-  private String phrase(String fault, String detail) {
+  private Notice phrase(String fault, @Nullable Notice evidence) {
     long times =
         group.findings.stream()
             .filter(
@@ -116,8 +143,12 @@ record EventText(FindingGroup group, Event.Context station) {
                 + TIME.format(local(group.first))
                 + (isOngoing() ? ", and again " : ", last ")
             : " ";
-    String repeated = times > 1 && !recurs ? times + " times, first " : "";
-    return fault + since + period() + (detail.isEmpty() ? "" : " (" + repeated + detail + ")");
+    String dated = fault + since + period();
+    if (evidence == null) {
+      return FindingCode.FINDING.of(dated);
+    }
+    return FindingCode.FINDING_WITH_EVIDENCE.of(
+        dated, times > 1 && !recurs ? FindingCode.FIRST_OF_SEVERAL.of(times, evidence) : evidence);
   }
 
   private String period() {

@@ -11,19 +11,16 @@ import org.mesohub.station.RecordHistory;
 
 /**
  * Decides whether somebody has dealt with a finding, by a flag or by a dismissal. A dismissal is a
- * note {@code [dismissed] CHECK,... VARIABLE,...} whose period overlaps the finding.
+ * {@link Dismissal} whose period overlaps the finding.
  */
 @Internal(shared = true)
 public final class Reviews {
-  private static final String DISMISSED = "[dismissed]";
 
   private Reviews() {}
 
   /** The note that dismisses an event, if it has the event's period. */
   public static Change.Note dismissal(Event event) {
-    var checks = event.findings().stream().map(one -> one.check().toString()).distinct().toList();
-    return new Change.Note(
-        String.join(" ", DISMISSED, String.join(",", checks), String.join(",", event.variables())));
+    return Dismissal.of(event).note();
   }
 
   /**
@@ -38,16 +35,8 @@ public final class Reviews {
     return history.notes().stream()
         .filter(note -> !note.stamp().isOfList())
         .filter(note -> note.period().overlapsClosed(finding.fromMicros(), finding.toMicros()))
-        .map(note -> ((Change.Note) note.change()).text().split(" ", 3))
-        .filter(words -> words.length == 3 && words[0].equals(DISMISSED))
-        .anyMatch(
-            words ->
-                lists(words[1], finding.check().toString())
-                    && lists(words[2], finding.column().variable()));
-  }
-
-  private static boolean lists(String names, String name) {
-    return ("," + names + ",").contains("," + name + ",");
+        .flatMap(note -> Dismissal.of((Change.Note) note.change()).stream())
+        .anyMatch(dismissal -> dismissal.covers(finding));
   }
 
   private static boolean covers(Edit flag, Finding finding) {

@@ -1,7 +1,8 @@
 /** The fields of an alert's condition. */
 
-import { COMPARISONS, capital, conditionText, duration } from "./alert-words.js";
+import { COMPARISONS, conditionText, duration } from "./alert-words.js";
 import { SYSTEMS } from "./dictionary.js";
+import { capital } from "./notices.js";
 import { unitOf } from "./units.js";
 import { VARIABLES, h, unit, variable } from "./words.js";
 
@@ -11,7 +12,6 @@ import { VARIABLES, h, unit, variable } from "./words.js";
 
 const RAIN = "lwe_thickness_of_precipitation_amount";
 const OWN = "own";
-const ERRORS = /^when\b/;
 const WINDOWS = [600, 1800, 3600, 10800, 21600, 43200, 86400, 259200, 604800];
 const SPANS = [600, 1800, 3600, 7200, 21600, 43200, 86400, 259200];
 
@@ -44,7 +44,7 @@ const lastingField = (silent, seconds) => (silent
 
 /** @type {(label: string, comparison: string, code?: string) => Omit<Field, "name">} */
 const thresholdField = (label, comparison, code) =>
-  ({ label: `${capital(label)} ${COMPARISONS[comparison].text}${code ? ` (${unit(code)})` : ""}`, type: "number", required: true, errors: ERRORS });
+  ({ label: `${capital(label)} ${COMPARISONS[comparison].text}${code ? ` (${unit(code)})` : ""}`, type: "number", required: true, sentAs: "when" });
 
 /** @type {(name: string, comparison: string, threshold: string, code?: string, window?: string) => string} */
 const condition = (name, comparison, threshold, code, window) =>
@@ -70,7 +70,7 @@ export function newCondition(units) {
     { name: "id", label: "Variable", options: variableOptions(units), value: "relative_humidity", when: is("other") },
     { name: "column", label: "Column name", required: true, when: ({ kind, id }) => kind === "other" && id === OWN },
     { name: "comparison", label: "Is", options: Object.entries(COMPARISONS).map(([name, { text }]) => [name, capital(text)]), when: is("other") },
-    { name: "other", label: "Threshold", type: "number", required: true, hint: "In the variable's unit.", errors: ERRORS, when: is("other") },
+    { name: "other", label: "Threshold", type: "number", required: true, hint: "In the variable's unit.", sentAs: "when", when: is("other") },
     { ...durationField("window", "Period", WINDOWS, 3600), when: is("rain") },
     { ...durationField("total", "Total over", WINDOWS, 0, "No total"), hint: "For amounts such as rain, snowfall or sunshine.", when: is("other") },
     { ...lastingField(true, 0), when: is("silent") },
@@ -100,7 +100,7 @@ export function storedCondition({ definition, terms, forS = 0 }) {
   const span = (/** @type {Values} */ values) => values.silence ?? values.lasting ?? definition.for;
   if (!terms?.comparison) {
     const test = ["silent", "suspect"].includes(when) ? h("p", {}, conditionText({ when }))
-      : { name: "when", label: "Condition", value: when, required: true, errors: ERRORS };
+      : { name: "when", label: "Condition", value: when, required: true };
     return { fields: [test, ...lasting], read: (values) => ({ when: values.when ?? when, for: span(values) }) };
   }
   const { label, comparison, threshold, unit: code, windowS = 0 } = terms;

@@ -36,15 +36,14 @@ function destinationFields(stored, { rules = [], hasMailServer }) {
   ].filter(Boolean).join(" ");
   return [
     {
-      name: "to", label: "Send to", options: [["page", "Only the Attention page"], ...shared, ...own], required: true, hint, errors: /destination|notify/,
+      name: "to", label: "Send to", options: [["page", "Only the Attention page"], ...shared, ...own], required: true, hint, sentAs: "notify",
       value: stored.notify ? SAME_AS + stored.notify : stored.noMessages || !stored.name ? "page" : direct,
     },
     {
-      name: "mail", label: "Mail addresses", value: stored.mail?.join(", "), required: true, hint: "Separate several with commas.",
-      errors: /^mail/, when: uses("mail"),
+      name: "mail", label: "Mail addresses", value: stored.mail?.join(", "), required: true, hint: "Separate several with commas.", when: uses("mail"),
     },
     {
-      name: "webhook", label: "Webhook address", type: "url", required: !stored.keepWebhook, errors: /^webhook/, when: uses("webhook"),
+      name: "webhook", label: "Webhook address", type: "url", required: !stored.keepWebhook, when: uses("webhook"),
       hint: stored.keepWebhook ? "The stored address is secret. Leave this empty to keep it." : "It is secret, and is not shown again.",
     },
     { name: "body", label: "Service", options: Object.entries(SERVICES), value: stored.body ?? "json", when: uses("webhook") },
@@ -120,7 +119,7 @@ export async function alertDialog(listing, units, rule) {
     if (lacksStation()) throw new FieldError("place", "add at least one station");
     const draft = { ...tested(values), ...destination(values), name: stored.name ?? await freeName(values, refused) };
     return send(draft).catch((failure) => {
-      if (rule || values.name || !failure.message.includes(`name '${draft.name}' belongs to`)) throw failure;
+      if (rule || values.name || failure.notice?.code !== "alert_name_taken") throw failure;
       return sendDraft(values, send, [...refused, draft.name]);
     });
   }
@@ -134,7 +133,7 @@ export async function alertDialog(listing, units, rule) {
       options: [...new Set([...readable, ...stored.networks ?? []])].map((id) => [id, id]),
     },
   ];
-  const name = { name: "name", label: "Name", hint: "Optional. Messages begin with it.", errors: /^(the )?name\b/ };
+  const name = { name: "name", label: "Name", hint: "Optional. Messages begin with it." };
   return formDialog(rule ? `Edit ${rule.name}` : "Add alert", {
     fields: [...testedFields, picker, replay.element, ...destinationFields(stored, listing), ...(rule ? [] : [name])],
     submit: "Save",

@@ -1,8 +1,8 @@
 /** Shows how often a draft of a rule would have fired. */
 
 import { stationLink } from "./alert-words.js";
-import { sentence } from "./ask.js";
 import { reserved } from "./late.js";
+import { sentence } from "./notices.js";
 import { UTC, localTime, namedZone } from "./time.js";
 import { note } from "./widgets.js";
 import { counted, h, number, unit } from "./words.js";
@@ -45,7 +45,7 @@ export function replayView() {
     const isWanted = () => element.isConnected && wanted === JSON.stringify(draft);
     if (!isWanted()) return;
     const shown = await call("AlertService/Replay", draft).then(outcome, (failure) => [
-      h("p", { className: "bad" }, `The last 30 days could not be tested. ${sentence(failure.message.replace(/^when: /, ""))}`),
+      h("p", { className: "bad" }, `The last 30 days could not be tested. ${sentence(failure)}`),
       h("button", { type: "button", onclick: () => start(draft) }, "Try again"),
     ]);
     if (isWanted()) element.replaceChildren(...shown.filter(Boolean));

@@ -1,6 +1,6 @@
 /** Alert rules in everyday words. The types are messages of alerts.proto, which omit empty fields. */
 
-import { everyday } from "./messages.js";
+import { capital } from "./notices.js";
 import { counted, h, unit } from "./words.js";
 
 /** @typedef {Record<string, any>} Rule an AlertRule */
@@ -14,9 +14,6 @@ export const COMPARISONS = {
 /** @type {Record<string, string>} */
 const STATE_TESTS = { silent: "A station is silent", suspect: "A sensor is suspect" };
 
-/** @type {(text: string) => string} */
-export const capital = (text) => text.replace(/^./, (first) => first.toUpperCase());
-
 /** @type {(seconds: number) => string} Not rounded. */
 export function duration(seconds) {
   if (seconds > 86400 && seconds % 86400 === 0) return counted(seconds / 86400, "day");
@@ -28,7 +25,7 @@ export function duration(seconds) {
 export function conditionText({ when, forS, terms = {} }) {
   const test = terms.comparison
     ? [capital(terms.label), COMPARISONS[terms.comparison].text, terms.threshold.replace(/^-/, "−"), unit(terms.unit)]
-    : [STATE_TESTS[when] ?? everyday(when)];
+    : [STATE_TESTS[when] ?? when];
   return [...test, terms.windowS && `in ${duration(Number(terms.windowS))}`, forS && `for ${duration(Number(forS))}`].filter(Boolean).join(" ");
 }
 

@@ -2,9 +2,9 @@
 
 import { alertDialog } from "./alert-form.js";
 import { conditionText, destinationText, placeText, stationLink } from "./alert-words.js";
-import { sentence } from "./ask.js";
 import { formDialog } from "./form.js";
 import { whileLate } from "./late.js";
+import { argumentOf, noticeText, sentence } from "./notices.js";
 import { askOverview } from "./overview-request.js";
 import { may, signedIn } from "./session.js";
 import { stateBadge } from "./states.js";
@@ -42,7 +42,7 @@ async function edit(name) {
     const rule = listing.rules?.find((/** @type {Rule} */ one) => one.name === name && one.definition);
     if ((name && !rule) || await alertDialog(listing, units, rule)) whileLate(list, refresh());
   } catch (cause) {
-    failure.textContent = sentence(/** @type {Error} */ (cause).message);
+    failure.textContent = sentence(cause);
   }
 }
 
@@ -60,7 +60,7 @@ function firingLine({ firing, stations = [] }) {
   return h("p", {}, "Firing at ", names, firing > shown.length && ` and ${count(firing - shown.length)} more`, ".");
 }
 
-/** @type {(rule: Rule, problems: string[]) => HTMLElement} */
+/** @type {(rule: Rule, problems: import("./notices.js").Notice[]) => HTMLElement} */
 function entry(rule, problems) {
   const { name, state, definition, terms, destinations = [] } = rule;
   const badge = state === "ok" ? stateBadge(state) : h("span", { className: state === "firing" ? "state bad" : "state" }, STATES[state]);
@@ -73,7 +73,7 @@ function entry(rule, problems) {
         ...destinations.map((/** @type {any} */ to) => to.pending && `${counted(Number(to.pending), "message")} not yet delivered to ${to.name}.`),
         mayEdit() && !definition && (terms?.configured ? "Set in the server's configuration." : "Only its author or an administrator can change it."),
         rule.note && sentence(rule.note)),
-      problems.filter((text) => text.startsWith(`${name}: `)).map((text) => h("p", { className: "warning" }, sentence(text.slice(name.length + 2))))),
+      problems.filter((one) => argumentOf(one, "rule").text === name).map((one) => h("p", { className: "warning" }, sentence(argumentOf(one, "problem").notice)))),
     mayEdit() && definition && h("div", { className: "buttons" },
       h("button", { type: "button", onclick: () => edit(name) }, "Edit"), h("button", { type: "button", onclick: () => remove(rule) }, "Remove")));
 }
@@ -91,14 +91,14 @@ async function addNames(rules) {
 async function refresh() {
   hide();
   const own = turn;
-  /** @type {{rules?: Rule[], problems?: string[], error?: string}} */
-  const listing = await call("AlertService/List", {}).catch((cause) => ({ error: cause.message }));
+  /** @type {{rules?: Rule[], typedNotices?: import("./notices.js").Notice[], error?: string}} */
+  const listing = await call("AlertService/List", {}).catch((cause) => ({ error: noticeText(cause) }));
   await addNames(listing.rules ?? []);
   if (own !== turn || list.closest("[hidden]")) return;
   timer = window.setTimeout(refresh, REFRESH_MS);
   if (drawn === JSON.stringify(listing)) return;
   drawn = JSON.stringify(listing);
-  const { rules, problems = [], error } = listing;
+  const { rules, typedNotices: problems = [], error } = listing;
   if (error) list.replaceChildren(h("p", { className: "bad", role: "alert" }, `The alerts could not be loaded. ${sentence(error)}`));
   else if (rules) replaceContent(list, [h("ul", { className: "entries" }, rules.map((rule) => entry(rule, problems)))]);
   else list.replaceChildren(emptyState("There are no alerts yet. An alert reports frost, heavy rain or a silent station as it happens."));

@@ -1,6 +1,7 @@
 /** Requests to the node that serves this page, with the user's token. */
 
-import { everyday } from "./messages.js";
+import { sentence } from "./notices.js";
+import { noticesIn, showWarnings } from "./read-warnings.js";
 import { keepToken, keepUploadToken, restart, signOut, takeNotice, token } from "./token.js";
 
 /** @typedef {Record<string, string | number | boolean | null | undefined>} Params */
@@ -15,20 +16,13 @@ export class Refused extends Error {
   /**
    * @param {number} status
    * @param {string} text
+   * @param {import("./notices.js").Notice} [notice] the message as data
    */
-  constructor(status, text) {
+  constructor(status, text, notice) {
     super(text);
     this.status = status;
+    this.notice = notice;
   }
-}
-
-/**
- * A message of the node as a sentence in everyday words.
- * @param {string} message
- */
-export function sentence(message) {
-  const text = everyday(message);
-  return `${text.charAt(0).toUpperCase()}${text.slice(1)}${/[.?]$/.test(text) ? "" : "."}`;
 }
 
 export const unreachable = () => new Refused(0, "This node does not respond. Is it running?");
@@ -57,10 +51,15 @@ export const authorization = (secret) => (secret ? { authorization: `Bearer ${se
 export async function refusal(response) {
   const text = await response.text();
   let message = `${response.status} ${response.statusText}`;
-  try { message = JSON.parse(text).error ?? message; } catch {
+  let notice = noticesIn(response).find(({ severity }) => severity === "ERROR");
+  try {
+    const body = JSON.parse(text);
+    message = body.error ?? message;
+    notice = body.notice ?? notice;
+  } catch {
     if (response.headers.get("content-type")?.startsWith("text/plain")) message = /message="(.*)";/s.exec(text)?.[1] ?? text;
   }
-  return new Refused(response.status, message);
+  return new Refused(response.status, message, notice);
 }
 
 /** Whether the node has served this tab, which must then reload for another user. */
@@ -101,7 +100,7 @@ export const logIn = (notice = "", required = false) => (login ??= new Promise((
     const secret = input.value.trim();
     const refused = await tokenRefusal(secret);
     if (refused?.status === 403 && !required && !token() && dialog.open) keepUploadToken(secret);
-    problem.textContent = refused ? TOKEN_PROBLEMS[refused.status] ?? sentence(refused.message) : "";
+    problem.textContent = refused ? TOKEN_PROBLEMS[refused.status] ?? sentence(refused) : "";
     if (refused || !dialog.open) return;
     keepToken(secret);
     if (hasRead) restart();
@@ -125,10 +124,12 @@ export const logIn = (notice = "", required = false) => (login ??= new Promise((
 export async function fetched(path, params, signal) {
   for (;;) {
     const sent = token();
+    const { hash } = location;
     const response = await fetch(url(path, params), { headers: authorization(sent), signal }).catch((failure) => {
       throw signal?.aborted ? failure : unreachable();
     });
     hasRead ||= response.ok;
+    showWarnings(response, hash, signal);
     if (response.ok) return response;
     const refused = await refusal(response);
     if (sent !== token()) continue;
@@ -152,16 +153,12 @@ export const askPartial = (path, params, signal) => ask(path, { ...params, parti
 /** @type {Map<string, string[]>} The clusters that are missing from each view. */
 const missing = new Map();
 
-/** @type {Map<string, string[]>} The warnings about each view, such as the age of a copy. */
-const warnings = new Map();
-
 /**
- * Records which clusters are missing from a view and their warnings, and updates the banner.
+ * Records which clusters are missing from a view, and updates the banner.
  * @param {string} view id of the element that shows the data
- * @param {{cluster: string, state: string, text?: string}[]} peers
+ * @param {{cluster: string, state: string}[]} peers
  */
 export function showPartial(view, peers = []) {
-  warnings.set(view, peers.flatMap(({ text = "" }) => (text.startsWith("warning: ") ? [sentence(text)] : [])));
   missing.set(view, peers.filter((peer) => !["OK", "DUPLICATE"].includes(peer.state)).map((peer) => peer.cluster));
   updateBanner();
 }
@@ -170,8 +167,7 @@ export function showPartial(view, peers = []) {
 export function updateBanner() {
   const visible = [...missing].filter(([view]) => !element(view).closest("[hidden]"));
   const clusters = [...new Set(visible.flatMap(([, names]) => names))];
-  const incomplete = clusters.length ? `Incomplete data: ${clusters.length > 1 ? "clusters" : "cluster"} ${clusters.join(", ")} did not return a complete response. Stations and observations may be missing.` : "";
-  const text = [incomplete, ...new Set(visible.flatMap(([view]) => warnings.get(view) ?? []))].join(" ").trim();
+  const text = clusters.length ? `Incomplete data: ${clusters.length > 1 ? "clusters" : "cluster"} ${clusters.join(", ")} did not return a complete response. Stations and observations may be missing.` : "";
   const banner = element("partial");
   if (banner.textContent !== text) banner.textContent = text; // screen readers announce every change
   banner.hidden = !text;

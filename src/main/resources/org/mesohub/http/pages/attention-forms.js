@@ -1,7 +1,7 @@
 /** The forms that flag or dismiss an entry of the Attention page. Each resolves to whether it stored something. */
 
 import { zoneOf } from "./attention-items.js";
-import { MICROS } from "./edits.js";
+import { MICROS, warningsOf } from "./edits.js";
 import { FieldError, formDialog } from "./form.js";
 import { fieldTime, parseLocal } from "./time.js";
 import { h, variable } from "./words.js";
@@ -12,7 +12,7 @@ import { call } from "./write.js";
 
 const FOUND = "";
 const MINUTE = 60;
-const REASON = { name: "reason", label: "Reason", required: true, properties: { maxLength: 1024 }, errors: /reason/ };
+const REASON = { name: "reason", label: "Reason", required: true, properties: { maxLength: 1024 } };
 
 /**
  * @param {string} verb
@@ -21,13 +21,13 @@ const REASON = { name: "reason", label: "Reason", required: true, properties: { 
  * @param {(values: Values) => object[]} changes
  */
 function editDialog(verb, { row, text }, fields, changes) {
-  /** @type {(values: Values, dryRun: boolean) => Promise<{warnings?: string[]}>} */
+  /** @type {(values: Values, dryRun: boolean) => Promise<import("./edits.js").Edited>} */
   const edit = (values, dryRun) => call("StationService/Edit", {
     edits: changes(values).map((change) => ({ network: row.network, station: row.station, reason: values.reason, ...change })), dryRun });
   return formDialog(`${verb}: ${row.name || row.station}`, {
     fields: [h("p", {}, text), ...fields, REASON],
     submit: verb,
-    check: async (values) => (await edit(values, true)).warnings ?? [],
+    check: async (values) => warningsOf(await edit(values, true)),
     onSubmit: (values) => edit(values, false),
   });
 }
@@ -37,7 +37,7 @@ export function dismissDialog(item) {
   const { kind, from = 0, to = 0, dismissal } = item;
   const effect = kind === "alert" ? "It moves to the end of this page until it fires again. Messages are not affected." : "The values stay in use.";
   return editDialog("Dismiss", item, [h("p", { className: "fine" }, effect)],
-    () => [{ fromUs: String(Math.round(from * MICROS)), toUs: String(Math.round(to * MICROS) + 1), note: dismissal }]);
+    () => [{ fromUs: String(Math.round(from * MICROS)), toUs: String(Math.round(to * MICROS) + 1), dismissal }]);
 }
 
 /** @param {Item} item */

@@ -2,11 +2,13 @@
 
 import { conditionText } from "./alert-words.js";
 import { MICROS, messages } from "./edits.js";
+import { argumentOf, noticeText, noticesOr } from "./notices.js";
 import { askOverview } from "./overview-request.js";
 import { DAY, UTC, localTime, namedZone, parseTime } from "./time.js";
 import { span } from "./words.js";
 
 /** @typedef {import("./overview-table.js").Row} Row */
+/** @typedef {import("./notices.js").Notice} Notice */
 /** @typedef {{variable: string, grade: string, from_us: number, to_us: number}} Flag The end is excluded. */
 /**
  * @typedef {object} Item
@@ -20,7 +22,7 @@ import { span } from "./words.js";
  * @property {string} [check]
  * @property {string} [silenceRule] the name of an alert, if it reports silence
  * @property {Flag[]} [flags] of the values that failed a check
- * @property {string} [dismissal] the note that dismisses it
+ * @property {import("./edits.js").Dismissal} [dismissal] absent if it cannot be dismissed
  * @property {boolean} [dormant] whether it has been silent for more than DORMANT_DAYS
  * @property {boolean} [handled] whether it is in maintenance, or dismissed while it lasts
  */
@@ -46,7 +48,8 @@ function stationItems(row, now) {
   const phrases = row.findings ?? [];
   /** @type {Item[]} */
   const items = [
-    ...events.map((/** @type {any} */ event) => ({ ...event, kind: "suspect", row, from: parseTime(event.from), to: parseTime(event.to) })),
+    ...events.map((/** @type {any} */ event) => ({
+      ...event, kind: "suspect", row, from: parseTime(event.from), to: parseTime(event.to), dismissal: { checks: event.checks ?? [event.check], variables: event.variables } })),
     ...phrases.slice(0, phrases.length - events.length).map((text) => ({ kind: "suspect", row, text })),
   ];
   if (state !== "silent") return items;
@@ -76,10 +79,10 @@ function alertItem(rule, firing, row, now) {
   const from = Math.floor(Number(firing.sinceUs ?? 0) / MICROS);
   const text = `${rule.name}: ${firing.station ? conditionText(rule) : "the cluster does not respond"}, since ${timeText(from, row)}`;
   if (!firing.station) return { kind: "alert", row, text };
-  const dismissal = `[dismissed] alert ${rule.name}`;
+  const dismissal = { alert: rule.name };
   const { variable, windowS } = rule.terms ?? {};
   const start = windowS ? from - Number(windowS) + MINUTE : from; // the report at a window's start is not part of its total
-  const dismissed = row.notes?.some((/** @type {any} */ { note, fromUs }) => note === dismissal && Number(fromUs) === start * MICROS);
+  const dismissed = row.notes?.some((/** @type {any} */ note) => note.dismissal?.alert === rule.name && Number(note.fromUs) === start * MICROS);
   const handled = dismissed || row.state === "maintenance";
   const variables = variable && variable !== "battery" ? [variable] : undefined; // that word names no column
   const to = Math.max(from, now); // a station's clock may be ahead
@@ -96,20 +99,20 @@ function mergeSilences(items) {
   });
 }
 
-/** @type {(problems: string[]) => string[]} States a problem once, after the names of all the rules that have it. */
+/** @type {(problems: Notice[]) => string[]} States a problem once, after the names of all the rules that have it. */
 function mergeProblems(problems) {
   const names = new Map();
   for (const problem of problems) {
-    const [, name, text] = /^([^:]*)(.*)$/s.exec(problem) ?? [];
-    names.set(text, [...names.get(text) ?? [], name]);
+    const text = noticeText(argumentOf(problem, "problem").notice);
+    names.set(text, [...names.get(text) ?? [], argumentOf(problem, "rule").text]);
   }
-  return [...names].map(([text, rules]) => rules.join(", ") + text);
+  return [...names].map(([text, rules]) => `${rules.join(", ")}: ${text}`);
 }
 
 /** @type {(network: string, limit: number, now: number, signal: AbortSignal) => Promise<{items: Item[], omitted: number, problems: string[]}>} */
 async function firingAlerts(network, limit, now, signal) {
-  /** @type {{rules?: any[], problems?: string[]}[]} */
-  const [{ rules = [], problems = [] }] = await messages("AlertService/List", {}, signal);
+  /** @type {{rules?: any[], typedNotices?: Notice[]}[]} */
+  const [{ rules = [], typedNotices = [] }] = await messages("AlertService/List", {}, signal);
   const listed = rules.flatMap((rule) => (rule.stations ?? []).map((/** @type {any} */ firing) => ({ rule, firing })));
   const unlisted = rules.reduce((sum, rule) => sum + Number(rule.firing ?? 0), 0) - listed.length;
   const all = listed.filter(({ firing }) => !network || firing.network === network).sort((a, b) => b.firing.sinceUs - a.firing.sinceUs);
@@ -117,8 +120,9 @@ async function firingAlerts(network, limit, now, signal) {
   const rows = await rowsOf([...new Set(shown.filter(({ firing }) => firing.station).map(({ firing }) => keyOf(firing)))], signal);
   const items = shown.map(({ rule, firing }) => alertItem(rule, firing, rows.get(keyOf(firing)) ?? firing, now));
   const unchecked = rules.filter(({ state }) => state === "unknown").map(({ name }) => name);
+  const problems = mergeProblems(typedNotices);
   if (unchecked.length) problems.push(`These alerts are not checked yet: ${unchecked.join(", ")}`);
-  return { items, omitted: all.length - shown.length + Math.max(0, unlisted), problems: mergeProblems(problems) };
+  return { items, omitted: all.length - shown.length + Math.max(0, unlisted), problems };
 }
 
 /**
@@ -133,13 +137,13 @@ export async function attentionItems({ network, units, limit }, signal) {
   const now = parseTime(overview.time);
   const alerts = await firingAlerts(network, limit, now, signal).catch((failure) => {
     signal.throwIfAborted();
-    return { items: [], omitted: 0, problems: [failure.status === 401 ? "Sign in to see alerts" : `Alerts are missing from this list: ${failure.message}`] };
+    return { items: [], omitted: 0, problems: [failure.status === 401 ? "Sign in to see alerts" : `Alerts are missing from this list: ${noticeText(failure)}`] };
   });
   return {
     items: mergeSilences([...alerts.items, ...rows.flatMap((/** @type {Row} */ row) => stationItems(row, now))]),
     omitted: alerts.omitted + lists[0].total + overview.total - rows.length,
-    /** @type {string[]} */
-    notices: [...alerts.problems, ...overview.notices.filter((/** @type {string} */ text) => !text.startsWith("today is"))], // no figure of today is shown
+    /** @type {(Notice | string)[]} */
+    notices: [...alerts.problems, ...noticesOr(overview.typed_notices, overview.notices).filter(({ code }) => code !== "today_in_utc")], // no figure of today is shown
     isComplete: !alerts.problems.length && !overview.unchecked && !overview.incomplete?.length,
     isChecking: Boolean(overview.unchecked),
     /** @type {Record<string, number>} */

@@ -1,10 +1,10 @@
 /** The Attention page: firing alerts, silent stations and open findings in one list. */
 
-import { sentence } from "./ask.js";
 import { dismissDialog, flagDialog } from "./attention-forms.js";
 import { DORMANT_DAYS, attentionItems, keyOf, zoneOf } from "./attention-items.js";
 import { EQUIPMENT_CHECKS } from "./field.js";
 import { markArrived, markLate } from "./late.js";
+import { sentence } from "./notices.js";
 import { may, networks, partnerOf, signedIn } from "./session.js";
 import { STATES, stateBadge } from "./states.js";
 import { maintenanceDialog, retireDialog } from "./station-forms.js";
@@ -55,7 +55,7 @@ function actions(item) {
       markLate(content);
       schedule(0);
     } catch (error) {
-      failure.textContent = sentence(/** @type {Error} */ (error).message);
+      failure.textContent = sentence(error);
     }
   } }, text);
   return may("curate", row.network) && [
@@ -113,7 +113,7 @@ function schedule(delay) {
 
 async function refresh() {
   const { signal } = (requests = new AbortController());
-  const fail = (/** @type {string} */ message) => {
+  const fail = (/** @type {unknown} */ message) => {
     failure.textContent = `${sentence(message)}${rendered && " The list may be outdated."}`;
     markArrived(content);
   };
@@ -127,7 +127,7 @@ async function refresh() {
     schedule(result.isChecking ? CHECKING_POLL_MS : POLL_MS);
   } catch (error) {
     if (signal.aborted) return;
-    fail(/** @type {Error} */ (error).message);
+    fail(error);
     schedule(POLL_MS);
   }
 }

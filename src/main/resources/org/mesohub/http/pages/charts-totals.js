@@ -1,11 +1,12 @@
 /** Degree days, ET0 and rain, accumulated by /indices against their normals. */
 
-import { Refused, sentence } from "./ask.js";
+import { Refused } from "./ask.js";
 import { chart, periodPoints } from "./chart.js";
 import { colourAt, figureTable, memoized, nameOf } from "./charts-lines.js";
 import { GAUGES } from "./charts-rain.js";
 import { YEARS_MIN } from "./climate.js";
 import { now } from "./clock.js";
+import { sentence } from "./notices.js";
 import { wholeDays } from "./range.js";
 import { records, request } from "./statistics.js";
 import { DAY, addDays, localDate, parseTime, startOfDay } from "./time.js";
@@ -113,8 +114,8 @@ async function bestSeason(station, params, periods, context) {
       found = await season(station, params, years, context);
       if (lastKnown(found)?.stat.normal !== null) break;
     } catch (failure) {
-      const isRecordTooShort = failure instanceof Refused && failure.message.startsWith("base-period:");
-      if (!isRecordTooShort) throw failure;
+      // The record may be too short for these years. Any other cause refuses the last request too.
+      if (!(failure instanceof Refused && failure.status === 400)) throw failure;
     }
   }
   return found ?? season(station, params, "", context);
@@ -122,9 +123,8 @@ async function bestSeason(station, params, periods, context) {
 
 /** @type {(failure: unknown) => Season} A station that lacks an input must not hide the others. Throws any other failure. */
 function withoutInput(failure) {
-  const [, need] = /^index: .+? (needs .+?), which station /.exec(failure instanceof Refused ? failure.message : "") ?? [];
-  if (!need) throw failure;
-  return { days: [], column: "", years: "", need: sentence(need) };
+  if (!(failure instanceof Refused && failure.status === 400)) throw failure;
+  return { days: [], column: "", years: "", need: sentence(failure) };
 }
 
 /** @type {(days: Period[]) => string} The runs of incomplete days. */

@@ -12,6 +12,7 @@ import { listEdits } from "./edits.js";
 import { whileLate } from "./late.js";
 import { formatTarget, parseTarget } from "./marks.js";
 import { dragHint } from "./meteogram.js";
+import { noticeText } from "./notices.js";
 import { PeriodEditor } from "./period-form.js";
 import { latestReport, requestedRange, resolution, wholeDays } from "./range.js";
 import { sitedAt } from "./search.js";
@@ -48,7 +49,7 @@ async function findStations(list, signal) {
   const omitted = new Map();
   const found = await Promise.all(keysIn(list).map((key) => findStation(key, signal, async () => false).catch((failure) => {
     if (!(failure instanceof NotFound || (failure instanceof Refused && failure.status === 403))) throw failure;
-    omitted.set(key, failure.message);
+    omitted.set(key, noticeText(failure));
     return [];
   })));
   const stations = [...new Map(found.flat().map((station) => [station.key, station])).values()];

@@ -3,7 +3,7 @@
 import { ask } from "./ask.js";
 import { selectionParams } from "./download-url.js";
 import { whileLate } from "./late.js";
-import { everyday } from "./messages.js";
+import { noticeText } from "./notices.js";
 import { isPrecipitation, records } from "./statistics.js";
 import { DAY, HOUR, UTC, addDays, iso, startOfDay, stationZone } from "./time.js";
 import { note } from "./widgets.js";
@@ -61,7 +61,7 @@ export function findingsNotice() {
     const status = h("div", { id: "download-findings", role: "status" }, note("Checking for faulty values…"));
     whileLate(status, last.events.then(
       (events) => status.replaceChildren(...warning(events.filter((one) => one.variables.split(/[ ,]/).some((id) => wanted.has(instrument(id)))))),
-      (failure) => status.replaceChildren(note("The values could not be checked, so the file may include faulty ones.", everyday(failure.message)))));
+      (failure) => status.replaceChildren(note("The values could not be checked, so the file may include faulty ones.", noticeText(failure)))));
     return status;
   };
 }

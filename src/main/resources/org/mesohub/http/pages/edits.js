@@ -1,11 +1,14 @@
 /** Reads the histories and edits of stations. Without a token, there is less to show. */
 
 import { authorization, refusal, token, unreachable, url } from "./ask.js";
+import { noticesOr } from "./notices.js";
 import { may, signedIn } from "./session.js";
 
 /** @typedef {import("./search.js").Station} Station */
 /** @typedef {{variable: string, heightM?: string, model?: string, serial?: string}} Sensor */
 /** @typedef {{fromUs?: string, toUs?: string}} Bounds */
+/** @typedef {{checks?: string[], variables?: string[], alert?: string}} Dismissal */
+/** @typedef {{warnings?: string[], typedNotices?: import("./notices.js").Notice[]}} Edited An EditResponse. */
 /**
  * @typedef {object} Edit A StationEdit, with its period in seconds; both ends are included, and may be infinite.
  * @property {string} id
@@ -21,12 +24,17 @@ import { may, signedIn } from "./session.js";
  * @property {Record<string, any>} [describe]
  * @property {Sensor} [sensor]
  * @property {string} [note]
+ * @property {boolean} [maintenance]
+ * @property {Dismissal} [dismissal]
  * @property {string} [rename]
  * @property {string} [withdraw]
  */
 /** @typedef {{periods?: (Bounds & {fields?: Record<string, any>, sensors?: Sensor[]})[], notes?: (Bounds & Edit)[], formerIds?: string[]}} History */
 
 export const MICROS = 1e6;
+
+/** @type {(edited: Edited) => import("./notices.js").Notice[]} */
+export const warningsOf = ({ typedNotices, warnings }) => noticesOr(typedNotices, warnings);
 
 /** @type {(method: string, request: object, signal?: AbortSignal) => Promise<any[]>} */
 export async function messages(method, request, signal) {

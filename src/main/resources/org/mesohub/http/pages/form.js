@@ -1,6 +1,7 @@
 /** Forms that keep their input after an error, and name the field that caused it. */
 
-import { sentence } from "./ask.js";
+import { Refused } from "./ask.js";
+import { noticeText, sentence } from "./notices.js";
 import { h } from "./words.js";
 
 /**
@@ -18,13 +19,13 @@ import { h } from "./words.js";
  * @property {string} [hint]
  * @property {object} [properties] of the control, such as `min`
  * @property {(values: Values) => unknown} [when] whether it is shown
- * @property {RegExp} [errors] matches the node's messages about this field
+ * @property {string} [sentAs] the field of the request that it fills, as notices name it; by default its name
  */
 /**
  * @typedef {object} FormSpec
  * @property {(Field | HTMLElement)[]} fields an element is shown as it is
  * @property {string} submit the text of the main button
- * @property {(values: Values) => Promise<string[]>} [check] warnings, such as those of a dry run; the user then confirms
+ * @property {(values: Values) => Promise<unknown[]>} [check] warnings as notices or texts, such as those of a dry run; the user then confirms
  * @property {(values: Values) => unknown} onSubmit may be async, and throws what the user should read
  * @property {Record<string, (values: Values) => Promise<string>>} [actions] further buttons by text; their results are shown
  * @property {(values: Values) => unknown} [onChange] also called at first
@@ -103,9 +104,9 @@ export function form({ fields, submit, check, onSubmit, actions = {}, onChange, 
 
   /** @param {unknown} failure */
   function showError(failure) {
-    const text = failure instanceof Error ? failure.message : String(failure);
-    const row = visible().find(({ field }) => (failure instanceof FieldError ? failure.field === field.name : field.errors?.test(text)));
-    error.textContent = sentence(row ? `${row.field.label}: ${text}` : text);
+    const refused = failure instanceof Refused ? failure.notice?.field : "";
+    const row = visible().find(({ field }) => (failure instanceof FieldError ? failure.field === field.name : refused === (field.sentAs ?? field.name)));
+    error.textContent = sentence(row ? `${row.field.label}: ${noticeText(failure)}` : failure);
     row?.control.setAttribute("aria-invalid", "true");
     row?.control.focus();
   }
@@ -133,7 +134,7 @@ export function form({ fields, submit, check, onSubmit, actions = {}, onChange, 
       confirmed = JSON.stringify(input);
       main.textContent = `${submit} anyway`;
     } else await onSubmit(input);
-    return warnings.map(sentence).join("\n");
+    return warnings.map((warning) => sentence(warning)).join("\n");
   }
 
   const buttons = h("div", { className: "buttons" }, main,

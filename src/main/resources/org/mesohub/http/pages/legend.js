@@ -2,6 +2,7 @@
 
 import { TODAY } from "./begin.js";
 import { columnOf, isRanked, label, stationKey, withUnit } from "./field.js";
+import { argumentOf, capital } from "./notices.js";
 import { STATES, stateBadge } from "./states.js";
 import { count, h, interval, number, reading, span, unit, utc, variable } from "./words.js";
 
@@ -131,7 +132,14 @@ export function hint(field, i) {
     value !== null && !field.gaps && !TODAY.includes(field.variable) && `${field.minutes[i]} min before`,
     field.derived?.[i] && "derived",
     report?.maintenance_until ? `in maintenance until ${utc(Date.parse(report.maintenance_until) / 1000)} UTC` : report?.state !== "ok" && report?.state,
-    ...(report?.findings ?? []).map((/** @type {string} */ finding) => finding.split(" (")[0]),
+    ...faultsOf(report),
   ];
   return [...head, h("b", {}, value === null ? "no value" : withUnit(reading(value, field.unit, 2), field.unit)), ` ${details.filter(Boolean).join(", ")}`];
+}
+
+/** @type {(report?: {findings?: string[], events?: any[]}) => string[]} The findings of a station, without the values that show them. */
+function faultsOf(report) {
+  const [findings, events] = [report?.findings ?? [], report?.events ?? []];
+  const faults = events.map(({ notice, text }) => capital((notice && argumentOf(notice, "fault").text) ?? text));
+  return [...findings.slice(0, findings.length - events.length), ...faults];
 }

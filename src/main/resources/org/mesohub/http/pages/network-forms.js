@@ -1,7 +1,8 @@
 /** The dialogs of the Stations page. Each throws Refused if it cannot open. */
 
-import { listStations } from "./edits.js";
+import { listStations, warningsOf } from "./edits.js";
 import { FieldError, formDialog } from "./form.js";
+import { noticeText } from "./notices.js";
 import { may, networks } from "./session.js";
 import { isFarFrom, siteFields, siteOf, zoneField, zoneOf, zoneWarnings } from "./station-fields.js";
 import { count, h } from "./words.js";
@@ -26,9 +27,8 @@ export async function addStationDialog(proposed) {
     if (slashed) throw new FieldError(slashed, "enter it without a slash");
     const fields = Object.entries({ name: values.name || values.id, ...siteOf(values), timeZone: zoneOf(values).id });
     const edits = [{ network: spelling(values.network), station: values.id, describe: Object.fromEntries(fields.filter(([, value]) => value)) }];
-    /** @type {{warnings?: string[]}} */
-    const { warnings = [] } = await call("StationService/Edit", { edits, dryRun: true });
-    const others = warnings.filter((text) => !/^station .* is new$/.test(text));
+    const warnings = warningsOf(await call("StationService/Edit", { edits, dryRun: true }));
+    const others = warnings.filter(({ code }) => code !== "station_is_new");
     if (others.length === warnings.length) throw new FieldError("id", `a station of this network has or had the id '${values.id}'; choose another`);
     return { edits, warnings: others };
   }
@@ -36,12 +36,12 @@ export async function addStationDialog(proposed) {
   return formDialog("Add station", {
     fields: [
       {
-        name: "network", label: "Network", type: "text", required: true, options: known.map((id) => [id, id]), errors: /\bnetwork\b/,
+        name: "network", label: "Network", type: "text", required: true, options: known.map((id) => [id, id]),
         value: known.find((id) => id === proposed || known.length === 1), hint: "A group of stations. Choose one, or type a new name.",
         properties: { autocapitalize: "off" },
       },
-      { name: "id", label: "Station id", required: true, errors: /\bid\b/, hint: "Short, as in its files.", properties: { autocapitalize: "off" } },
-      { name: "name", label: "Name", errors: /\bname\b/ },
+      { name: "id", label: "Station id", required: true, sentAs: "station", hint: "Short, as in its files.", properties: { autocapitalize: "off" } },
+      { name: "name", label: "Name" },
       ...siteFields({}),
       zoneField(),
     ],
@@ -85,7 +85,7 @@ export async function timeZoneDialog(proposed) {
       const batch = Math.floor(REQUEST_BYTES_MAX / editBytes);
       for (let done = 0; done < edits.length; done += batch) {
         await call("StationService/Edit", { edits: edits.slice(done, done + batch) }).catch((failure) => {
-          throw done ? new Error(`Only ${count(done)} of ${stations(edits.length)} were changed; try again for the rest: ${failure.message}`) : failure;
+          throw done ? new Error(`Only ${count(done)} of ${stations(edits.length)} were changed; try again for the rest: ${noticeText(failure)}`) : failure;
         });
       }
       return h("p", {}, `The time zone of ${stations(edits.length)} of ${values.network} is now ${describe.timeZone}.`);

@@ -1,9 +1,10 @@
 /** The Stations page: the state of every station, filtered and sorted by the node and polled while it is visible. */
 
-import { askPartial, sentence, url } from "./ask.js";
+import { askPartial, url } from "./ask.js";
 import { firstSteps } from "./first-steps.js";
 import { markArrived, markLate, whileLate } from "./late.js";
 import { addStationDialog, timeZoneDialog } from "./network-forms.js";
+import { noticesOr, sentence } from "./notices.js";
 import { askOverview } from "./overview-request.js";
 import { COLUMNS, StationTable } from "./overview-table.js";
 import { retiredList } from "./retired-list.js";
@@ -14,7 +15,7 @@ import { errorMessage } from "./widgets.js";
 import { count, h } from "./words.js";
 
 /**
- * @typedef {{time: string, cluster?: string, total: number, counts: Record<string, number>, unchecked: number, notices: string[],
+ * @typedef {{time: string, cluster?: string, total: number, counts: Record<string, number>, unchecked: number, notices: string[], typed_notices?: import("./notices.js").Notice[],
  *   units: Record<string, string>, stations: import("./overview-table.js").Row[]}} Overview
  */
 
@@ -23,7 +24,6 @@ const POLL_MS = 5_000;
 const UNCHECKED_POLL_MS = 2_000;
 const TIMEOUT_MS = 15_000;
 const TYPING_MS = 200;
-const ZONE_ADVICE = /(?<=for lack of a time zone);.*/;
 
 /** What the address holds. */
 let view = { state: "", search: "", network: "", sort: "", offset: "" };
@@ -55,9 +55,9 @@ const csv = h("div", { id: "stations-csv" });
 const about = h("p", { id: "stations-about", hidden: true });
 const updated = h("small");
 const failure = h("p", { id: "stations-failure", role: "alert" });
-const noticeText = h("span", { role: "status" });
+const noticeLine = h("span", { role: "status" });
 const setZone = h("button", { type: "button", onclick: () => openDialog(timeZoneDialog) }, "Set time zone");
-const notices = h("p", { id: "stations-notices", hidden: true }, noticeText);
+const notices = h("p", { id: "stations-notices", hidden: true }, noticeLine);
 const add = h("button", { type: "button", className: "primary", hidden: true, onclick: () => openDialog(addStationDialog) }, "Add station");
 const toHistory = h("a", { href: "#/history", hidden: true }, "History");
 const dialogFailure = h("div");
@@ -192,22 +192,23 @@ async function refresh() {
     schedule(overview.unchecked ? UNCHECKED_POLL_MS : POLL_MS);
   } catch (error) {
     if (signal.aborted) return;
-    fail(sentence(/** @type {Error} */ (error).message));
+    fail(sentence(error));
     schedule(POLL_MS);
   }
 }
 
 /** @param {Overview} overview */
-function render({ cluster, total, counts, notices: sentences, units: codes, stations }) {
+function render({ cluster, total, counts, notices: texts, typed_notices: typed, units: codes, stations }) {
+  const sentences = noticesOr(typed, texts);
   const all = Object.values(counts).reduce((sum, n) => sum + n, 0);
   const offset = Number(view.offset);
   const isEmptyNode = !all && !view.search && !view.network;
   setText(failure, "");
-  setText(noticeText, sentences.map((text) => sentence(text.replace(ZONE_ADVICE, ""))).join(" "));
+  setText(noticeLine, sentences.map((notice) => sentence(notice)).join(" "));
   notices.hidden = !sentences.length;
   // The notice counts only stations with reports of today.
-  const lacksZone = sentences.some((text) => ZONE_ADVICE.test(text));
-  if (lacksZone !== notices.contains(setZone)) (lacksZone ? noticeText : order).after(setZone);
+  const lacksZone = sentences.some(({ code }) => code === "today_in_utc");
+  if (lacksZone !== notices.contains(setZone)) (lacksZone ? noticeLine : order).after(setZone);
   setZone.hidden = !may("curate", view.network) || !(lacksZone || stations.some((row) => row.zone === "UTC" && may("curate", row.network)));
   retired.update(view, all);
   setText(updated, `as of ${rendered.time}`);

@@ -1,7 +1,7 @@
 /** The forms that give and revoke access. A role is a name for a set of rights. */
 
-import { sentence } from "./ask.js";
 import { FieldError, copyable, formDialog } from "./form.js";
+import { noticesOr, sentence } from "./notices.js";
 import { keepToken, restart } from "./token.js";
 import { h } from "./words.js";
 import { call } from "./write.js";
@@ -25,14 +25,14 @@ export function roleOf({ rights = [] }) {
   return role ?? (rights.length ? `May ${rights.map((right) => VERBS[right] ?? right).join(", ")}` : "Suspended");
 }
 
-/** @type {(text: string) => HTMLElement[]} The node's result, a paragraph for each line. */
-export const paragraphs = (text) => text.split("\n").filter(Boolean).map((line) => h("p", {}, sentence(line)));
+/** @type {(change: {text: string, typedNotices?: import("./notices.js").Notice[]}) => HTMLElement[]} The node's result, a paragraph for each line. */
+export const paragraphs = ({ text, typedNotices }) => noticesOr(typedNotices, text.split("\n").filter(Boolean)).map((line) => h("p", {}, sentence(line)));
 
 /** @type {(...children: unknown[]) => HTMLElement} */
 export const result = (...children) => h("div", { className: "form" }, ...children);
 
 /** @type {import("./form.js").Field} */
-const NAME = { name: "principal", label: "Name", required: true, hint: "Without spaces, such as anna.peeters", errors: /principal/ };
+const NAME = { name: "principal", label: "Name", required: true, hint: "Without spaces, such as anna.peeters" };
 
 /**
  * Checkboxes of networks.
@@ -48,7 +48,7 @@ export function giveAccess(networks) {
     fields: [
       NAME,
       { name: "role", label: "Role", options: Object.entries(ROLES).map(([role, { does }]) => [role, `${role}: ${does}`]) },
-      { ...networkBoxes("networks", "Networks", networks), when, errors: /^networks/ },
+      { ...networkBoxes("networks", "Networks", networks), when },
       { name: "added", label: "New network", hint: "Optional: one that has no stations yet.", when: (values) => when(values) && values.role !== "Viewer" },
       { name: "all", label: "All networks, including future ones", type: "checkbox", when: isLimitable },
     ],
@@ -56,9 +56,9 @@ export function giveAccess(networks) {
     async onSubmit({ principal, role, networks: ticked, added }) {
       const chosen = ticked && [...ticked, added].filter(Boolean);
       if (chosen?.length === 0) throw new FieldError("networks", "choose at least one, or all networks");
-      const { token, text } = await call("SettingsService/CreateToken", { principal, rights: ROLES[role].rights, networks: chosen });
+      const issued = await call("SettingsService/CreateToken", { principal, rights: ROLES[role].rights, networks: chosen });
       return result(h("p", {}, `Send both to ${principal} privately. The token is shown only once.`),
-        copyable("Address", location.origin + location.pathname), copyable("Token", token), paragraphs(text).slice(1));
+        copyable("Address", location.origin + location.pathname), copyable("Token", issued.token), paragraphs(issued).slice(1));
     },
   });
 }
@@ -101,7 +101,7 @@ export function revoke({ id, principal }, isOwn, others, keys) {
         if (!ended.has(key)) await call("ConsoleService/Revoke", { id: key });
         ended.add(key);
       }
-      const notes = paragraphs((await call("SettingsService/RevokeToken", { name: id })).text);
+      const notes = paragraphs(await call("SettingsService/RevokeToken", { name: id }));
       return notes.length > 1 && result(notes);
     },
   });
@@ -114,7 +114,7 @@ export const publish = (network, stop) => formDialog(`Make ${network} ${stop ? "
     : "Everyone who reaches this server can then see and download its stations, with their positions and notes, and all past and future observations.")],
   submit: stop ? "Make private" : "Make public",
   async onSubmit() {
-    const notes = paragraphs((await call("SettingsService/Publish", { network, stop })).text);
+    const notes = paragraphs(await call("SettingsService/Publish", { network, stop }));
     return notes.length > 1 && result(notes);
   },
 });

@@ -43,20 +43,18 @@ const sharesOf = (values) => (values.networks ?? []).map((/** @type {string} */ 
 /** @type {Field} */
 const ADDRESS = {
   name: "address", label: "Address", hint: "Where they reach this server, such as https://weather.example.org. Empty: the server's own address.",
-  value: /^(localhost$|127\.|\[::1])/.test(location.hostname) ? "" : location.origin, errors: /address/,
+  value: /^(localhost$|127\.|\[::1])/.test(location.hostname) ? "" : location.origin, sentAs: "addresses",
 };
 
 /** @type {(issued: {token: string, text: string}, ...next: unknown[]) => HTMLElement} */
-const invitation = ({ token, text }, ...next) => result(copyable("Invitation", token), h("p", {}, "It is shown only once. ", ...next),
-  paragraphs(text.replace(/: mesohub .* INVITATION$/m, "").replace(/until (\S+)T(\d\d:\d\d):\d\dZ/, "until $1 $2 UTC")));
+const invitation = (issued, ...next) => result(copyable("Invitation", issued.token), h("p", {}, "It is shown only once. ", ...next), paragraphs(issued));
 
 /** @type {(networks: string[], unnamed: boolean) => Promise<boolean>} */
 export const invitePartner = (networks, unnamed) => formDialog("Invite a partner", {
   fields: [
     { name: "own", label: "Your cluster's name", required: true, hint: "One word. Partners see it after your networks' names.",
-      when: () => unnamed, errors: /be named/ },
-    { name: "cluster", label: "Partner's name", required: true, hint: "One word. If their People page shows a name, use that.",
-      errors: /cluster name|is taken/ },
+      when: () => unnamed, sentAs: "name" },
+    { name: "cluster", label: "Partner's name", required: true, hint: "One word. If their People page shows a name, use that.", },
     ...shareFields(networks),
     ADDRESS,
   ],
@@ -71,10 +69,10 @@ export const invitePartner = (networks, unnamed) => formDialog("Invite a partner
 
 /** @param {string[]} networks */
 export const acceptInvitation = (networks) => formDialog("Accept an invitation", {
-  fields: [{ name: "token", label: "Invitation", type: "textarea", required: true, properties: { spellcheck: false }, errors: /invitation/ },
+  fields: [{ name: "token", label: "Invitation", type: "textarea", required: true, properties: { spellcheck: false } },
     ...shareFields(networks)],
   submit: "Accept",
-  onSubmit: async (values) => result(paragraphs((await call("SettingsService/JoinPeer", { token: values.token, shares: sharesOf(values) })).text)),
+  onSubmit: async (values) => result(paragraphs(await call("SettingsService/JoinPeer", { token: values.token, shares: sharesOf(values) }))),
 });
 
 /** @type {(partner: Partner, networks: string[]) => Promise<boolean>} */
@@ -87,10 +85,10 @@ export const changeSharing = ({ cluster, shares = [] }, networks) => formDialog(
     const changed = wanted.filter((one) => !shares.some((old) => old.network === one.network && GRANTS.every(([grant]) => Boolean(old[grant]) === one[grant])));
     const notes = [];
     if (ended.length) {
-      notes.push(...paragraphs((await call("SettingsService/Unshare", { cluster, networks: ended })).text).slice(1));
+      notes.push(...paragraphs(await call("SettingsService/Unshare", { cluster, networks: ended })).slice(1));
       shares = shares.filter(({ network }) => !ended.includes(network)); // the next call may fail, and the form be sent again
     }
-    if (changed.length) notes.push(...paragraphs((await call("SettingsService/Share", { cluster, shares: changed })).text).slice(1));
+    if (changed.length) notes.push(...paragraphs(await call("SettingsService/Share", { cluster, shares: changed })).slice(1));
     return notes.length > 0 && result(h("p", {}, "Saved."), notes);
   },
 });
@@ -99,7 +97,7 @@ export const changeSharing = ({ cluster, shares = [] }, networks) => formDialog(
 export const removePartner = ({ cluster }) => formDialog(`Remove ${cluster}`, {
   fields: [h("p", {}, "Neither of you can then read the other's networks. Sharing again takes a new invitation.")],
   submit: "Remove",
-  onSubmit: async () => result(paragraphs((await call("FederationService/RemovePeer", { cluster })).text)),
+  onSubmit: async () => result(paragraphs(await call("FederationService/RemovePeer", { cluster }))),
 });
 
 /**
@@ -126,7 +124,7 @@ async function nodeInvitation(request) {
 export const inviteNode = () => formDialog("Invite a node", {
   fields: [
     h("p", {}, "A node gets all data and keys, so invite only a server of your own. If this is the only node, it restarts first, which takes up to a minute."),
-    { name: "host", label: "Host", hint: "Optional, for the first invitation: the name or IP address at which other nodes reach this one.", errors: /host/ },
+    { name: "host", label: "Host", hint: "Optional, for the first invitation: the name or IP address at which other nodes reach this one." },
   ],
   submit: "Create invitation",
   onSubmit: async (values) => invitation(await nodeInvitation(values), "Start the new server with it, as ",

@@ -1,6 +1,6 @@
 /** The form under a chart that zooms to a selected period, flags it or adjusts it. */
 
-import { MICROS } from "./edits.js";
+import { MICROS, warningsOf } from "./edits.js";
 import { reserved } from "./late.js";
 import { covers, formatTarget, isGauge } from "./marks.js";
 import { PRECIPITATION, columnLabel, storedValues } from "./series.js";
@@ -227,7 +227,7 @@ export function periodForm(selection, context, onClose) {
     const done = `${nameOf(target())} ${action === "flag" ? `flagged ${grade.value.toLowerCase()}` : "adjusted"}: ${periodText(range, zone)}.`;
     form.ariaBusy = "true";
     try {
-      const { warnings = [] } = warned ? {} : await call("StationService/Edit", { edits, dryRun: true });
+      const warnings = warned ? [] : warningsOf(await call("StationService/Edit", { edits, dryRun: true }));
       warned = warnings.length > 0;
       if (warned) {
         problems.replaceChildren(...warnings.map(errorMessage));

@@ -2,7 +2,7 @@
 
 import { chart, coverageTrace, periodPoints } from "./chart.js";
 import { periodSpans, seriesMeasurand } from "./marks.js";
-import { everyday } from "./messages.js";
+import { columnText } from "./notices.js";
 import { daysIn } from "./range.js";
 import { COVERAGE_MIN, TOTAL_COVERAGE_MIN, coverageOf, mainSeries, statistics } from "./statistics.js";
 import { emptyState, figures, note, percent, quantity } from "./widgets.js";
@@ -36,6 +36,6 @@ export async function precipitation(station, context) {
     ]),
     chart({ ...common, title: `Total per ${every}`, height: 160, traces: [{ label: "Total", style: "bars", colour: "--cool", points: periodPoints(series, ({ stat }) => stat.sum, range) }, coverageTrace(series, range)] }, context),
     chart({ ...common, title: "Accumulated", traces: [{ label: "Since the start", style: "line", colour: "--wind", points: accumulated }] }, context),
-    note(`Orange on the axis: under ${percent(COVERAGE_MIN)} coverage, so unknown rather than dry. Overlapping reports count once. Based on ${[...bases].map((name) => everyday(name).replace(/(\d)([a-z])/, "$1 $2").replaceAll("_", " ")).join(", ")}.`),
+    note(`Orange on the axis: under ${percent(COVERAGE_MIN)} coverage, so unknown rather than dry. Overlapping reports count once. Based on ${[...bases].map((name) => columnText(name).replace(/(\d)([a-z])/, "$1 $2").replaceAll("_", " ")).join(", ")}.`),
   ];
 }

@@ -2,7 +2,7 @@
 
 import { fetched } from "./ask.js";
 import { setClock } from "./clock.js";
-import { everyday } from "./messages.js";
+import { noticeText } from "./notices.js";
 import { h } from "./words.js";
 
 const DEBOUNCE_MS = 120;
@@ -87,7 +87,7 @@ export function attachSearch(input, onPick) {
       onPick(stations[0]);
     } catch (failure) {
       if (signal.aborted) return;
-      input.setCustomValidity(everyday(/** @type {Error} */ (failure).message));
+      input.setCustomValidity(noticeText(failure));
       input.reportValidity();
     }
   }

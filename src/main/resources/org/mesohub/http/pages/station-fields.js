@@ -2,10 +2,11 @@
 
 import { address } from "./begin.js";
 import { now } from "./clock.js";
-import { MICROS } from "./edits.js";
+import { MICROS, warningsOf } from "./edits.js";
 import { FieldError, formDialog } from "./form.js";
+import { noticeText } from "./notices.js";
 import { METRES_PER_FOOT } from "./station-summary.js";
-import { HOUR, localDate, namedZone } from "./time.js";
+import { HOUR, localDate, namedZone, stationZone } from "./time.js";
 import { isEnglish } from "./units.js";
 import { h } from "./words.js";
 import { call } from "./write.js";
@@ -26,7 +27,7 @@ export const micros = (instant) => (Number.isFinite(instant) ? String(instant * 
 export const titleOf = ({ name, id }) => (name && name !== id ? `${name} (${id})` : id);
 
 /** @type {Field} */
-export const REASON = { name: "reason", label: "Reason (optional)", errors: /\breason\b/ };
+export const REASON = { name: "reason", label: "Reason (optional)" };
 
 const inFeet = () => isEnglish(address().shown.units);
 
@@ -37,7 +38,7 @@ export const siteFields = ({ latitude, longitude, elevation }, required) => [
     name: "longitude", label: "Longitude", type: "number", value: longitude, required, properties: { min: -180, max: 180 }, hint: "Degrees; negative for west.",
   },
   {
-    name: "elevationM", label: `Elevation (${inFeet() ? "ft" : "m"})`, type: "number", errors: /\belevation/,
+    name: "elevationM", label: `Elevation (${inFeet() ? "ft" : "m"})`, type: "number", sentAs: "elevation_m",
     value: elevation && inFeet() ? Number((elevation / METRES_PER_FOOT).toFixed(1)) : elevation,
   },
 ];
@@ -50,7 +51,7 @@ export function siteOf({ latitude, longitude, elevationM }) {
 
 /** @type {(value?: string) => Field} By default it proposes the browser's zone. */
 export const zoneField = (value = new Intl.DateTimeFormat().resolvedOptions().timeZone) => ({
-  name: "timeZone", label: "Time zone", type: "text", value, required: Boolean(value), errors: /\btime.zone\b/,
+  name: "timeZone", label: "Time zone", type: "text", value, required: Boolean(value), sentAs: "time_zone",
   options: [...Intl.supportedValuesOf("timeZone"), "UTC"].map((id) => [id, id.replaceAll("_", " ")]),
   hint: "Days begin at midnight in this zone. Type a large city, and choose from the list.",
 });
@@ -103,7 +104,7 @@ export async function editDialog(title, station, { about, fields, submit, edits,
     async check(values) {
       const planned = await send(values, true);
       if (!planned.edits) throw new Error("Nothing would change: this is recorded already.");
-      return [...warnings?.(values, planned.edits) ?? [], ...planned.warnings ?? []];
+      return [...warnings?.(values, planned.edits) ?? [], ...warningsOf(planned).map((notice) => noticeText(notice, { zone: stationZone(station) }))];
     },
     async onSubmit(values) { changed = Boolean((await send(values, false)).commit); },
   });

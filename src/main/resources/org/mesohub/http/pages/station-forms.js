@@ -12,15 +12,13 @@ import { note } from "./widgets.js";
 /** @typedef {import("./search.js").Station} Station */
 /** @typedef {(key: string) => Promise<boolean>} Dialog */
 
-const MAINTENANCE = "[maintenance]";
-
 /** @type {(key: string) => Promise<Station>} */
 const current = async (key) => sitedAt(await lookUp(key), present());
 
 /** @type {(station: Station, edits: Edit[] | null) => Edit[]} Its present and planned periods of maintenance. */
 export const maintenanceOf = ({ network, id, formerIds = [] }, edits) => (edits ?? [])
   .filter((edit) => edit.network === network && [id, ...formerIds].includes(edit.station))
-  .filter((edit) => edit.note === MAINTENANCE && !edit.withdrawnBy && edit.to >= present() && edit.to < Infinity);
+  .filter((edit) => edit.maintenance && !edit.withdrawnBy && edit.to >= present() && edit.to < Infinity);
 
 /** @type {(period: Edit, zone: import("./time.js").Zone) => string} */
 export const maintenanceText = ({ from, to, reason }, zone) => `${periodText({ from, to: to + 1 }, zone)} ${zone.label}${reason ? ` (${reason})` : ""}`;
@@ -50,7 +48,7 @@ export async function planMaintenanceDialog(key) {
     edits(values) {
       const [from, to] = [values.from, values.to].map((text) => parseLocal(text, zone));
       if (to <= from) throw new FieldError("to", "enter a time after the start");
-      return [{ fromUs: micros(from), toUs: micros(to), note: MAINTENANCE }];
+      return [{ fromUs: micros(from), toUs: micros(to), maintenance: true }];
     },
     warnings: ({ to }) => (parseLocal(to, zone) <= present() ? ["This period is over, so the station still raises alerts."] : []),
   });
@@ -66,7 +64,7 @@ export async function endMaintenanceDialog(key) {
     fields: periods.map((period) => note(`${period.from <= end ? "Ends" : "Cancels"} ${maintenanceText(period, stationZone(station))}.`)),
     submit: "End maintenance",
     edits: () => periods.flatMap(({ id, from, reason }) =>
-      [{ station: "", withdraw: id }, ...(from < end ? [{ fromUs: micros(from), toUs: micros(end), note: MAINTENANCE, reason }] : [])]),
+      [{ station: "", withdraw: id }, ...(from < end ? [{ fromUs: micros(from), toUs: micros(end), maintenance: true, reason }] : [])]),
   });
 }
 
@@ -74,7 +72,7 @@ export async function endMaintenanceDialog(key) {
 export async function correctionDialog(key) {
   const station = await current(key);
   const { periods = [] } = await historyOf(station);
-  const general = [{ name: "name", label: "Name", value: station.name, errors: /\bname\b/ }, zoneField(station.zone)];
+  const general = [{ name: "name", label: "Name", value: station.name }, zoneField(station.zone)];
   const site = siteFields(station);
   const changed = (/** @type {Values} */ values) => [...general, ...site]
     .filter(({ name, value }) => values[name] !== String(value ?? "")).map(({ name }) => name);
@@ -129,7 +127,7 @@ export async function renameDialog(key) {
   const station = await current(key);
   return editDialog("Rename", station, {
     about: "Gives the station a new id. Links, files and consoles that use the old one keep working. To change its name, use Edit.",
-    fields: [{ name: "id", label: "New id", required: true, errors: /\bid\b/, properties: { autocapitalize: "off" } }, REASON],
+    fields: [{ name: "id", label: "New id", required: true, sentAs: "rename", properties: { autocapitalize: "off" } }, REASON],
     submit: "Rename",
     edits({ id }) {
       if (id.includes("/")) throw new FieldError("id", "a station stays in its network; enter the id without a slash");
@@ -145,7 +143,7 @@ export async function noteDialog(key) {
   const zone = stationZone(station);
   return editDialog("Note", station, {
     about: "Everyone who can read the station sees the note in its history.",
-    fields: [{ name: "text", label: "Note", type: "textarea", required: true, errors: /\bnote\b/ }, dateField("Date", zone)],
+    fields: [{ name: "text", label: "Note", type: "textarea", required: true, sentAs: "note" }, dateField("Date", zone)],
     submit: "Save",
     edits: ({ text, date }) => [{ fromUs: micros(startOfDay(date, zone)), note: text }],
   });

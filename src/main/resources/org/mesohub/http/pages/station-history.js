@@ -48,14 +48,13 @@ const fieldFacts = ({ identifiers = {}, attributes = {}, ...fields }) => [
 ];
 
 /**
- * The title and the lines of a note. Maintenance and dismissals are stored as notes.
- * @type {(text: string) => string[]}
+ * The title and the lines of a note, of maintenance or of a dismissal.
+ * @type {(edit: Pick<Edit, "note" | "maintenance" | "dismissal">) => string[]}
  */
-function noteParts(text) {
-  const [, checks, variables] = /^\[dismissed\] (\S+) (.+)$/.exec(text) ?? [];
-  if (checks === "alert") return [`Dismissed alert ${variables}`];
-  if (checks) return ["Finding dismissed", `${variables.split(",").map(variableLabel).join(", ")} (${checks.replaceAll("_", " ").replaceAll(",", ", ")})`];
-  return text === "[maintenance]" ? ["Maintenance"] : ["Note", text];
+function noteParts({ note: text = "", maintenance, dismissal }) {
+  if (!dismissal) return maintenance ? ["Maintenance"] : ["Note", text];
+  const { alert, checks = [], variables = [] } = dismissal;
+  return alert ? [`Dismissed alert ${alert}`] : ["Finding dismissed", `${variables.map(variableLabel).join(", ")} (${checks.join(", ").replaceAll("_", " ")})`];
 }
 
 /**
@@ -77,7 +76,7 @@ function events({ periods = [], notes = [] }, { stations: [station], zone }) {
     return { time: periodOf(period).from, title, lines: changed.map((name) => `${name}: ${after.get(name) ?? "none"}${before.has(name) ? ` (was ${before.get(name)})` : ""}`) };
   });
   const remarks = notes.map((one) => {
-    const [kind, ...lines] = noteParts(one.note ?? "");
+    const [kind, ...lines] = noteParts(one);
     const { from, to } = periodOf(one);
     return { time: from, title: one.stamp?.author ? `${kind} by ${one.stamp.author}` : kind, lines: kind === "Note" ? lines : [...lines, periodText({ from, to: kind === "Maintenance" ? to + 1 : to }, zone)] };
   });
@@ -85,7 +84,7 @@ function events({ periods = [], notes = [] }, { stations: [station], zone }) {
 }
 
 /** @type {(edit: Edit) => string} */
-export function summary({ flag, adjust, describe, sensor, note: text, rename, station }) {
+export function summary({ flag, adjust, describe, sensor, note: text, maintenance, dismissal, rename, station }) {
   if (flag) return `${variableLabel(flag.variable)} flagged ${flag.grade.toLowerCase()}`;
   if (adjust) {
     const { offset, gain, rotate } = adjust;
@@ -95,7 +94,7 @@ export function summary({ flag, adjust, describe, sensor, note: text, rename, st
   if (describe) return fieldFacts(describe).map(([name, value]) => `${name}: ${value || "cleared"}`).join("; ");
   if (sensor) return Object.keys(sensor).length > 1 ? sensorFact(sensor).join(": ") : `${variableLabel(sensor.variable)} sensors removed`;
   if (rename) return `Renamed from ${station} to ${rename}`;
-  return text ? noteParts(text).join(": ") : "Records removed";
+  return text ? noteParts({ note: text, maintenance, dismissal }).join(": ") : "Records removed";
 }
 
 /** @type {(edit: Edit, zone: Zone) => string} */
@@ -140,7 +139,7 @@ function endDialog(rule, { stations: [{ key }], zone, reload }) {
   return formDialog(title, {
     fields: [
       h("p", {}, `${summary(rule)}. Values before the end stay ${rule.flag ? "flagged" : "adjusted"}.`),
-      { name: "end", label: "End", type: "datetime-local", required: true, value: proposed, errors: /\bthe end\b/, hint: `Time zone: ${zone.label}.` },
+      { name: "end", label: "End", type: "datetime-local", required: true, value: proposed, sentAs: "time_us", hint: `Time zone: ${zone.label}.` },
     ],
     submit: title,
     async onSubmit({ end }) {

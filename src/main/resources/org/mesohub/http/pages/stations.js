@@ -9,7 +9,7 @@ import { hint, legend } from "./legend.js";
 import { StationMap } from "./map.js";
 import { Markers } from "./markers.js";
 import { formatView, parseView } from "./mercator.js";
-import { everyday } from "./messages.js";
+import { noticeText } from "./notices.js";
 import { scale } from "./scale.js";
 import { updateScaleBar } from "./scale-bar.js";
 import { attachSearch } from "./search.js";
@@ -146,7 +146,7 @@ async function load(refreshing) {
     });
     const joined = withOverview(values, wanted, signal).then((result) => result === field || draw(result), (failure) => {
       if (!signal.aborted && !today) draw(values);
-      throw new Error(`${today ? "Today's figures" : "The states of the stations"} are unavailable: ${failure.message}`);
+      throw new Error(`${today ? "Today's figures" : "The states of the stations"} are unavailable: ${noticeText(failure)}`);
     });
     const failed = (await Promise.allSettled([joined, listed])).find((result) => result.status === "rejected");
     if (failed) throw failed.reason;
@@ -156,7 +156,7 @@ async function load(refreshing) {
       draw({ ...field, value: field.value.map(() => null) });
       $("legend").replaceChildren("The totals are unavailable.");
     }
-    if (!signal.aborted) notice(everyday(/** @type {Error} */ (failure).message));
+    if (!signal.aborted) notice(noticeText(failure));
   }
   if (signal.aborted) return;
   document.body.classList.remove("busy");

@@ -1,6 +1,5 @@
 /** Undoes a change, after saying what that will do. */
 
-import { Refused } from "./ask.js";
 import { formDialog } from "./form.js";
 import { may } from "./session.js";
 import { counted, h } from "./words.js";
@@ -13,9 +12,7 @@ import { call } from "./write.js";
 export const mayUndo = (network) => may("put", network) && may("delete", network);
 
 /** @type {(target: Target, dryRun: boolean) => Promise<Reverted>} */
-export const revert = (target, dryRun) => call("ObservationService/Revert", { ...target, dryRun }).catch((failure) => {
-  throw new Refused(failure.status, failure.message.replace(/^cannot revert \w+ \w+:/, "The change cannot be undone:"));
-});
+export const revert = (target, dryRun) => call("ObservationService/Revert", { ...target, dryRun });
 
 /** @type {(reverted: Reverted, isPlan: boolean) => string} */
 function effects({ removed, restored, corrected, edits }, isPlan) {

@@ -1,7 +1,8 @@
 /** The bar with the progress of an upload, and its buttons Store and Replace. */
 
-import { Refused, sentence } from "./ask.js";
+import { Refused } from "./ask.js";
 import { markArrived, markLate } from "./late.js";
+import { sentence } from "./notices.js";
 import { mayUndo, revert } from "./undo.js";
 import { otherReading, replaceDialog } from "./upload-replace.js";
 import { send } from "./upload-request.js";
@@ -132,7 +133,7 @@ export class Actions {
     await this.run("Comparing with what is stored…", async (how) => {
       ready.replacement = await replaceDialog(this.subject.file, ready, how);
       this.status.textContent = "Nothing was stored or removed.";
-    }, (failure, cancelled) => this.fail(cancelled ? "Cancelled." : sentence(failure.message)));
+    }, (failure, cancelled) => this.fail(cancelled ? "Cancelled." : sentence(failure)));
     this.subject.inputs.inert = false;
     if (ready.replacement) await this.send(ready);
   }
@@ -150,7 +151,7 @@ export class Actions {
       this.subject.stored(report, previewed);
     }, (failure, cancelled) => {
       isUnknown = cancelled || (failure instanceof Refused && (failure.status === 0 || failure.status >= 500));
-      this.fail(cancelled ? "Cancelled." : sentence(failure.message));
+      this.fail(cancelled ? "Cancelled." : sentence(failure));
       if (replacement) this.status.append(" The earlier values may be gone already. Press Replace to finish, or restore them on the History page.");
       else if (isUnknown) this.status.append(" The file was stored either wholly or not at all. Store it again to see the outcome; that stores nothing twice.");
     });

@@ -1,6 +1,6 @@
 /** Shows how each column of a table was understood, with controls to correct it. */
 
-import { everyday } from "./messages.js";
+import { noticeText } from "./notices.js";
 import { OPEN } from "./upload-mapping.js";
 import { VARIABLES, h, span, unit, variable } from "./words.js";
 
@@ -40,11 +40,11 @@ export const columnOption = (column) => [column.reference, `${columnName(column)
  * @param {Variable[]} variables
  */
 export function withMeanings(question, variables) {
-  if (!question.reason.startsWith("no heading names a known measurement")) return question;
+  if (question.notice?.code !== "measurement_unknown") return question;
   const meanings = variables.filter(({ id }) => id in VARIABLES)
     .flatMap(({ id, units }) => units.map((code) => ({ value: `${id}[${code}] = ${question.column}`, label: `${variable(id)} (${unitName(code)})` })))
     .sort((a, b) => a.label.localeCompare(b.label));
-  return { ...question, reason: "choose what it measures; rarer variables are under Columns", choices: [...question.choices, ...meanings] };
+  return { ...question, choices: [...question.choices, ...meanings] };
 }
 
 /** @type {(entries: string[][], chosen: string) => HTMLElement[]} */
@@ -131,8 +131,8 @@ function meaningText({ role, target }, variables) {
  */
 export function columnTable(columns, variables, editor) {
   const rows = columns.map((column, i) => {
-    const { examples, role, target, doubt } = column;
-    const notes = target ? [...qualifiers(target), doubt && `Check: ${everyday(doubt.replace("[?]", ""))}.`].filter(Boolean) : [];
+    const { examples, role, target, doubt, notice } = column;
+    const notes = target ? [...qualifiers(target), doubt && `Check: ${noticeText(notice ?? doubt)}.`].filter(Boolean) : [];
     const isNumber = target && target.kind !== "TEXT";
     return h("tr", { className: target?.unit === OPEN || doubt ? "open" : role || target ? "" : "ignored" },
       h("th", { scope: "row" }, editor ? h("label", { htmlFor: `meaning-${i}` }, columnName(column)) : columnName(column)),

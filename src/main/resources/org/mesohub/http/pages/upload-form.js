@@ -1,7 +1,7 @@
 /** The options of an upload. Those that the node has asked for are shown as questions. */
 
-import { sentence } from "./ask.js";
-import { everyday } from "./messages.js";
+import { Refused } from "./ask.js";
+import { capital, noticeParts, noticeText, partText, sentence } from "./notices.js";
 import { networks } from "./session.js";
 import { h } from "./words.js";
 
@@ -28,17 +28,27 @@ const FIELDS = {
   mapping: { label: "Mapping", hint: "One that you saved earlier, or lines such as “missing : -99”." },
 };
 
+/** @type {(option: string) => HTMLElement} */
+export const fieldLink = (option) => h("button", { type: "button", className: "link", onclick: () => reveal(option) }, FIELDS[option].label);
+
 /**
- * A message of the node, in which each flag has become a link to its field.
- * @param {string} text
+ * A message with links to the field that it concerns, and to those that its remedy names.
+ * @param {unknown} message a notice, an error or a text
  * @returns {(string | HTMLElement)[]}
  */
-export function withFieldLinks(text) {
-  const plain = everyday(text, Object.keys(FIELDS)).replace(/(--[a-z-]+) (?:NAME|ID)\b( (?=--))?/g, (_, flag, more) => (more ? `${flag} and ` : flag));
-  return plain.split(/(?<![\w-])--([a-z][a-z-]*)=?/).map((part, i) => {
-    if (i % 2 === 0) return /^[\w+-]/.test(part) && i > 0 ? ` ${part}` : part;
-    return FIELDS[part] ? h("button", { type: "button", className: "link", onclick: () => reveal(part) }, FIELDS[part].label) : h("code", {}, `--${part}`);
+export function withFieldLinks(message) {
+  const { field = "" } = /** @type {{field?: string}} */ (message instanceof Refused ? message.notice ?? {} : message);
+  const parts = noticeParts(message).map((part) => {
+    const option = typeof part !== "string" && Object.keys(FIELDS).find((name) => FIELDS[name].label === part.control);
+    return option ? fieldLink(option) : partText(part);
   });
+  return Object.hasOwn(FIELDS, field) ? [fieldLink(field), ": ", ...parts] : parts;
+}
+
+/** @type {(message: unknown) => (string | HTMLElement)[]} The same with a capital and a full stop. */
+export function sentenceWithLinks(message) {
+  const [first, ...others] = withFieldLinks(message).filter(Boolean);
+  return [typeof first === "string" ? capital(first) : first, ...others, /[.?]$/.test(noticeText(message)) ? " " : ". "];
 }
 
 /** @param {string} option */
@@ -156,11 +166,11 @@ export class OptionForm {
       if (question) {
         if (element.parentElement !== this.asked) this.asked.append(element);
         if (question.proposal && !this.proposed.has(option) && this.propose(option, question.proposal)) this.proposed.add(option);
-        reason.textContent = sentence(question.reason);
+        reason.textContent = sentence(question.notice ?? question.reason);
         choices.hidden = !question.choices.length;
-        choices.replaceChildren(...question.choices.map(({ value, label }) =>
+        choices.replaceChildren(...question.choices.map(({ value, label, notice }) =>
           h("label", {}, h("input", { type: "radio", name: option, value, onchange: () => this.set(option, value) }),
-            option === "network" ? label : everyday(label))));
+            noticeText(notice ?? label))));
       }
       for (const radio of choices.querySelectorAll("input")) radio.checked = !question && radio.value === input.value;
     }

@@ -1,8 +1,6 @@
 /** The questions that lines of a mapping answer. A proposal is the answer until the user chooses another. */
 
-import { sentence } from "./ask.js";
-import { LABELS } from "./dictionary.js";
-import { everyday } from "./messages.js";
+import { capital, noticeText, sentence } from "./notices.js";
 import { ROLES } from "./upload-columns.js";
 import { h } from "./words.js";
 
@@ -10,12 +8,9 @@ import { h } from "./words.js";
 
 let lastId = 0;
 
-/** @type {(label: string) => string} Some labels are lines of a mapping. */
-function choiceText(label) {
-  const text = everyday(label.replace(/^keep it as (\w+)\[\S*$/, (kept, id) => (LABELS.has(id) ? kept : "keep it under its own name")))
-    .replace(/(^|[,;] )(\w+) = /g, (line, before, role) => (role in ROLES ? `${before}${ROLES[role]}: ` : line));
-  return text.replace(/^./, (first) => first.toUpperCase());
-}
+/** @type {(choice: {label: string, notice?: import("./notices.js").Notice}) => string} Some labels are lines of a mapping. */
+const choiceText = ({ label, notice }) => capital(noticeText(notice ?? label)
+  .replace(/(^|[,;] )(\w+) = /g, (line, before, role) => (role in ROLES ? `${before}${ROLES[role]}: ` : line)));
 
 /** The control of one question. */
 class Answer {
@@ -43,13 +38,13 @@ class Answer {
    * @param {Question} question
    * @param {Answer["state"]} state
    */
-  ask({ reason, proposal, choices }, state) {
+  ask({ reason, notice, proposal, choices }, state) {
     this.state = state;
     this.choices = choices;
-    this.reason.textContent = sentence(reason);
+    this.reason.textContent = sentence(notice ?? reason);
     this.element.classList.toggle("open", !proposal);
     this.select.replaceChildren(...[...(proposal ? [] : [{ value: "", label: "Choose…" }]), ...choices]
-      .map(({ value, label }) => h("option", { value, disabled: !value }, choiceText(label))));
+      .map((choice) => h("option", { value: choice.value, disabled: !choice.value }, choiceText(choice))));
     this.select.value = proposal;
   }
 }

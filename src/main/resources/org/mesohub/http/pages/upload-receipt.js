@@ -12,7 +12,7 @@ import { count, counted, h } from "./words.js";
 /** @typedef {import("./upload-request.js").Report} Report */
 
 /** Remembering is the default, so what it does not cover deserves no warning. */
-const NOT_REMEMBERED = /^nothing was remembered: --remember needs|' is not remembered, because/;
+const NOT_REMEMBERED = ["nothing_to_remember", "line_not_remembered"];
 
 /** @type {(previewed: Report, zone: string) => Promise<HTMLElement[]>} */
 async function omissions({ stations, preview }, zone) {
@@ -59,7 +59,7 @@ export function receipt(name, report, previewed, zoning, nextTime) {
   whileLate(naming, namePuts.then(() => omissions(previewed, zoning.zone))
     .then((lines) => lacking.append(...lines), () => lacking.append("The stations' positions and time zones could not be checked.")));
   const stored = h("div", {}, counts(report), h("p", { className: "links" }, links, more), naming, lacking,
-    warningList(report.warnings.filter((text) => !previewed.warnings.includes(text) && !NOT_REMEMBERED.test(text))), nextTime);
+    warningList(report.warnings.filter(({ code, statement }) => !NOT_REMEMBERED.includes(code) && !previewed.warnings.some((shown) => shown.statement === statement))), nextTime);
   async function undo() {
     button.disabled = true;
     try {

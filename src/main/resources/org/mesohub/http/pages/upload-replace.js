@@ -1,7 +1,7 @@
 /** Replaces earlier uploads by a file, after saying what that removes. */
 
 import { formDialog } from "./form.js";
-import { everyday } from "./messages.js";
+import { argumentOf, noticeText } from "./notices.js";
 import { plan, revert } from "./undo.js";
 import { send } from "./upload-request.js";
 import { counted, h } from "./words.js";
@@ -10,7 +10,7 @@ import { counted, h } from "./words.js";
 /** @typedef {{puts: string[], options: import("./upload-request.js").Options}} Replacement the puts to revert first, and the options of the upload */
 
 /** @type {(report: Report) => boolean} Whether the same file was read in another way before. */
-export const otherReading = ({ warnings }) => warnings.some((text) => text.startsWith("this file, or its beginning, was stored before"));
+export const otherReading = ({ warnings }) => warnings.some(({ code }) => code === "file_read_differently");
 
 /** @type {(puts: string[], report: Report) => Promise<string[]>} */
 async function revertPlan(puts, { stored, corrected, unchanged }) {
@@ -23,15 +23,16 @@ async function revertPlan(puts, { stored, corrected, unchanged }) {
 }
 
 /** @type {(source: string, report: Report) => string[]} */
-function sourcePlan(source, { error, notes, warnings }) {
-  if (error) throw new Error(error);
-  const [, deleted, changed] = /would delete (\d+) rows? and withdraw cells of (\d+) rows?$/m.exec(notes.join("\n")) ?? [];
-  if (!deleted) throw new Error(`Nothing from a file named “${source}” is stored. Press Store, or undo another upload on the History page.`);
+function sourcePlan(source, { error, preview, notes, warnings }) {
+  if (error) throw new Error(noticeText(preview.notice ?? error));
+  const planned = notes.find(({ code }) => code === "replacement_planned");
+  if (!planned) throw new Error(`Nothing from a file named “${source}” is stored. Press Store, or undo another upload on the History page.`);
+  const [deleted, changed] = ["deleted", "changed"].map((name) => argumentOf(planned, name).count ?? 0);
   return [
     `This file takes the place of all earlier files named “${source}”, of any period and in any network.`,
     `${counted(deleted, "row")} will be removed, and ${counted(changed, "row")} will lose values.`,
     "That includes values that a file of another name only repeated: upload such a file again afterwards.",
-    ...warnings.filter((text) => text.startsWith("--replace")).map((text) => `Warning: ${everyday(text.replace(/; if those are right.*/, "."))}`),
+    ...warnings.filter(({ code }) => code === "replacement_affects_others").map((warning) => `Warning: ${noticeText(warning)}.`),
   ];
 }
 

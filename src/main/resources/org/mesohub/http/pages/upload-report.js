@@ -1,6 +1,5 @@
 /** Shows the report of a preview. */
 
-import { mayUndo } from "./undo.js";
 import { columnDetail } from "./upload-columns.js";
 import { withFieldLinks } from "./upload-form.js";
 import { figures } from "./widgets.js";
@@ -9,17 +8,6 @@ import { count, counted, h, variable } from "./words.js";
 /** @typedef {import("./upload-request.js").Report} Report */
 
 export const LINKS_MAX = 12;
-
-/** @type {(step: string) => string} */
-const remedy = (step) => `; if that was wrong, ${mayUndo() ? step : "ask a manager to undo it first"}, or the wrong values stay`;
-
-/** @type {(warning: string) => string} Gives the advice that fits this page, where nothing is stored yet. */
-const advised = (warning) => warning
-  .replace(/; it was stored as stated: .*/s, "; correct it above, unless you are sure")
-  .replace(/; (proposed, but not applied: |answer on a terminal ).*/s, "; without an answer, it is not read as such")
-  .replace(/ \(commit \d+\), and that reading stays;.*/s, remedy("press Replace"))
-  .replace(/, and those values may remain;.*/s, remedy("first undo that upload on the History page"))
-  .replace(/^answer \w+ no longer has .*, for any station; .*/s, "the remembered answers have changed; if they were wrong for other files, upload those again");
 
 /** @type {(label: string, headings: unknown[], rows: unknown[][]) => HTMLElement} */
 const grid = (label, headings, rows) => h("div", { className: "grid", tabIndex: 0, role: "region", "aria-label": label }, h("table", {},
@@ -70,9 +58,9 @@ export function firstRows({ preview: { columns, rows, listed, tables } }, zone) 
     [station, short(time.replace("T", " ").replace("Z", "")), ...(clock ? [short(clock.format(new Date(time)))] : []), ...cells])) : null;
 }
 
-/** @type {(warnings: string[]) => HTMLElement | null} */
+/** @type {(warnings: import("./notices.js").Notice[]) => HTMLElement | null} */
 export const warningList = (warnings) => (warnings.length
-  ? h("ul", { className: "warnings" }, warnings.map((text) => h("li", {}, h("b", {}, "Warning: "), withFieldLinks(advised(text))))) : null);
+  ? h("ul", { className: "warnings" }, warnings.map((warning) => h("li", {}, h("b", {}, "Warning: "), withFieldLinks(warning)))) : null);
 
 /** @param {Report} report */
 export function rejectList({ firstRejects, rejected, rejectedCells }) {
@@ -80,8 +68,8 @@ export function rejectList({ firstRejects, rejected, rejectedCells }) {
   const all = rejected + rejectedCells;
   return h("details", { className: "rejects", open: true },
     h("summary", {}, all > firstRejects.length ? `The first ${firstRejects.length} of ${count(all)} rejected rows and cells` : "Rejected rows and cells"),
-    grid("Rejected rows and cells", ["Line", "Reason", "Row"], firstRejects.map(({ line, reason, text }) => [count(line), withFieldLinks(reason), h("code", {}, text)])));
+    grid("Rejected rows and cells", ["Line", "Reason", "Row"], firstRejects.map(({ line, reason, text }) => [count(line), reason, h("code", {}, text)])));
 }
 
 /** @type {(report: Report) => HTMLElement | null} */
-export const noteList = ({ notes }) => (notes.length ? h("details", {}, h("summary", {}, "Notes on how the file was read"), h("ul", {}, notes.map((text) => h("li", {}, withFieldLinks(text))))) : null);
+export const noteList = ({ notes }) => (notes.length ? h("details", {}, h("summary", {}, "Notes on how the file was read"), h("ul", {}, notes.map((note) => h("li", {}, withFieldLinks(note))))) : null);

@@ -1,18 +1,21 @@
 /** Sends a file to POST /observations, and writes the command that does the same. */
 
 import { Refused, unreachable, url } from "./ask.js";
+import { noticesOr } from "./notices.js";
 import { uploadToken } from "./token.js";
 import { authorized } from "./write.js";
 
+/** @typedef {import("./notices.js").Notice} Notice */
 /**
  * The messages of observations.proto, as JSON.
  * @typedef {{variable: string, unit: string, level: string, sensor: number, intervalS: number, kind: string}} Column
- * @typedef {{heading: string, reference: string, examples: string[], role: string, part: number, target?: Column, own: Column, doubt: string}} Source
+ * @typedef {{heading: string, reference: string, examples: string[], role: string, part: number, target?: Column, own: Column, doubt: string, notice?: Notice}} Source
  * @typedef {{settings: string[], columns: Source[], draft: string}} Table
- * @typedef {{option: string, reason: string, column: string, proposal: string, choices: {value: string, label: string}[]}} Question
+ * @typedef {{option: string, reason: string, notice?: Notice, column: string, proposal: string, choices: {value: string, label: string, notice?: Notice}[]}} Question
  * @typedef {{id: string, kind: string, units: string[]}} Variable
  * @typedef {object} Preview
  * @property {string} refusal
+ * @property {Notice} [notice] of the refusal
  * @property {Question[]} questions
  * @property {Question[]} [contradictions]
  * @property {Table[]} tables
@@ -38,8 +41,8 @@ import { authorized } from "./write.js";
  * @property {string} lastDay
  * @property {string} takenBy
  * @property {string[]} otherReadings
- * @property {string[]} notes
- * @property {string[]} warnings
+ * @property {Notice[]} notes `send` puts their notices in place of the texts
+ * @property {Notice[]} warnings likewise
  * @property {Question[]} [questions] all that are open; older nodes send none
  * @property {{line: number, reason: string, text: string}[]} firstRejects
  * @property {string} [error] why nothing can be stored
@@ -72,7 +75,7 @@ export async function send(file, options, { signal, onProgress, key }) {
     request.onload = () => {
       const { status, statusText, response } = request;
       if ([200, 422].includes(status) && response) resolve(response);
-      else reject(new Refused(status, response?.error ?? `${status} ${statusText}`));
+      else reject(new Refused(status, response?.error ?? `${status} ${statusText}`, response?.notice));
     };
     request.onabort = () => reject(signal.reason);
     request.onerror = () => file.slice(0, 1).arrayBuffer().then(unreachable, () => new Refused(400, "The file has changed, or is a folder. Choose it again.")).then(reject);
@@ -81,7 +84,9 @@ export async function send(file, options, { signal, onProgress, key }) {
     request.send(file);
   }), uploadToken());
   if (!key && !report.preview) throw new Refused(501, "The cluster's leader is too old to preview a file. Upgrade it, or use the command below.");
-  return report;
+  /** @type {(isNote: boolean) => Notice[] | undefined} */
+  const typed = (isNote) => report.typedNotices?.filter((/** @type {Notice} */ { severity }) => (severity === "NOTE") === isNote);
+  return { ...report, notes: noticesOr(typed(true), report.notes), warnings: noticesOr(typed(false), report.warnings) };
 }
 
 /** crypto.randomUUID needs HTTPS. */

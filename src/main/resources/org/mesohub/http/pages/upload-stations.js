@@ -1,6 +1,7 @@
 /** Compares the stations of a file with those that this cluster has. */
 
 import { messages } from "./edits.js";
+import { noticeText } from "./notices.js";
 import { may } from "./session.js";
 import { count } from "./words.js";
 
@@ -54,7 +55,7 @@ export async function placement({ preview, stations: total, stored }, typed, sig
   /** @type {string[]} */
   const warnings = [];
   const found = await known([...new Set(idsIn(preview, typed))].map((id) => (id.includes("/") ? `/${id}` : id)), signal).catch((failure) => {
-    warnings.push(`it is unknown whether these stations exist in another network: ${failure.message}`);
+    warnings.push(`it is unknown whether these stations exist in another network: ${noticeText(failure)}`);
     return [];
   });
   signal.throwIfAborted();

@@ -1,11 +1,12 @@
 /** The Upload page. Each change is followed by a preview, which is a dry run of the whole file, and Store repeats the last one. */
 
 import { whileLate } from "./late.js";
+import { noticeText, plain } from "./notices.js";
 import { may, signedIn } from "./session.js";
 import { codeBlock } from "./snippets.js";
 import { Actions } from "./upload-actions.js";
 import { columnOption, columnTable, unitSelect, withMeanings } from "./upload-columns.js";
-import { OptionForm, withFieldLinks } from "./upload-form.js";
+import { OptionForm, fieldLink, sentenceWithLinks, withFieldLinks } from "./upload-form.js";
 import { stationListDialog } from "./upload-list.js";
 import { corrected, gaps, mappingText, withOpenUnit, withPeriods } from "./upload-mapping.js";
 import { localZone } from "./upload-names.js";
@@ -26,9 +27,6 @@ const fill = (parent, ...children) => parent.replaceChildren(.../** @type {Node[
 
 /** @type {(text: string, onclick: () => void) => HTMLElement} */
 const link = (text, onclick) => h("button", { type: "button", className: "link", onclick }, text);
-
-/** @type {(text: string) => string} Unlike `sentence`, it leaves the flags to `withFieldLinks`. */
-const stated = (text) => text.replace(/^./, (first) => first.toUpperCase()).replace(/[^.?]$/, "$&.");
 
 /** @type {(option: string, reason: string, values: string[]) => Question} */
 const question = (option, reason, values) => ({ option, reason, column: "", proposal: "", choices: values.map((value) => ({ value, label: value })) });
@@ -117,7 +115,7 @@ class Upload {
     this.previewing = actions.run("Reading the file…", async (how) => {
       while (!await this.read(how));
     }, (failure, cancelled) => {
-      fill(this.problems, !cancelled && h("p", { className: "bad" }, withFieldLinks(failure.message)));
+      fill(this.problems, !cancelled && h("p", { className: "bad" }, withFieldLinks(failure)));
       fill(this.result);
       actions.offer(null, []);
       actions.status.textContent = cancelled ? "Cancelled. Nothing was stored." : "The file was not read. Nothing was stored.";
@@ -151,7 +149,8 @@ class Upload {
     if (!ANSWERS.some((option) => options[option])) delete options.remember;
     this.showNextTime(options);
     const report = await send(this.file, options, how);
-    if (report.preview.refusal.includes("--network does not apply") && this.form.propose("network", "")) {
+    const { code, field } = report.preview.notice ?? {};
+    if (code === "option_unused" && field === "network" && this.form.propose("network", "")) {
       this.namesNetworks = true;
       return false;
     }
@@ -181,7 +180,7 @@ class Upload {
 
     const lacking = this.table ? gaps(columns) : [];
     const isComplete = !lacking.length && !withOpenUnit(columns).length;
-    report.warnings.unshift(...place.warnings);
+    report.warnings.unshift(...place.warnings.map(plain));
     const concerns = this.concerns(report);
     const isReady = isComplete && !report.error && !aboutNetwork;
     this.actions.offer(isReady ? { options, report, concerns, key: newKey() } : null, isReady ? concerns : this.assumptions());
@@ -205,7 +204,7 @@ class Upload {
   /** @type {(report: Report) => string[]} What the user must have been shown before the file is stored. */
   concerns({ warnings, corrected: changed, rejected, rejectedCells }) {
     const counted = Object.entries({ changed, rejected, rejectedCells }).filter(([, n]) => n).map(String);
-    return [...warnings, ...counted, ...this.assumptions()];
+    return [...warnings.map((warning) => noticeText(warning)), ...counted, ...this.assumptions()];
   }
 
   /** The answers that the page has filled in. */
@@ -246,7 +245,7 @@ class Upload {
       : tables.length === 1 ? "The format or the mapping defines these columns."
         : `These tables have different columns. To correct them, ${sheets.length > 1 ? "choose one sheet" : "upload each one alone"}.`;
     const partial = sheets.length > shown.length && !this.form.values().sheet
-      && h("p", {}, withFieldLinks(`These are the columns of ${shown.length} of the ${sheets.length} sheets. To see those of another, choose it as --sheet.`));
+      && h("p", {}, `These are the columns of ${shown.length} of the ${sheets.length} sheets. To see those of another, choose it as `, fieldLink("sheet"), ".");
     this.form.offerSheets(sheets);
     fill(this.columns, shown.length ? [h("h2", {}, "Columns"), h("p", { className: "fine" }, advice), partial] : [],
       table ? columnTable(columns, variables, editor) : shown.map((one) => columnTable(one.columns, variables, null)));
@@ -281,24 +280,25 @@ class Upload {
    * @param {Options} given
    */
   showReport(report, lacking, columns, given) {
-    const { refusal } = report.preview;
+    const refusal = report.preview.notice ?? report.preview.refusal;
     const questions = report.preview.questions.filter(({ option }) => !columns.some(({ role }) => role === option));
     const aboutColumns = questions.filter(({ option, column, reason }) => option === "mapping" && !this.proposals.answers.has(column || reason));
     const unanswerable = report.error && !lacking && !questions.length;
-    const reasons = lacking ? [...(lacking.length && !this.corrections.size ? aboutColumns.map(({ reason }) => reason) : []), ...lacking] : aboutColumns.map(({ reason }) => reason);
+    const asked = aboutColumns.map(({ notice, reason }) => notice ?? reason);
+    const reasons = lacking ? [...(lacking.length && !this.corrections.size ? asked : []), ...lacking] : asked;
     const mayBeList = columns.length > 0 && !columns.some(({ role }) => role === "time");
     const { ready, status } = this.actions;
     const draft = this.table?.draft || null;
     fill(this.problems,
-      unanswerable && h("p", { className: "bad" }, refusal ? withFieldLinks(stated(refusal)) : "No row of this file can be read. The reasons are listed below."),
+      unanswerable && h("p", { className: "bad" }, refusal ? sentenceWithLinks(refusal) : "No row of this file can be read. The reasons are listed below."),
       unanswerable && this.corrections.size > 0 && report.preview.sheets.length > 1 && !given.sheet
-        && h("p", { className: "open" }, withFieldLinks("Corrections apply to all sheets. If their columns differ, choose a --sheet and store them one by one.")),
-      reasons.length > 0 && h("p", { className: "open" }, withFieldLinks(reasons.map(stated).join(" ")),
-        !lacking && draft && [" ", link("Or write a mapping.", () => this.form.editMapping(draft))]),
+        && h("p", { className: "open" }, "Corrections apply to all sheets. If their columns differ, choose a ", fieldLink("sheet"), " and store them one by one."),
+      reasons.length > 0 && h("p", { className: "open" }, reasons.flatMap(sentenceWithLinks),
+        !lacking && draft && link("Or write a mapping.", () => this.form.editMapping(draft))),
       mayBeList && h("p", {}, "Does it have names or positions instead of observations? ", link("Read it as a list of stations", () => this.readAsList(columns))),
       !this.table && this.listColumns.length > 0
         && h("p", {}, "Read as a list of stations. ", link("Change the columns", () => this.readAsList(this.listColumns))),
-      report.notes.some((text) => text.startsWith("used the remembered")) && h("p", {}, "Read with the answers that this network remembers."));
+      report.notes.some(({ code }) => code === "answer_used") && h("p", {}, "Read with the answers that this network remembers."));
     const rejects = rejectList(report);
     if (ready) {
       fill(this.result, h("h2", {}, "What will be stored"), h("p", { className: "fine" }, extent(report)), counts(report),

@@ -1,6 +1,6 @@
 /** Small elements that several views share. */
 
-import { everyday } from "./messages.js";
+import { noticeText } from "./notices.js";
 import { h, reading, unit } from "./words.js";
 
 /** @type {(...sentences: (string | false | 0)[]) => HTMLElement} */
@@ -10,7 +10,7 @@ export const note = (...sentences) => h("p", { className: "fine note" }, sentenc
 export const emptyState = (text) => h("p", { className: "empty" }, text);
 
 /** @type {(failure: unknown) => HTMLElement} */
-export const errorMessage = (failure) => h("p", { className: "bad", role: "alert" }, everyday(failure instanceof Error ? failure.message : String(failure)));
+export const errorMessage = (failure) => h("p", { className: "bad", role: "alert" }, noticeText(failure));
 
 /**
  * A value with its unit, to a tenth except in inches; "Trace" for a trace.

@@ -7,6 +7,7 @@ import io.vertx.grpc.common.GrpcStatus;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -329,5 +330,49 @@ class StationEditsIT {
       assertThat(log.lines())
           .anySatisfy(line -> assertThat(line).contains("StationService/Edit", "surveyed", "all"));
     }
+  }
+
+  @Test
+  void maintenance_and_dismissals_have_fields_and_are_stored_as_notes() {
+    String station = "network: 'typed' station: 'N' ";
+    calls.edit(
+        station + "describe {name: 'N'}",
+        station + "from_us: 1 to_us: 9 maintenance: true",
+        station
+            + "from_us: 2 to_us: 9 dismissal {checks: ['spike', 'step'] variables: 'wind_speed'}",
+        station + "from_us: 3 to_us: 9 dismissal {alert: 'frost'}",
+        station + "from_us: 4 to_us: 9 note: '[dismissed]'");
+
+    List<StationEdit> notes = calls.show("stations: 'typed/N'").get(0).getHistory().getNotesList();
+    assertThat(notes)
+        .map(StationEdit::getNote)
+        .containsExactly(
+            "[maintenance]",
+            "[dismissed] spike,step wind_speed",
+            "[dismissed] alert frost",
+            "[dismissed]");
+    for (List<StationEdit> listed :
+        List.of(notes, calls.edits("networks: 'typed' kinds: 'note'"))) {
+      assertThat(listed)
+          .map(StationEdit::getMaintenance)
+          .containsExactly(true, false, false, false);
+      assertThat(listed).map(StationEdit::hasDismissal).containsExactly(false, true, true, false);
+      assertThat(listed.get(1).getDismissal().getChecksList()).containsExactly("spike", "step");
+      assertThat(listed.get(1).getDismissal().getVariablesList()).containsExactly("wind_speed");
+      assertThat(listed.get(2).getDismissal().getAlert()).isEqualTo("frost");
+    }
+    Map.of(
+            "maintenance: true",
+            "has no end",
+            "to_us: 9 maintenance: true rename: 'M'",
+            "several changes",
+            "dismissal {checks: 'spike'}",
+            "either checks and variables",
+            "dismissal {checks: 'spoke' variables: 'wind_speed'}",
+            "unknown check")
+        .forEach(
+            (edit, cause) ->
+                assertRefused(
+                    GrpcStatus.INVALID_ARGUMENT, cause, () -> calls.edit(station + edit)));
   }
 }

@@ -154,7 +154,14 @@ class ManagerIT {
   @Test
   @Order(18)
   void messagesInEverydayWords() throws Exception {
-    WordingTasks.messages(node);
+    try (User user = node.withInmet().signIn(ManagedNode.MANAGER, "desktop")) {
+      var tasks = new WordingTasks(user);
+      tasks.argumentsAreInTheReadersTerms();
+      tasks.remediesAreThoseOfThePages();
+      tasks.otherTextsStayAsTheyAre();
+      tasks.anErrorIsAssignedToItsControl();
+      tasks.warningsOfReadsAreShownWithoutMovingThePage();
+    }
   }
 
   @Test

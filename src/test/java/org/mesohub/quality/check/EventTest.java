@@ -6,6 +6,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -136,5 +138,35 @@ class EventTest {
                 finding(WIND, Check.PERSISTENCE, 0, 25, 2)))
         .singleElement()
         .matches(one -> one.text().startsWith("Temperature and wind speed frozen from"));
+  }
+
+  @Test
+  void everyValueOfAnEventIsAQuantity() {
+    Event frozen =
+        events(
+                finding(AIR, Check.PERSISTENCE, 0, 10, 12),
+                finding(AIR, Check.PERSISTENCE, 60, 70, 15))
+            .get(0);
+    assertThat(frozen.text()).endsWith("(12.0 °C at first, last 15.0 °C)");
+    assertThat(quantities(frozen.notice()))
+        .containsExactly(
+            new Argument.Quantity(12, "Cel", "air_temperature", false, "12.0 °C"),
+            new Argument.Quantity(15, "Cel", "air_temperature", false, "15.0 °C"));
+
+    assertThat(quantities(events(finding(AIR, Check.OFFSET, 0, 50, 20)).get(0).notice()))
+        .containsExactly(new Argument.Quantity(2, "Cel", "air_temperature", true, "2.0 °C"));
+    assertThat(quantities(events(finding(PRESSURE, Check.RANGE, 0, 0, 20_000)).get(0).notice()))
+        .containsExactly(
+            new Argument.Quantity(200, "hPa", "surface_air_pressure", false, "200.0 hPa"));
+  }
+
+  private static Stream<Argument> quantities(Notice notice) {
+    return notice.arguments().values().stream()
+        .flatMap(
+            one ->
+                one instanceof Argument.Nested nested
+                    ? quantities(nested.notice())
+                    : Stream.of(one))
+        .filter(Argument.Quantity.class::isInstance);
   }
 }

@@ -23,6 +23,9 @@ import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.OwnNames;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
@@ -228,8 +231,8 @@ public final class CfColumns {
     if (unit == null && !variable.text("standard_name").isEmpty()) {
       warn(
           variable,
-          "has the units %s, which are none of %s, so it is stored under its own name; correct them, or use a --mapping"
-              .formatted(RejectReporter.quote(variable.units()), id));
+          PutCode.NETCDF_UNITS_UNFIT.of(
+              RejectReporter.quote(variable.units()), new Argument.Variable(id)));
     }
     return unit;
   }
@@ -339,10 +342,7 @@ public final class CfColumns {
         if (base == null || first == null) {
           return column;
         }
-        warn(
-            variable,
-            "is described like %s, so it is stored as a further sensor; if it is something else, use a --mapping"
-                .formatted(RejectReporter.quote(first)));
+        warn(variable, PutCode.NETCDF_FURTHER_SENSOR.of(RejectReporter.quote(first)));
         return new CfColumn(
             base.withSensor(base.sensor() + shift),
             column.conversion(),
@@ -355,8 +355,12 @@ public final class CfColumns {
   }
 
   private void warn(CfVariable variable, String predicate) {
+    warn(variable, Notice.warning(predicate));
+  }
+
+  private void warn(CfVariable variable, Notice predicate) {
     if (!isMapped) {
-      sink.warn("the variable " + quoted(variable) + " " + predicate);
+      sink.warn(PutCode.NETCDF_VARIABLE.of(quoted(variable), predicate));
     }
   }
 

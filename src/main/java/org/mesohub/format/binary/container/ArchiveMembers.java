@@ -18,6 +18,8 @@ import org.mesohub.format.read.ForwardingSink;
 import org.mesohub.format.read.LongValues;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.SourceRules;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.ObservationBatch;
 
 /**
@@ -38,7 +40,7 @@ public final class ArchiveMembers {
   private final BatchJoiner batches;
   private final Set<String> rowFormats = new TreeSet<>();
   private final Set<String> otherFormats = new TreeSet<>();
-  private final Map<String, Names> warnings = new LinkedHashMap<>();
+  private final Map<Notice, Names> warnings = new LinkedHashMap<>();
   private final List<StationRecord> stations = new ArrayList<>();
   private final Names lists = new Names();
   private final Names skipped = new Names();
@@ -109,7 +111,7 @@ public final class ArchiveMembers {
           "%s: the station list was not stored, because a put holds either observations or stations; put it separately"
               .formatted(lists));
     }
-    warnings.forEach((text, names) -> sink.warn(names + ": " + text));
+    warnings.forEach((notice, names) -> sink.warn(PutCode.IN_MEMBER.of(names, notice)));
   }
 
   /** A member's name as messages show it. */
@@ -207,7 +209,7 @@ public final class ArchiveMembers {
 
     private FormatException withMemberName(FormatException e) {
       refused = true;
-      return new FormatException(label + ": " + e.getMessage(), e.offset(), e);
+      return e.inMember(label);
     }
 
     private Reject withMemberName(Reject reject) {
@@ -252,10 +254,15 @@ public final class ArchiveMembers {
 
       @Override
       public void warn(String text) {
-        if (warnings.size() < WARNINGS_MAX || warnings.containsKey(text)) {
-          warnings.computeIfAbsent(text, key -> new Names()).add(label);
+        warn(Notice.warning(text));
+      }
+
+      @Override
+      public void warn(Notice notice) {
+        if (warnings.size() < WARNINGS_MAX || warnings.containsKey(notice)) {
+          warnings.computeIfAbsent(notice, key -> new Names()).add(label);
         } else {
-          super.warn(label + ": " + text);
+          super.warn(PutCode.IN_MEMBER.of(label, notice));
         }
       }
     }

@@ -34,6 +34,7 @@ import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.LongValues;
 import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.notice.PutCode;
 
 /** Passes the observations of a netCDF file, classic or netCDF-4, to the table reader as CSV. */
 final class NetcdfTable {
@@ -143,9 +144,7 @@ final class NetcdfTable {
     if (variables.id == null
         && geometry.length(geometry.stations) > 1
         && !mapping.describesColumns()) {
-      throw new FormatException(
-          "no variable of the netCDF file identifies its %d stations; mark one with cf_role = timeseries_id, or name it in a --mapping"
-              .formatted(geometry.length(geometry.stations)));
+      throw new FormatException(PutCode.NETCDF_LACKS_IDS.of(geometry.length(geometry.stations)));
     }
     // An id without a value only carries attributes.
     entries.removeIf(
@@ -171,9 +170,7 @@ final class NetcdfTable {
   private void warnOfZone() {
     String zone = header.texts().getOrDefault("TimeZone", "").strip();
     if (zone.matches("[-+]?[0-9.]*[1-9][0-9.]*")) {
-      sink.warn(
-          "the netCDF attribute TimeZone is %s, but the times were read by their units, as UTC unless those have an offset; if they are local, undo this put with 'mesohub revert --put ID', add the offset to the units and put the file again"
-              .formatted(ArchiveMembers.label(zone)));
+      sink.warn(PutCode.NETCDF_ZONE_IGNORED.of(ArchiveMembers.label(zone)));
     }
   }
 
@@ -194,8 +191,8 @@ final class NetcdfTable {
     if ((first == 0 || first == 1)
         && LongStream.range(0, count).allMatch(i -> ids.number(i) == first + i)) {
       sink.warn(
-          "the netCDF variable %s only numbers the stations, so their ids are %d to %d, which other files may use for other stations; mark a variable of ids with cf_role = timeseries_id, name it in a --mapping, or give the file its own --network"
-              .formatted(ArchiveMembers.label(id.name()), (long) first, (long) first + count - 1));
+          PutCode.NETCDF_NUMBERS_STATIONS.of(
+              ArchiveMembers.label(id.name()), (long) first, (long) first + count - 1));
     }
   }
 

@@ -17,6 +17,7 @@ import org.mesohub.format.binary.container.Decoding;
 import org.mesohub.format.binary.container.InputSpool;
 import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.SpoolingReader;
+import org.mesohub.notice.PutCode;
 
 /**
  * Reads a flat Parquet table as CSV, holding one page and the dictionary of each column. It is
@@ -75,7 +76,7 @@ public final class ParquetReader extends SpoolingReader {
         || !times.stream().allMatch(ParquetField::isInt96)) {
       return options;
     }
-    layer.sink().warn("--zone %s is not applied: INT96 timestamps are UTC".formatted(zone));
+    layer.sink().warn(PutCode.ZONE_NOT_APPLIED.of(zone));
     return options.withHints(options.hints().withZone(ZoneOffset.UTC));
   }
 

@@ -7,6 +7,7 @@ import java.util.stream.Collectors;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.binary.container.ArchiveMembers;
 import org.mesohub.format.binary.workbook.Book.Sheet;
+import org.mesohub.notice.PutCode;
 
 /** Selects sheets by name, and judges whether a name can be that of a station. */
 final class SheetNames {
@@ -62,8 +63,7 @@ final class SheetNames {
               .toList();
       if (found.isEmpty()) {
         throw new FormatException(
-            "the workbook has no sheet '%s'; give --sheet one of %s"
-                .formatted(ArchiveMembers.label(name), list(sheets)));
+            PutCode.UNKNOWN_SHEET.of(ArchiveMembers.label(name), list(sheets)));
       }
       named.addAll(found);
     }

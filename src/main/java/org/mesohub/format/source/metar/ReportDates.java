@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
 
@@ -343,11 +344,7 @@ final class ReportDates {
     if (unordered) {
       sink.warn(dated + ", assuming one month, because they are not in order of time");
     } else if (isDoubtful(min, max)) {
-      sink.warn(
-          dated
-              + "; if that is wrong, undo this put with 'mesohub revert --put ID', and put the file"
-              + " with a --date within its"
-              + " period, or with the period in its name, as in KSLC_20230701_20230831.txt");
+      sink.warn(PutCode.REPORT_DATES_ASSUMED.of(dated));
     } else if (hint.basis() != DateHint.Basis.ARRIVAL && max - min > NEAR) {
       sink.note(dated);
     }

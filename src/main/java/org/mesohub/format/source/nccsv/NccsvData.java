@@ -24,6 +24,7 @@ import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Day;
 
 /** The data section of an NCCSV file, as a table whose first columns are the scalar variables. */
@@ -158,7 +159,8 @@ final class NccsvData {
     if (given != null && !given.getRules().equals(time.zone.getRules())) {
       throw new FormatException(
           "--zone is %s, but the file's time_zone is %s; nothing was stored: put it without --zone"
-              .formatted(given, time.zone));
+              .formatted(given, time.zone),
+          PutCode.ZONE_CONTRADICTED.of(given, time.zone));
     }
     return options.withHints(options.hints().withZone(time.zone));
   }

@@ -4,6 +4,8 @@ import java.math.BigDecimal;
 import org.mesohub.format.Question;
 import org.mesohub.format.Question.Choice;
 import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 
 /**
@@ -15,8 +17,8 @@ import org.mesohub.observation.Column;
 public record ColumnReading(
     String name, String reference, Column column, BigDecimal factor, boolean isStated) {
   public Question question(Finding finding) {
-    String subject =
-        "column '%s' was read as %s, but ".formatted(name, ColumnNames.describe(column));
+    Notice subject =
+        PutCode.READING_DOUBTED.of(name, ColumnNames.argument(column), finding.reason());
     return finding.question(reference, subject, lines(column, factor));
   }
 

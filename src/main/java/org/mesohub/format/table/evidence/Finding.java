@@ -5,6 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Question;
 import org.mesohub.format.Question.Choice;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 
 /**
@@ -16,17 +17,30 @@ import org.mesohub.observation.Column;
  *     null if stored columns cannot tell the readings apart
  */
 public record Finding(
-    String reason,
+    Notice reason,
     boolean isDecisive,
     boolean proposes,
     List<Choice> others,
     @Nullable Column instead) {
+  Finding(
+      String reason,
+      boolean isDecisive,
+      boolean proposes,
+      List<Choice> others,
+      @Nullable Column instead) {
+    this(Notice.note(reason), isDecisive, proposes, others, instead);
+  }
+
   Finding(String reason, boolean isDecisive, boolean proposes, List<Choice> others) {
     this(reason, isDecisive, proposes, others, null);
   }
 
   static Finding doubt(String reason, Choice... others) {
-    return new Finding(reason, false, false, List.of(others));
+    return doubt(Notice.note(reason), others);
+  }
+
+  static Finding doubt(Notice reason, Choice... others) {
+    return new Finding(reason, false, false, List.of(others), null);
   }
 
   static Finding proposal(String reason, boolean isDecisive, Choice... others) {
@@ -39,16 +53,13 @@ public record Finding(
 
   /** The same choices without a default, for a reading that values alone must not overrule. */
   public Finding asDoubt() {
-    return new Finding(reason, false, false, others);
+    return new Finding(reason, false, false, others, null);
   }
 
-  /**
-   * The question whose reason begins with {@code subject}, and whose last choice is {@code kept}.
-   */
-  public Question question(String reference, String subject, String kept) {
+  /** The question with the reason {@code asked}, whose last choice is {@code kept}. */
+  public Question question(String reference, Notice asked, String kept) {
     List<Choice> choices = new ArrayList<>(others);
     choices.add(new Choice(kept, "keep it as it was read"));
-    return Question.ofColumn(
-        reference, subject + reason, proposes ? others.get(0).value() : "", choices);
+    return Question.ofColumn(reference, asked, proposes ? others.get(0).value() : "", choices);
   }
 }

@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Question.Choice;
 import org.mesohub.format.table.heading.AmbiguousHeadings;
 import org.mesohub.format.table.heading.Heading;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
 
@@ -153,7 +155,7 @@ public final class ValueCheck {
   private @Nullable Finding tooHigh(int limit, String unit, String other) {
     return sorted.length >= DECISIVE_VALUES_MIN && quantile(0.5, unit) > limit
         ? Finding.doubt(
-            "most of its values exceed %d %s, which suggests another unit".formatted(limit, unit),
+            PutCode.VALUES_EXCEED_UNIT.of(limit, new Argument.Unit(unit)),
             column.unit().equals(unit) ? in(other) : reading.scaled("0.1", "tenths"))
         : null;
   }
@@ -185,10 +187,10 @@ public final class ValueCheck {
     boolean veers = codes[codes.length / 20] <= top / 3;
     boolean isClear = veers && days >= WEATHER_DAYS && isAmple() && (areWhole() || top < 6.3);
     return new Finding(
-        "hardly any value exceeds %.0f, as in %s".formatted(Math.ceil(top), other.label()),
+        PutCode.VALUES_FIT_UNIT.of("%.0f".formatted(Math.ceil(top)), other.notice()),
         isClear,
         isClear,
-        List.of(new Choice(other.value() + missing, other.label())),
+        List.of(new Choice(other.value() + missing, other.notice())),
         column);
   }
 
@@ -272,12 +274,14 @@ public final class ValueCheck {
             || !AmbiguousHeadings.isAnyPressure(Heading.of(reading.name()), column);
     return isSettled
         ? null
-        : Finding.doubt(
-            "that is an assumption: its heading and values also fit " + SEA_LEVEL, reduced);
+        : Finding.doubt(PutCode.READING_ASSUMED.of(new Argument.Variable(SEA_LEVEL)), reduced);
   }
 
   private Choice in(String unit) {
-    return reading.as(column.withUnit(unit), unit.equals("1") ? "a fraction" : unit);
+    Choice other = reading.as(column.withUnit(unit), "a fraction");
+    return unit.equals("1")
+        ? other
+        : new Choice(other.value(), PutCode.CHOICE.of(new Argument.Unit(unit)));
   }
 
   private boolean isAmple() {

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.mesohub.notice.Argument;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.Named;
@@ -183,5 +184,10 @@ public final class ColumnNames {
         + (column.kind() == ValueKind.DECIMAL
             ? ""
             : "!" + column.kind().name().toLowerCase(Locale.ROOT));
+  }
+
+  /** The same name as the argument of a notice. */
+  public static Argument argument(Column column) {
+    return new Argument.Variable(describe(column));
   }
 }

@@ -41,6 +41,7 @@ import org.mesohub.format.table.layout.stationlist.StationListLayout;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.text.LineCutter;
+import org.mesohub.notice.PutCode;
 
 /** Makes the reader of a delimited table: by its mapping, a known layout, or its headings. */
 public final class TableLayouts {
@@ -196,7 +197,8 @@ public final class TableLayouts {
     if (zone != null && mappedZone != null && !zone.getRules().equals(mappedZone.getRules())) {
       throw new FormatException(
           "--zone is %s, but the mapping's zone is %s; nothing was stored: remove one of them"
-              .formatted(zone, mappedZone));
+              .formatted(zone, mappedZone),
+          PutCode.ZONES_DIFFER.of(zone, mappedZone));
     }
     return new TableSettings(
         options.station().isEmpty()

@@ -4,6 +4,9 @@ import java.util.ArrayList;
 import java.util.List;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
 
@@ -13,7 +16,7 @@ public final class ColumnReport {
 
   private final Table table;
   public final ColumnUses uses;
-  private final List<String> notes = new ArrayList<>();
+  private final List<Notice> notes = new ArrayList<>();
   private final List<String> custom = new ArrayList<>();
   private final List<String> attributes = new ArrayList<>();
   private final List<String> skipped = new ArrayList<>();
@@ -26,23 +29,23 @@ public final class ColumnReport {
   /** Columns that identify the row, such as "the time". */
   public void role(String role, int... indexes) {
     uses.role(role.startsWith("the ") ? role.substring("the ".length()) : role, indexes);
-    note(role, indexes);
+    note(new Argument.Text(role), indexes);
   }
 
-  private void note(String role, int... indexes) {
+  private void note(Argument meaning, int... indexes) {
     List<String> names = new ArrayList<>();
     for (int index : indexes) {
       names.add("'" + table.name(index) + "'");
     }
     if (!names.isEmpty()) {
-      notes.add(String.join(" + ", names) + " is " + role);
+      notes.add(PutCode.COLUMN_READ_AS.of(String.join(" + ", names), meaning));
     }
   }
 
   public void column(int index, Column column) {
     uses.of(index).target = column;
     if (VariableDictionary.variable(column.variable()).isPresent()) {
-      note(ColumnNames.describe(column), index);
+      note(ColumnNames.argument(column), index);
     } else {
       custom.add(ColumnNames.describe(column));
     }

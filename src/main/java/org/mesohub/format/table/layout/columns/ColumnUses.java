@@ -15,6 +15,7 @@ import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Target;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 
@@ -44,7 +45,7 @@ public final class ColumnUses {
     private String role = "";
     private int part;
     public @Nullable Column target;
-    public String doubt = "";
+    public @Nullable Notice doubt;
   }
 
   public ColumnUses(Table table) {

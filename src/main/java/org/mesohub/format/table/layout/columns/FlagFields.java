@@ -21,6 +21,7 @@ import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TextField;
 import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.table.mapping.FlagCodes;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.ValueKind;
@@ -226,9 +227,7 @@ public final class FlagFields {
               .limit(CODES_SHOWN_MAX)
               .map(RejectReporter::quote)
               .collect(Collectors.joining(", ", "", shown.size() > CODES_SHOWN_MAX ? ", ..." : ""));
-      table.warn(
-          "the flags %s of '%s' %s; to declare the codes that fail, put the file with a --mapping that has the line 'failed : CODE, CODE'"
-              .formatted(list, table.name(index), consequence));
+      table.warn(PutCode.FLAG_CODES_UNKNOWN.of(list, table.name(index), consequence));
     }
   }
 }

@@ -13,6 +13,9 @@ import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.layout.columns.Meaning.Certainty;
 import org.mesohub.format.table.mapping.Target;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
@@ -117,7 +120,7 @@ public final class Proposals {
     Question asked = question(reference, meaning, period, "but is not stored");
     List<Question.Choice> choices = new ArrayList<>(asked.choices());
     choices.add(new Question.Choice("ignore : " + reference, "leave it out"));
-    add(Question.ofColumn(reference, asked.reason(), asked.proposal(), choices));
+    add(Question.ofColumn(reference, asked.notice(), asked.proposal(), choices));
   }
 
   private static Question question(
@@ -134,21 +137,25 @@ public final class Proposals {
         .map(column -> ColumnNames.describe(period.removed(column)))
         .distinct()
         .forEach(
-            label -> choices.add(new Question.Choice(label + " = " + reference + scale, label)));
+            label ->
+                choices.add(
+                    new Question.Choice(
+                        label + " = " + reference + scale,
+                        PutCode.CHOICE.of(new Argument.Variable(label)))));
     Column kept = period.removed(meaning.former());
-    String label = ColumnNames.describe(kept);
-    var keep = new Question.Choice(Target.line(kept, reference), "keep it as " + label);
+
+    var keep =
+        new Question.Choice(
+            Target.line(kept, reference), PutCode.CHOICE_TO_KEEP.of(ColumnNames.argument(kept)));
     choices.add(meaning.column().equals(meaning.former()) ? 0 : choices.size(), keep);
     boolean isProposed = !meaning.lacksUnit() && meaning.certainty() != Certainty.POSSIBLE;
-    String finding =
+    PutCode likelihood = isProposed ? PutCode.COLUMN_IS_PROBABLY : PutCode.COLUMN_MAY_BE;
+    Notice asked =
         meaning.lacksUnit()
-            ? "has no unit, and may be " + meaning.column().variable()
-            : (isProposed ? "is probably " : "may be ") + ColumnNames.describe(meaning.column());
-    return Question.ofColumn(
-        reference,
-        "'%s' %s, %s".formatted(reference, finding, reason),
-        isProposed ? choices.get(0).value() : "",
-        choices);
+            ? PutCode.COLUMN_LACKS_UNIT.of(
+                reference, new Argument.Variable(meaning.column().variable()), reason)
+            : likelihood.of(reference, ColumnNames.argument(meaning.column()), reason);
+    return Question.ofColumn(reference, asked, isProposed ? choices.get(0).value() : "", choices);
   }
 
   /** Adds a question that refuses the input only where the sender can be asked. */

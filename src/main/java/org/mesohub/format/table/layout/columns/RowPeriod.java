@@ -16,6 +16,7 @@ import org.mesohub.format.table.heading.Synonyms;
 import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.TimeScanner;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ValueKind;
@@ -111,8 +112,7 @@ public enum RowPeriod {
       return unclear(table, "the dates are a week or more apart, so their period is unknown");
     }
     if (!hasDates) {
-      table.warn(
-          "all times are midnight, so each row was taken to summarize the date that it shows; if the rows are readings, or close the day before, state that with --mapping");
+      table.warn(PutCode.ROWS_TAKEN_AS_DAYS.of());
     }
     time.atEndOfDay(row -> true);
     return (endsMonths ? MONTH : DAY).announced(table);
@@ -198,9 +198,7 @@ public enum RowPeriod {
   }
 
   private static RowPeriod unclear(Table table, String reason) {
-    table.warn(
-        reason
-            + "; values without an interval were stored as readings, and replace those of the same time: state their interval with --mapping");
+    table.warn(PutCode.VALUES_TAKEN_AS_READINGS.of(reason));
     return INSTANT;
   }
 

@@ -28,6 +28,7 @@ import org.mesohub.format.table.time.TimeFormats;
 import org.mesohub.format.table.time.TimeSample;
 import org.mesohub.format.table.time.TimeScanner;
 import org.mesohub.format.table.time.ZoneNames;
+import org.mesohub.notice.PutCode;
 
 /**
  * The columns that hold the time of a table's rows, found by their headings and cells.
@@ -218,13 +219,10 @@ public record TimeColumns(List<Integer> indexes, String format) {
         }
         if (given.normalized().equals(ZoneOffset.UTC)) {
           table.warn(
-              "the times were read from '%s', which shows that '%s' is not in UTC; to read the latter, name it with --mapping"
-                  .formatted(table.name(other), table.name(indexes.get(0))));
+              PutCode.OTHER_TIME_COLUMN_READ.of(table.name(other), table.name(indexes.get(0))));
           return of(other);
         }
-        table.warn(
-            "the times were read in %s, as given, but '%s' shows another offset; to use that column, leave out --zone"
-                .formatted(given, table.name(other)));
+        table.warn(PutCode.OTHER_OFFSET_SHOWN.of(given, table.name(other)));
       }
     }
     return this;

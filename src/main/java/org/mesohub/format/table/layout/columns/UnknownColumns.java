@@ -7,6 +7,7 @@ import org.mesohub.format.Question;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.mapping.Target;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
 
@@ -39,8 +40,7 @@ public final class UnknownColumns {
   /** Warns of such a table if no question does. */
   public static void warn(Table table, Proposals proposals) {
     if (proposals.questions().isEmpty()) {
-      table.warn(
-          "no heading names a known variable, so all columns were stored under their own names: use --mapping to name their variables");
+      table.warn(PutCode.VARIABLES_UNKNOWN.of());
     }
   }
 
@@ -52,8 +52,7 @@ public final class UnknownColumns {
   private static Question question(String reference, Column own) {
     return Question.ofColumn(
         reference,
-        "no heading names a known measurement: give '%s' a variable, such as air_temperature[Cel], or keep it"
-            .formatted(reference),
+        PutCode.MEASUREMENT_UNKNOWN.of(reference),
         "",
         List.of(new Question.Choice(Target.line(own, reference), "keep it as it is")));
   }

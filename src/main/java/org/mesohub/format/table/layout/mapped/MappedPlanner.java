@@ -29,6 +29,7 @@ import org.mesohub.format.table.layout.columns.TimeColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.table.mapping.TimeConvention;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.station.Description;
@@ -250,8 +251,7 @@ public final class MappedPlanner {
       MappedTimes clock) {
     if (byStation.isEmpty() && !hasLayout) {
       throw new FormatException(
-          "the table has none of the columns that %s stores; nothing was stored: put it with a --mapping that names its columns"
-              .formatted(profile.isEmpty() ? "the mapping" : profile));
+          PutCode.COLUMNS_NOT_FOUND.of(profile.isEmpty() ? "the mapping" : profile));
     }
     if (byStation.isEmpty()) {
       plan.rows(station, completed(List.of(), clock));

@@ -27,6 +27,7 @@ import org.mesohub.format.table.TimeField;
 import org.mesohub.format.table.layout.columns.StatedZones;
 import org.mesohub.format.table.layout.columns.TimeColumns;
 import org.mesohub.format.table.mapping.TimeConvention;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Day;
 
 /** Plans the times and intervals of a mapped table. */
@@ -97,9 +98,7 @@ final class MappedTimes {
         && !timing.isStandardTime()
         && !given.getRules().isFixedOffset()
         && StatedZones.isStandardTime(table, indexes)) {
-      context.warn(
-          "the heading of the time says standard time, which may only name the zone, so the times were read with the daylight saving time of %s; only if the clock ignored that, undo this put with 'mesohub revert --put ID', and put the file with a fixed offset"
-              .formatted(given));
+      context.warn(PutCode.DAYLIGHT_SAVING_ASSUMED.of(given));
     }
     return new TimeField(table, TimeField.Known.zone(stated), given, indexes);
   }
@@ -151,9 +150,7 @@ final class MappedTimes {
     long[] dates = field.sampledClockTimes();
     long repeats = dates.length - Arrays.stream(dates).distinct().count();
     if (repeats > 1 && 3 * repeats > dates.length) {
-      throw new FormatException(
-          "%d of the first %d rows repeat a date, and would replace each other; nothing was stored: put one file for each station, or a --mapping with 'station = COLUMN'"
-              .formatted(repeats, dates.length));
+      throw new FormatException(PutCode.DATES_REPEAT.of(repeats, dates.length));
     }
     if (dates.length > SPARSE_ROWS_MAX
         && timing.seconds() == DAY_SECONDS

@@ -67,7 +67,7 @@ record OtherColumns(FoundTable found, ColumnMapping profile, Proposals proposals
     }
     if (!proposals.questions().isEmpty()) {
       table.warn(
-          "a --mapping replaces this file's profile, unless it begins with 'columns : profile'");
+          "a mapping replaces this file's profile, unless it begins with 'columns : profile'");
     }
     proposals.report();
     return certain;

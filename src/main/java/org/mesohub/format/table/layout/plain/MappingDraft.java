@@ -30,6 +30,8 @@ import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.layout.mapped.References;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Target;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 
 /**
@@ -211,7 +213,7 @@ public final class MappingDraft {
     }
     for (Question question : evidence.sampleQuestions(station, time)) {
       propose(question);
-      uses.of(References.find(found.table, question.column())).doubt = question.reason();
+      uses.of(References.find(found.table, question.column())).doubt = question.notice();
       if (question.proposal().isEmpty()) {
         offered.removeIf(line -> line.get().endsWith(" = " + question.column()));
         undecided(question.reason().replaceAll("\\R", " ") + ".", "?[?] = " + question.column());
@@ -276,7 +278,9 @@ public final class MappingDraft {
     if (found.table.names().containsAll(INDOOR_MODULE)
         && targets.stream().anyMatch(one -> one.column().variable().equals("relative_humidity"))) {
       found.table.warn(
-          "'CO2' and 'Noise' suggest an indoor module, but relative_humidity and air_temperature are for outdoor air; if it is one, undo this put with 'mesohub revert --put ID', and put the file with a --mapping that gives those columns other names");
+          PutCode.INDOOR_MODULE.of(
+              new Argument.Variable("relative_humidity"),
+              new Argument.Variable("air_temperature")));
     }
     found.table.context().sink().table(() -> uses.build(printed()));
     corrections.proposals.report();

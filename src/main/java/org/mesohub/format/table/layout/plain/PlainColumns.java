@@ -40,6 +40,9 @@ import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.table.mapping.Target.Style;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
@@ -357,7 +360,7 @@ final class PlainColumns {
             reference, period.removed(column), isForeignFlag ? Style.FOREIGN : style(guess)));
     ColumnUses.Use use = draft.uses.of(index);
     if (unitless.containsKey(index)) {
-      use.doubt = "it has no unit, so it is not stored as a known variable";
+      use.doubt = Notice.note("it has no unit, so it is not stored as a known variable");
       use.target = isPeriodCertain ? column : period.removed(column);
       draft.offer(
           "# With its unit: "
@@ -401,12 +404,12 @@ final class PlainColumns {
     }
     Column open = period.removed(meaning == null ? guess.column() : meaning.column());
     if (meaning != null) {
-      use.doubt = "it may be " + ColumnNames.describe(open);
+      use.doubt = PutCode.MAY_BE.of(ColumnNames.argument(open));
     }
     if (!open.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)) {
       draft.offer(period.removed(guess.column()), reference);
     } else if (AmbiguousHeadings.isAnyPressure(heading, open)) {
-      use.doubt = "it may be the pressure at the station or at sea level";
+      use.doubt = Notice.note("it may be the pressure at the station or at sea level");
       draft.undecided(
           "surface_air_pressure or air_pressure_at_mean_sea_level, in Pa, hPa, kPa or inHg.",
           "?[?] = " + reference);
@@ -421,8 +424,8 @@ final class PlainColumns {
   private void planned(Column column, int index) {
     if (unitless.containsKey(index) && !proposed.containsKey(draft.reference(index))) {
       table.warn(
-          "column '%s' has no unit, and was stored as %s rather than as a known variable: add the unit to its heading, or use --mapping"
-              .formatted(table.name(index), ColumnNames.describe(column)));
+          PutCode.COLUMN_WITHOUT_UNIT.of(
+              table.name(index), new Argument.Variable(ColumnNames.describe(column))));
     }
     if (BEAUFORT.matcher(table.name(index) + " " + table.unit(index)).find()
         && corrections.target(index) == null

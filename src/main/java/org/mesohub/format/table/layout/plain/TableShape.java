@@ -26,6 +26,7 @@ import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.layout.mapped.References;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
+import org.mesohub.notice.PutCode;
 
 /**
  * Detects whether a plain table has a column for each variable, for each station, or one for all
@@ -85,8 +86,7 @@ final class TableShape {
       draft.require(
           Question.ofColumn(
               "",
-              "the headings probably name stations, such as '%s'; if they do not, pass --station ID"
-                  .formatted(stationColumns.keySet().iterator().next()),
+              PutCode.HEADINGS_NAME_STATIONS.of(stationColumns.keySet().iterator().next()),
               line,
               List.of(new Question.Choice(line, "a column for each station"))));
     }

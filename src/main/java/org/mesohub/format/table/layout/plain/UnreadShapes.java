@@ -16,6 +16,7 @@ import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.TimeColumns;
 import org.mesohub.format.table.time.TimeScanner;
 import org.mesohub.format.table.time.TimeSpellings;
+import org.mesohub.notice.PutCode;
 
 /** Refuses the tables whose times run across the columns, and names their shape. */
 final class UnreadShapes {
@@ -28,8 +29,7 @@ final class UnreadShapes {
     String unit = unitOfColumns(table, times);
     if (!unit.isEmpty()) {
       throw new FormatException(
-          "the table has a column for each %1$s, a shape that cannot be read; nothing was stored: %2$s it in a spreadsheet program, so that each %1$s has a row, or name the variables with --mapping if the columns are sensors"
-              .formatted(unit, unit.equals("time") ? "transpose" : "unpivot"));
+          PutCode.SHAPE_UNREADABLE.of(unit, unit.equals("time") ? "transpose" : "unpivot"));
     }
   }
 

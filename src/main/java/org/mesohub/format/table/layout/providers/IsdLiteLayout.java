@@ -15,6 +15,7 @@ import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TimeField;
+import org.mesohub.notice.PutCode;
 
 /**
  * ISD-Lite: twelve integers in fixed columns, without a heading or a station. A file whose spacing
@@ -70,9 +71,7 @@ public final class IsdLiteLayout extends ArchiveLayout {
     if (id.isBlank() || id.equals("-")) {
       throw ArchiveStations.noStation(TITLE, "has no station column and no file name");
     }
-    table.warn(
-        "ISD-Lite names its station only in a file name such as 720000-99999-2023; the rows are stored as station '%s': pass --station for another"
-            .formatted(id));
+    table.warn(PutCode.STATION_NOT_IN_FILE_NAME.of(id));
     return KeyField.station(table.context(), id);
   }
 

@@ -23,6 +23,7 @@ import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TimeField;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 
 /**
@@ -50,8 +51,7 @@ public final class LcdLayout extends ArchiveLayout {
   public TableSection open(Table table) {
     LcdVersion version = LcdVersion.of(table);
     if (version == LcdVersion.UNKNOWN && !table.rows().isEmpty()) {
-      throw new FormatException(
-          "the station ids and pressures of this LCD table do not show whether it is version 1 (°F, inches) or version 2 (°C, mm); nothing was stored: put the original file, or state the units with --mapping");
+      throw new FormatException(PutCode.LCD_VERSION_UNKNOWN.of());
     }
     int station = table.indexOf("STATION");
     int date = table.indexOf("DATE");

@@ -16,6 +16,7 @@ import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TimeField;
+import org.mesohub.notice.PutCode;
 
 /**
  * Standard meteorological files of the National Data Buoy Center. Files before 2007 have no row of
@@ -79,8 +80,7 @@ public final class NdbcLayout extends ArchiveLayout {
   @Override
   public TableSection open(Table table) {
     if (OTHER_PRODUCTS.stream().anyMatch(table::hasAll)) {
-      throw new FormatException(
-          "this NDBC file is not of standard meteorological data; nothing was stored: describe its columns with --mapping");
+      throw new FormatException(PutCode.NDBC_NOT_STANDARD.of());
     }
     int[] times = times(table);
     boolean hasShortYears = table.values(times[0]).stream().limit(1).anyMatch(y -> y.length() <= 2);

@@ -33,6 +33,7 @@ import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.layout.plain.MappingDraft;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.table.mapping.Target.Style;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
@@ -86,12 +87,11 @@ final class Toa5Columns {
     draft.keepsOwnNames = mayBeDaily;
     if (lacksInterval) {
       sink.warn(
-          "neither the name of table '%s' nor its one record shows its interval, so its averages and totals %s; pass --table-interval"
-              .formatted(
-                  name,
-                  mayBeDaily
-                      ? "are stored as " + prefix + "NAME, because they may cover a day"
-                      : "have none, and may replace those of another table"));
+          PutCode.INTERVAL_UNKNOWN.of(
+              name,
+              mayBeDaily
+                  ? "are stored as " + prefix + "NAME, because they may cover a day"
+                  : "have none, and may replace those of another table"));
     }
   }
 

@@ -27,6 +27,7 @@ import org.mesohub.format.table.layout.mapped.References;
 import org.mesohub.format.table.layout.plain.MappingDraft;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
+import org.mesohub.notice.PutCode;
 
 /**
  * TOA5 tables of Campbell Scientific loggers. Four header lines give the logger, and the names,
@@ -93,9 +94,7 @@ public final class Toa5Layout implements TableLayout {
     draft.resolved("ignore : " + RECORD);
     if (!Set.of(Role.TIME).containsAll(draft.corrections.mapping.roles().keySet())
         || draft.corrections.column(Role.TIME, timeIndex) != timeIndex) {
-      throw new FormatException(
-          "this format has its time in '%s' and its station in its header; nothing was stored: correct only its variables, or pass --station"
-              .formatted(table.name(timeIndex)));
+      throw new FormatException(PutCode.KEYS_ARE_FIXED.of(table.name(timeIndex)));
     }
     draft.role("time", timeIndex);
     found.station = station(table);
@@ -144,9 +143,7 @@ public final class Toa5Layout implements TableLayout {
               time.formatQuestion().isEmpty() ? time.sampledClockTimes() : new long[0]);
     }
     if (seconds > 0 && !mapped.isEmpty() && !mapped.contains(seconds)) {
-      throw new FormatException(
-          "the table's interval is %d s, but the mapping's is %d s; nothing was stored: save a mapping for this table, or pass --table-interval"
-              .formatted(seconds, mapped.get(0)));
+      throw new FormatException(PutCode.INTERVALS_DIFFER.of(seconds, mapped.get(0)));
     }
   }
 
@@ -204,9 +201,7 @@ public final class Toa5Layout implements TableLayout {
     String id =
         isDefault && !item(logger, SERIAL).isEmpty() ? name + "_" + item(logger, SERIAL) : name;
     if (isDefault) {
-      sink.warn(
-          "the logger has the default name %s, so its station is %s; pass --station to name it"
-              .formatted(name, id));
+      sink.warn(PutCode.LOGGER_HAS_DEFAULT_NAME.of(name, id));
     }
     int column = table.indexOfKey(KeyHeadings.STATION);
     if (column >= 0) {
@@ -216,10 +211,7 @@ public final class Toa5Layout implements TableLayout {
                   !value.isEmpty() && !CellKinds.isNumber(value) && !value.equalsIgnoreCase(name))
           .findFirst()
           .ifPresent(
-              value ->
-                  sink.warn(
-                      "the station is %s, the logger's name, although column '%s' says %s; pass --station to choose"
-                          .formatted(id, table.name(column), value)));
+              value -> sink.warn(PutCode.STATION_IS_LOGGER.of(id, table.name(column), value)));
     }
     return id;
   }

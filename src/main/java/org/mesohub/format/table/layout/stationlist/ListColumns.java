@@ -23,6 +23,7 @@ import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ColumnReport;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
@@ -205,9 +206,7 @@ public final class ListColumns {
     attributes.put(index, distinct);
     report.attribute(distinct);
     if (Heading.of(name).key().matches("(former|old|previous)(station)?ids?")) {
-      context.warn(
-          "column '%s' is only an attribute; 'mesohub station rename' joins the rows of two ids"
-              .formatted(name));
+      context.warn(PutCode.FORMER_ID_IS_ATTRIBUTE.of(name));
     }
   }
 

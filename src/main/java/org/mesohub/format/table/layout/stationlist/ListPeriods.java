@@ -32,6 +32,7 @@ import org.mesohub.format.table.time.PatternTimeSyntax;
 import org.mesohub.format.table.time.TimeSample;
 import org.mesohub.format.table.time.TimeSyntax;
 import org.mesohub.format.table.time.ZoneNames;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.TimeRange;
 
 /**
@@ -139,7 +140,8 @@ final class ListPeriods {
     if (stated != null && given != null && !stated.getRules().equals(given.getRules())) {
       throw new FormatException(
           "the zone %s was given, but the list's heading states %s; nothing was stored: put it without --zone"
-              .formatted(given, stated));
+              .formatted(given, stated),
+          PutCode.ZONE_CONTRADICTED.of(given, stated));
     }
     return stated == null ? given : stated;
   }
@@ -234,7 +236,7 @@ final class ListPeriods {
     ZoneId local = bound.offset == null ? zone : bound.offset;
     if (local == null && !reportedZone) {
       reportedZone = true;
-      context.warn("the dates of the periods were read as UTC; pass --zone if they are local");
+      context.warn(PutCode.PERIODS_READ_AS_UTC.of());
     }
     Instant instant = bound.shown.atZone(local == null ? ZoneOffset.UTC : local).toInstant();
     long micros = instant.getEpochSecond() * 1_000_000 + instant.getNano() / 1_000;

@@ -22,6 +22,7 @@ import org.mesohub.format.table.heading.KeyHeadings.StationHint;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ColumnReport;
 import org.mesohub.format.table.layout.columns.TimeColumns;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.station.Description.Field;
 
@@ -171,7 +172,8 @@ public final class StationListLayout implements TableLayout {
     if (Stream.of("kind", "name", "value").allMatch(key -> table.indexOfKey(List.of(key)) >= 0)) {
       throw new FormatException(
           "this table has a line for each property of a station, as 'mesohub station show' writes;"
-              + " a station list needs a column for each, as 'mesohub stations -f csv' writes");
+              + " a station list needs a column for each, as 'mesohub stations -f csv' writes",
+          PutCode.LIST_IS_TRANSPOSED.of());
     }
     int id = idColumn(table);
     int network = table.indexOfKey(KeyHeadings.NETWORK);
