@@ -116,9 +116,9 @@ public final class NoticeCodec {
         .collect(Collectors.joining(",", "[", "]"));
   }
 
-  /** A JSON object. */
-  public static String json(Notice notice, Audience audience) {
-    return json(write(notice, audience));
+  /** A JSON object, with the remedy for HTTP. */
+  public static String json(Notice notice) {
+    return json(write(notice, Audience.URL));
   }
 
   private static String json(org.mesohub.proto.v1.Notice message) {

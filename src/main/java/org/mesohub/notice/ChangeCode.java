@@ -278,7 +278,12 @@ public enum ChangeCode implements Code {
       Severity.ERROR,
       "that is not a {kind} invitation, which begins with {prefix}",
       Remedy.of(
-          "pass the line that mesohub {kind} invite has printed", "paste the whole invitation"));
+          "pass the line that mesohub {kind} invite has printed", "paste the whole invitation")),
+  INVALID_ADDRESS(
+      Severity.ERROR,
+      "that is not an address",
+      Remedy.everywhere(
+          "give HOST:PORT, or a URL without credentials such as https://hub.example.org"));
 
   private final Template template;
 

@@ -384,7 +384,43 @@ public enum PutCode implements Code {
       "replacing {tense} values that files named {source} stored for stations that are not in this one ({count}; networks: {networks}): {stations}",
       Remedy.of(
           "if those are right, {step}, and undo only the wrong put with 'mesohub revert --put ID' before you put the file again",
-          ""));
+          "")),
+  REPLACEMENT_INCOMPLETE(
+      Severity.ERROR,
+      "the rows were stored, but earlier rows of source {source} may remain ({cause})",
+      Remedy.of("put the file again with --replace", "replace them again")),
+  REPLACED_ROWS_SCATTERED(
+      Severity.ERROR,
+      "replacing would have to delete {rows} rows of source {source} that are scattered among other rows, in more than {ranges} time ranges or {stations} stations",
+      Remedy.of(
+          "delete their stations and period with mesohub delete, then put the files of that period again",
+          "undo the wrong uploads on the History page instead")),
+  NETWORK_HAS_OTHER_COLUMN(
+      Severity.NOTE, "but the network already has it as {column}", Remedy.NONE),
+  UNIT_INFERRED(Severity.NOTE, "'{heading}' is in {unit}, because {reason}", Remedy.NONE),
+  FORMAT_UNIT_USED(
+      Severity.WARNING,
+      "the mapping reads '{heading}' as {column}, but in this {format} table it has the unit {unit}, which is used",
+      Remedy.NONE),
+  MAPPING_UNIT_USED(
+      Severity.WARNING,
+      "the header of '{heading}' says {stated}, but the mapping says {mapped}, which is used",
+      Remedy.NONE),
+  UNKNOWN_UNIT_KEPT_APART(
+      Severity.WARNING,
+      "column '{heading}' has the unknown unit '{unit}', and is stored under its own name instead of {variable}",
+      Remedy.NONE),
+  WEEWX_UNIT_DIFFERS(
+      Severity.WARNING,
+      "weewx has '{heading}' in {stated}, but with the mapping it is stored as {mapped}",
+      Remedy.everywhere("correct or omit the mapping")),
+  UNKNOWN_UNIT_STORED(
+      Severity.WARNING,
+      "column '{heading}': the unit '{unit}' of {variable} is unknown and cannot be converted to {usual}, so totals, indices and checks ignore it: map it to a known unit, with 'scale' if needed",
+      Remedy.NONE),
+  VALUES_OF_COLUMN(Severity.WARNING, "column '{heading}': {values} {finding}", Remedy.NONE),
+  VALUES_IMPOSSIBLE(
+      Severity.WARNING, "impossible for {column}, and stored anyway: check the unit", Remedy.NONE);
 
   private final Template template;
 

@@ -153,8 +153,7 @@ public record Inviter(
       }
       chosen = List.of(listen.toString());
     }
-    List<String> urls =
-        chosen.stream().map(one -> LinkRoute.url(one, config.secure() != null)).distinct().toList();
+    List<String> urls = chosen.stream().map(this::url).distinct().toList();
     if (urls.stream().map(LinkRoute::hostPort).anyMatch(HostPort::isLoopback)) {
       notes.add(ChangeCode.ADDRESS_IS_LOOPBACK.of());
     }
@@ -240,6 +239,17 @@ public record Inviter(
         ApiException.Reason.FORBIDDEN,
         "the invitation %s; ask for a new one (mesohub %s invite)"
             .formatted(cause, request.getNode().isEmpty() ? "peer" : "node"));
+  }
+
+  private String url(String address) {
+    try {
+      return LinkRoute.url(address, config.secure() != null);
+    } catch (ApiException e) {
+      throw ApiException.of(
+          e.reason(),
+          String.valueOf(e.getMessage()),
+          ChangeCode.INVALID_ADDRESS.of().at("addresses"));
+    }
   }
 
   static Argument expiryTime(long micros) {

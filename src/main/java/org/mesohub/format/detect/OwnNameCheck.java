@@ -10,7 +10,6 @@ import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.UnitNames;
-import org.mesohub.notice.Argument;
 import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -52,8 +51,6 @@ public final class OwnNameCheck extends ForwardingSink {
   private void warn(Column own, Column known) {
     int interval = own.intervalSeconds() == 0 ? known.intervalSeconds() : own.intervalSeconds();
     Column meant = own.withVariable(known.variable()).withUnit(known.unit()).withInterval(interval);
-    warn(
-        PutCode.OWN_NAME_KEPT.of(
-            ColumnNames.describe(own), new Argument.Variable(ColumnNames.describe(meant))));
+    warn(PutCode.OWN_NAME_KEPT.of(ColumnNames.describe(own), ColumnNames.argument(meant)));
   }
 }

@@ -14,6 +14,9 @@ import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.table.evidence.ColumnReading;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.text.CsvFields;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
@@ -398,25 +401,27 @@ public final class NumberField implements FieldReader {
     String usual = VariableDictionary.variable(column.variable()).map(Variable::unit).orElse("");
     if (!usual.isEmpty() && !Units.convertible(column.unit(), usual)) {
       context.warn(
-          "column '%s': the unit '%s' of %s is unknown and cannot be converted to %s, so totals, indices and checks ignore it: map it to a known unit, with 'scale' if needed"
-              .formatted(heading, column.unit(), column.variable(), usual));
+          PutCode.UNKNOWN_UNIT_STORED.of(
+              heading,
+              column.unit(),
+              new Argument.Variable(column.variable()),
+              new Argument.Unit(usual)));
     }
-    warn(codes, "impossible, and taken for a missing-value code");
-    warn(
-        impossible,
-        "impossible for " + ColumnNames.describe(column) + ", and stored anyway: check the unit");
+    warn(codes, Notice.warning("impossible, and taken for a missing-value code"));
+    warn(impossible, PutCode.VALUES_IMPOSSIBLE.of(ColumnNames.argument(column)));
     warn(
         possibleCodes,
-        "possible, but declared missing for all columns: use 'missing COLUMN : CODE' in the mapping");
+        Notice.warning(
+            "possible, but declared missing for all columns: use 'missing COLUMN : CODE' in the mapping"));
   }
 
-  private void warn(Tally tally, String finding) {
+  private void warn(Tally tally, Notice finding) {
     if (tally.count > 0) {
       String values =
           tally.count == 1
               ? tally.first + " is"
               : tally.count + " values such as " + tally.first + " are";
-      context.warn("column '%s': %s %s".formatted(heading, values, finding));
+      context.warn(PutCode.VALUES_OF_COLUMN.of(heading, values, finding));
     }
   }
 }

@@ -32,7 +32,6 @@ import org.mesohub.grpc.call.PeerFailures;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.wire.GrpcDeframer;
 import org.mesohub.http.Completeness;
-import org.mesohub.notice.Audience;
 import org.mesohub.notice.Notice;
 import org.mesohub.proto.v1.QueryResponse;
 import org.slf4j.Logger;
@@ -247,7 +246,7 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
   static Buffer error(String text, @Nullable Notice notice) {
     var body = new JsonObject().put("error", text);
     if (notice != null) {
-      body.put("notice", new JsonObject(NoticeCodec.json(notice, Audience.URL)));
+      body.put("notice", new JsonObject(NoticeCodec.json(notice)));
     }
     return body.toBuffer().appendString("\n");
   }

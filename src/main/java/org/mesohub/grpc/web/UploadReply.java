@@ -10,7 +10,6 @@ import org.mesohub.api.NoticeCodec;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.http.Responses;
-import org.mesohub.notice.Audience;
 import org.mesohub.notice.Notice;
 
 /** Sends the one response of an upload, which may precede the end of its body. */
@@ -37,7 +36,7 @@ final class UploadReply {
     var body = new JsonObject();
     body.addProperty("error", text);
     if (notice != null) {
-      body.add("notice", JsonParser.parseString(NoticeCodec.json(notice, Audience.URL)));
+      body.add("notice", JsonParser.parseString(NoticeCodec.json(notice)));
     }
     send(status, body);
   }

@@ -22,6 +22,7 @@ import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -173,10 +174,8 @@ public record SourceCleanup(
       SortedMap<TimeRange, List<StationKey>> deleted = ranges.finish();
       if (deleted == null) {
         throw ApiException.invalid(
-            ("--replace would have to delete %d rows of source %s that are scattered among other"
-                    + " rows, in more than %d time ranges or %d stations; delete their stations and"
-                    + " period with mesohub delete, then put the files of that period again")
-                .formatted(ranges.rows(), source, TOMBSTONES_MAX, SELECTORS_MAX));
+            PutCode.REPLACED_ROWS_SCATTERED.of(
+                ranges.rows(), source, TOMBSTONES_MAX, SELECTORS_MAX));
       }
       deleted.values().forEach(affected::addAll);
       while (!affected.isEmpty() && noting.next() != null) {

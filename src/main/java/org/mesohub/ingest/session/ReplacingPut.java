@@ -102,11 +102,9 @@ public record ReplacingPut(
                   failure instanceof CompletionException ? failure.getCause() : failure;
               throw new ApiException(
                   ApiException.Reason.INDETERMINATE,
-                  ("the rows were stored, but earlier rows of source %s may remain (%s); put the"
-                          + " file again with --replace")
-                      .formatted(
-                          info.options().source(),
-                          cause == null ? "repeated write conflicts" : cause.getMessage()),
+                  PutCode.REPLACEMENT_INCOMPLETE.of(
+                      info.options().source(),
+                      cause == null ? "repeated write conflicts" : cause.getMessage()),
                   cause);
             });
   }

@@ -137,9 +137,9 @@ export function hint(field, i) {
   return [...head, h("b", {}, value === null ? "no value" : withUnit(reading(value, field.unit, 2), field.unit)), ` ${details.filter(Boolean).join(", ")}`];
 }
 
-/** @type {(report?: {findings?: string[], events?: any[]}) => string[]} The findings of a station, without the values that show them. */
+/** @type {(report?: import("./field.js").Report) => string[]} The findings of a station, without the values that show them. */
 function faultsOf(report) {
   const [findings, events] = [report?.findings ?? [], report?.events ?? []];
-  const faults = events.map(({ notice, text }) => capital((notice && argumentOf(notice, "fault").text) ?? text));
+  const faults = events.map((/** @type {any} */ { notice, text }) => capital((notice && argumentOf(notice, "fault").text) ?? text));
   return [...findings.slice(0, findings.length - events.length), ...faults];
 }

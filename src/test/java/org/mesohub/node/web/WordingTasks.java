@@ -73,7 +73,7 @@ record WordingTasks(User user) {
           .until(
               "document.querySelector('dialog[open] [aria-invalid]')?.name === '%s'"
                   .formatted(labelAndName.get(1)));
-      user.sees(labelAndName.get(0) + ": the ", "shorten it");
+      user.sees(labelAndName.get(0) + ": ", "is longer than");
     }
     user.press("Cancel");
   }
@@ -113,7 +113,7 @@ record WordingTasks(User user) {
   }
 
   private String text(Notice notice, String reader) throws Exception {
-    return text(NoticeCodec.json(notice, Audience.COMMAND), reader);
+    return text(NoticeCodec.json(notice), reader);
   }
 
   private String text(String message, String reader) throws Exception {

@@ -144,8 +144,9 @@ class EventTest {
   void everyValueOfAnEventIsAQuantity() {
     Event frozen =
         events(
-                finding(AIR, Check.PERSISTENCE, 0, 10, 12),
-                finding(AIR, Check.PERSISTENCE, 60, 70, 15))
+                finding(AIR, Check.PERSISTENCE, 0, 10, 9),
+                finding(AIR, Check.PERSISTENCE, 60, 70, 12),
+                finding(AIR, Check.PERSISTENCE, 71, 80, 15))
             .get(0);
     assertThat(frozen.text()).endsWith("(12.0 °C at first, last 15.0 °C)");
     assertThat(quantities(frozen.notice()))

@@ -13,6 +13,7 @@ import org.mesohub.format.table.heading.UnitScale;
 import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
 import org.mesohub.format.table.layout.columns.ColumnMeanings.Field;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.UnitSymbols;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
@@ -150,7 +151,9 @@ final class Candidate {
       doubt("its heading suggests that");
     }
     if (!lacksUnit() && !isPlausible(column, factor)) {
-      doubt("its heading names that, though its values do not fit the unit " + column.unit());
+      doubt(
+          "its heading names that, though its values do not fit the unit "
+              + UnitSymbols.of(column.unit()));
       column = column.withUnit(HeadingVocabulary.UNKNOWN_UNIT);
     }
     isOwn &= taken.use() == Use.OPTIONAL && (lacksUnit() || !reason.isEmpty());

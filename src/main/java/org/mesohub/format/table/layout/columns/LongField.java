@@ -13,6 +13,7 @@ import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 
@@ -83,7 +84,7 @@ public final class LongField implements FieldReader {
       column =
           column.withSensor(
               sensors.computeIfAbsent(name, any -> numbers.distinct(wanted).sensor()));
-      table.note("'%s' is %s".formatted(name, ColumnNames.describe(column)));
+      table.note(PutCode.COLUMN_READ_AS.of("'" + name + "'", ColumnNames.argument(column)));
       known = field.apply(name, column);
       fields.put(key, known);
     }

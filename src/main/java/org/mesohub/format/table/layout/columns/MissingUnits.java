@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.mesohub.format.table.heading.UnitScale;
 import org.mesohub.format.table.heading.UnitScale.Evidence;
+import org.mesohub.observation.UnitSymbols;
 import org.mesohub.observation.Units;
 
 /** Finds units that headings leave out. Physics settles them; ranges and other columns propose. */
@@ -89,7 +90,7 @@ final class MissingUnits {
       one.setUnit(
           first.unit(),
           !(like.equals("Cel") && sample.areWhole()),
-          values + " fit only the unit " + first.unit());
+          values + " fit only the unit " + UnitSymbols.of(first.unit()));
       return;
     }
     Candidate same = examples.get(like);
@@ -119,7 +120,7 @@ final class MissingUnits {
                 .formatted(
                     example.field.heading().text(),
                     example.isUnitCertain ? "is" : "seems to be",
-                    example.column.unit()));
+                    UnitSymbols.of(example.column.unit())));
         return;
       }
     }
@@ -128,7 +129,8 @@ final class MissingUnits {
         first.system().equals("metric") && wind != null && wind.column.unit().equals("[mi_i]/h");
     if (first.evidence() == Evidence.RANGE && !isEmpty && !mayBeEnglish) {
       one.factor = first.factor();
-      one.setUnit(first.unit(), false, values + " suggest the unit " + first.unit());
+      one.setUnit(
+          first.unit(), false, values + " suggest the unit " + UnitSymbols.of(first.unit()));
     }
   }
 

@@ -60,12 +60,12 @@ public final class Proposals {
       return false;
     }
     if (meaning.certainty() != Certainty.CERTAIN) {
-      add(question(reference, meaning, period, "because " + meaning.reason()));
+      add(question(reference, meaning, period, Notice.note("because " + meaning.reason())));
       return false;
     }
     Column running = running(meaning);
     if (running != null) {
-      String reason = "but the network already has it as " + ColumnNames.describe(running);
+      Notice reason = PutCode.NETWORK_HAS_OTHER_COLUMN.of(ColumnNames.argument(running));
       Question move = question(reference, meaning.withFormer(running), period, reason);
       // A form or a terminal would take a default, and split the series without a decision.
       add(answers.mode() == Answers.Mode.ACCEPT ? move : move.withProposal(""));
@@ -73,8 +73,8 @@ public final class Proposals {
     }
     if (!meaning.reason().isEmpty()) {
       sink.note(
-          "'%s' is in %s, because %s"
-              .formatted(reference, meaning.column().unit(), meaning.reason()));
+          PutCode.UNIT_INFERRED.of(
+              reference, new Argument.Unit(meaning.column().unit()), meaning.reason()));
     }
     return true;
   }
@@ -117,14 +117,14 @@ public final class Proposals {
 
   /** Asks about a column that is not stored at all. */
   public void addSkipped(String reference, Meaning meaning, RowPeriod period) {
-    Question asked = question(reference, meaning, period, "but is not stored");
+    Question asked = question(reference, meaning, period, Notice.note("but is not stored"));
     List<Question.Choice> choices = new ArrayList<>(asked.choices());
     choices.add(new Question.Choice("ignore : " + reference, "leave it out"));
     add(Question.ofColumn(reference, asked.notice(), asked.proposal(), choices));
   }
 
   private static Question question(
-      String reference, Meaning meaning, RowPeriod period, String reason) {
+      String reference, Meaning meaning, RowPeriod period, Notice reason) {
     String scale =
         meaning.factor().compareTo(BigDecimal.ONE) == 0
             ? ""

@@ -15,6 +15,8 @@ import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.SenderNames;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
 
@@ -101,8 +103,8 @@ public final class WeewxColumns {
     double factor = Units.convert(1, known.unit(), target.unit());
     if (scale == null || Math.abs(scale.doubleValue() / factor - 1) > SCALE_TOLERANCE) {
       sink.warn(
-          "weewx has '%s' in %s, but with the mapping it is stored as %s; correct or omit the mapping"
-              .formatted(name, known.unit(), target.unit()));
+          PutCode.WEEWX_UNIT_DIFFERS.of(
+              name, new Argument.Unit(known.unit()), new Argument.Unit(target.unit())));
     }
   }
 

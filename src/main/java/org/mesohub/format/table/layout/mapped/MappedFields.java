@@ -31,6 +31,8 @@ import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.table.mapping.Target.Style;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
@@ -115,8 +117,10 @@ final class MappedFields {
         .ifPresent(
             unit ->
                 context.warn(
-                    "the header of '%s' says %s, but the mapping says %s, which is used"
-                        .formatted(table.name(index), unit, column.unit())));
+                    PutCode.MAPPING_UNIT_USED.of(
+                        table.name(index),
+                        new Argument.Unit(unit),
+                        new Argument.Unit(column.unit()))));
   }
 
   /** In a plain table, text does not cover the rows' period. */

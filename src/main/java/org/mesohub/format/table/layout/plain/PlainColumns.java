@@ -40,7 +40,6 @@ import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.table.mapping.Target.Style;
-import org.mesohub.notice.Argument;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
@@ -423,9 +422,7 @@ final class PlainColumns {
 
   private void planned(Column column, int index) {
     if (unitless.containsKey(index) && !proposed.containsKey(draft.reference(index))) {
-      table.warn(
-          PutCode.COLUMN_WITHOUT_UNIT.of(
-              table.name(index), new Argument.Variable(ColumnNames.describe(column))));
+      table.warn(PutCode.COLUMN_WITHOUT_UNIT.of(table.name(index), ColumnNames.argument(column)));
     }
     if (BEAUFORT.matcher(table.name(index) + " " + table.unit(index)).find()
         && corrections.target(index) == null

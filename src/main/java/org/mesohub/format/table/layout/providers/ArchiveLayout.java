@@ -17,6 +17,8 @@ import org.mesohub.format.table.TableLayout;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.layout.columns.ColumnReport;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
@@ -146,8 +148,8 @@ abstract class ArchiveLayout implements TableLayout {
       return mapped.unit();
     }
     table.warn(
-        "the mapping reads '%s' as %s, but in this %s table it has the unit %s, which is used"
-            .formatted(table.name(index), ColumnNames.describe(mapped), title, own.unit()));
+        PutCode.FORMAT_UNIT_USED.of(
+            table.name(index), ColumnNames.argument(mapped), title, new Argument.Unit(own.unit())));
     return own.unit();
   }
 }

@@ -26,6 +26,8 @@ import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.time.DateOrder;
+import org.mesohub.notice.Argument;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.ValueKind;
@@ -133,8 +135,8 @@ public final class SynopticCsvLayout implements TableLayout {
         return Fields.of(table, index, usual.withUnit(code.get()).withSensor(sensor));
       }
       table.warn(
-          "column '%s' has the unknown unit '%s', and is stored under its own name instead of %s"
-              .formatted(table.name(index), unit, usual.variable()));
+          PutCode.UNKNOWN_UNIT_KEPT_APART.of(
+              table.name(index), unit, new Argument.Variable(usual.variable())));
     }
     Column custom =
         (usual == null
