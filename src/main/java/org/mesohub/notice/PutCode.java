@@ -371,9 +371,9 @@ public enum PutCode implements Code {
       Remedy.of("give it with each put", "give it with each upload")),
   ANSWER_REPLACED(
       Severity.WARNING,
-      "answer {answer} no longer has '{lines}', for any station",
+      "the remembered answers have changed",
       Remedy.of(
-          "files that were stored with it keep that reading: if it was wrong for them, put them again",
+          "answer {answer} no longer has '{lines}', for any station; files that were stored with it keep that reading: if it was wrong for them, put them again",
           "if it was wrong for other files, upload those again")),
   REPLACEMENT_PLANNED(
       Severity.NOTE,

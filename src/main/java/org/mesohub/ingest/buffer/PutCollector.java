@@ -304,7 +304,8 @@ public final class PutCollector implements RowSink {
     if (!scope.permits(network)) {
       throw new ApiException(
           ApiException.Reason.FORBIDDEN,
-          PutCode.NETWORK_NOT_ALLOWED.of(given.isEmpty() ? network : given, scope.networks()));
+          PutCode.NETWORK_NOT_ALLOWED.of(
+              given.isEmpty() ? network : given, scope.networks().toString()));
     }
     if (ownerCheck != null
         && !network.equals(lastChecked)

@@ -67,10 +67,10 @@ export async function placement({ preview, stations: total, stored }, typed, sig
   const twins = stations.filter((key) => homesOf(key).length && !homesOf(key).map(spelling).includes(spelling(networkOf(key))));
   if (twins.length) {
     const existing = twins.flatMap((key) => homesOf(key).map((network) => `${network}/${idOf(key)}`));
-    warnings.push(`this would create “${some(twins)}” beside the existing “${some(existing)}”; if they are the same, change the --network`);
+    warnings.push(`this would create “${some(twins)}” beside the existing “${some(existing)}”; if they are the same, change the network`);
   }
   if (stored && total > stations.length) {
-    warnings.push(`only the first ${stations.length} of ${count(total)} stations were looked for in other networks; check the --network`);
+    warnings.push(`only the first ${stations.length} of ${count(total)} stations were looked for in other networks; check the network`);
   }
   const homes = [...new Set(found.map(({ network }) => network))].filter((network) => may("put", network));
   const used = new Set(stations.map(networkOf).map(spelling));

@@ -180,7 +180,7 @@ class Upload {
 
     const lacking = this.table ? gaps(columns) : [];
     const isComplete = !lacking.length && !withOpenUnit(columns).length;
-    report.warnings.unshift(...place.warnings.map(plain));
+    report.warnings.unshift(...place.warnings.map((text) => ({ ...plain(text), field: "network" })));
     const concerns = this.concerns(report);
     const isReady = isComplete && !report.error && !aboutNetwork;
     this.actions.offer(isReady ? { options, report, concerns, key: newKey() } : null, isReady ? concerns : this.assumptions());

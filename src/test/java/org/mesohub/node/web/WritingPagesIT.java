@@ -165,7 +165,7 @@ class WritingPagesIT {
       browser.fill("#upload-zone", "+01:00");
       browser.press("Enter");
       browser.select("#question-1", "[degF]");
-      browser.awaitText("#upload-problems", "limited to the networks farm");
+      browser.awaitText("#upload-problems", "limited to the networks [farm]");
       assertThat(browser.value("document.getElementById('token').open")).isEqualTo("false");
 
       browser.fill("#upload-network", "farm");
