@@ -104,7 +104,9 @@ public record ReplacingPut(
                   ApiException.Reason.INDETERMINATE,
                   PutCode.REPLACEMENT_INCOMPLETE.of(
                       info.options().source(),
-                      cause == null ? "repeated write conflicts" : cause.getMessage()),
+                      cause == null
+                          ? "repeated write conflicts"
+                          : String.valueOf(cause.getMessage())),
                   cause);
             });
   }

@@ -36,8 +36,9 @@ final class FaultyField {
         parts.put(name, new Edit(station, TimeRange.ALL, change, ""));
       }
     }
-    return parts.keySet().stream()
-        .filter(name -> hasFault(parts.get(name), fault))
+    return parts.entrySet().stream()
+        .filter(part -> hasFault(part.getValue(), fault))
+        .map(Map.Entry::getKey)
         .findFirst()
         .orElse(edit.change().kind());
   }
