@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -141,7 +142,7 @@ public final class ScopedNode implements NodeApi {
   private Future<Selection> narrow(
       NetworkView view, Selection asked, boolean withPeers, NodeApi names) {
     return Future.succeededFuture(asked)
-        .map(named -> view.resolve(named, names::canonical))
+        .map(named -> view.resolve(named, withPeers ? names::canonical : names::canonicalHere))
         .compose(
             selection -> {
               if (view.showsAll() || !selection.namedNetworks().isEmpty()) {
@@ -250,8 +251,12 @@ public final class ScopedNode implements NodeApi {
 
   /** Lists are filtered afterwards: they have no limit, and include networks without rows. */
   private Future<Selection> listed(Selection asked) {
+    return listed(asked, node::canonical);
+  }
+
+  private Future<Selection> listed(Selection asked, UnaryOperator<Selection> canonical) {
     return Future.succeededFuture(asked)
-        .map(named -> view().resolve(named, node::canonical))
+        .map(named -> view().resolve(named, canonical))
         .map(
             selection ->
                 !selection.namedNetworks().isEmpty()
@@ -279,7 +284,7 @@ public final class ScopedNode implements NodeApi {
   @Override
   @Internal(shared = true)
   public Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
-    return listed(selection)
+    return listed(selection, node::canonicalHere)
         .compose(shown -> node.stationsAsOf(shown, commit))
         .map(all -> view().stations(all));
   }

@@ -316,6 +316,12 @@ public interface NodeApi {
     return selection;
   }
 
+  /** As {@link #canonical}, for a read of this cluster alone, where an emptied network remains. */
+  @Internal(shared = true)
+  default Selection canonicalHere(Selection selection) {
+    return canonical(selection);
+  }
+
   /** Throws FORBIDDEN if a selection names a network that the caller may not read. */
   default void checkAccess(Selection selection) {}
 

@@ -47,6 +47,7 @@ import org.mesohub.forward.peer.NetworkOwners;
 import org.mesohub.forward.query.FanOutPlan;
 import org.mesohub.forward.query.RedirectedResult;
 import org.mesohub.forward.query.RouteCounts;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -505,6 +506,11 @@ record FederatedNode(
     return canonical(selection, false);
   }
 
+  @Override
+  public Selection canonicalHere(Selection selection) {
+    return canonical(selection, true);
+  }
+
   /**
    * @param hereOnly whether the selection is for the rows of this cluster alone
    */
@@ -607,7 +613,7 @@ record FederatedNode(
         done.commit(),
         done.edits(),
         done.unchanged(),
-        Stream.concat(done.warnings().stream(), older).toList());
+        Stream.concat(done.notices().stream(), older.map(Notice::warning)).toList());
   }
 
   @Override

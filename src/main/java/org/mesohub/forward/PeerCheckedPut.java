@@ -3,6 +3,7 @@ package org.mesohub.forward;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.mesohub.api.NetworkScope;
@@ -66,12 +67,20 @@ record PeerCheckedPut(
   }
 
   private Future<PutOutcome> withTakenNames(PutOutcome outcome) {
-    if (outcome.commit() == 0) {
+    // A put of station records has no extent, so it may concern any network.
+    PutExtent extent = outcome.findings().extent();
+    Set<String> networks = extent == null ? Set.of() : extent.rows().namedNetworks();
+    NetworkOwners.Usage now = node.federation().owners().usage();
+    boolean mayTakeName =
+        networks.isEmpty()
+            || networks.stream().anyMatch(name -> before.isVacant(name) || now.isVacant(name));
+    if (outcome.commit() == 0 || !mayTakeName) {
       return Future.succeededFuture(outcome);
     }
+    Predicate<String> isOfPut = name -> networks.isEmpty() || networks.contains(name);
     return node.federation()
         .refreshOwners()
-        .map(after -> warned(outcome, after.takenSince(before)));
+        .map(after -> warned(outcome, after.takenSince(before).stream().filter(isOfPut).toList()));
   }
 
   private PutOutcome warned(PutOutcome outcome, List<String> taken) {

@@ -37,6 +37,22 @@ public enum ReadCode implements Code {
   UNKNOWN_VARIABLE(
       ERROR, "unknown variable '{name}'; the nearest known names are {nearest}", Remedy.NONE),
 
+  // Indices.
+  INDEX_LACKS_VARIABLE(
+      ERROR,
+      "{index} needs {variables}, which {lack}",
+      Remedy.of("choose other stations or indices", "")),
+  INDEX_LACKS_SITE(
+      ERROR,
+      "reference evapotranspiration needs {fact}, which {lack}",
+      Remedy.of(
+          "record it with 'mesohub station set' and {flags}, or put a station list",
+          "record it on the station's page")),
+  RECORD_TOO_SHORT(
+      ERROR,
+      "normals and percentiles need 80 % of the years {base}, and the longest record, that of {station}, is from {first} to {last}",
+      Remedy.everywhere("{advice}")),
+
   // Other clusters.
   ROWS_MISSING(
       ERROR,

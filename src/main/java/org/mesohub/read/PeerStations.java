@@ -72,8 +72,15 @@ public final class PeerStations {
     return allNetworks().filter(visible).collect(Collectors.toSet());
   }
 
+  /** Whether the network is of another cluster, and no peer offers it. */
+  boolean isUnshared(String network) {
+    return QualifiedName.isQualified(network)
+        && !(federation != null && federation.cluster().equals(QualifiedName.owner(network)))
+        && !mayOffer(network);
+  }
+
   /** Whether a peer offers a network, or may do so because its owner was never heard from. */
-  boolean mayOffer(String network) {
+  private boolean mayOffer(String network) {
     String owner = QualifiedName.owner(network);
     return allNetworks().anyMatch(network::equals)
         || holdings.stream()
@@ -101,19 +108,32 @@ public final class PeerStations {
   }
 
   /**
-   * The networks of peers that no partner owns, in which a station may be the same as an own one.
+   * The networks of peers that no partner owns, in which an id may be that of an own station. The
+   * list of a peer that is up may be outdated, so it excludes a network only if the request would
+   * otherwise be too long.
    *
-   * @param ids the number of ids that a request to a peer will name in each. If they are too many,
-   *     only the networks whose stations are not known yet
+   * @param ids the number of ids in the request
    */
-  Set<String> jointNetworks(int ids) {
+  Set<String> jointNetworks(String id, int ids) {
     Set<String> joint =
         allNetworks()
             .filter(visible.and(network -> !QualifiedName.isQualified(network)))
             .collect(Collectors.toCollection(TreeSet::new));
-    if ((long) ids * joint.size() > NAMES_MAX) {
-      lists().map(Map.Entry::getKey).forEach(joint::remove);
-    }
+    boolean isLong = (long) ids * joint.size() > NAMES_MAX;
+    joint.removeIf(
+        network ->
+            holders(network).noneMatch(held -> mayHold(held, network, id))
+                && (isLong || holders(network).anyMatch(KnownHoldings::isDown)));
     return joint;
+  }
+
+  private Stream<KnownHoldings> holders(String network) {
+    return holdings.stream()
+        .filter(held -> held.networks() != null && held.networks().contains(network));
+  }
+
+  private static boolean mayHold(KnownHoldings held, String network, String id) {
+    Set<String> ids = held.stations().get(network);
+    return ids == null || ids.contains(id);
   }
 }

@@ -89,11 +89,13 @@ final class SelectionResolver {
   }
 
   private String stored(String network) {
-    return network.isEmpty()
-        ? network
-        : storedNames.computeIfAbsent(
-            network,
-            name -> context.canonical(ofNetworks(List.of(name))).networks().iterator().next());
+    return network.isEmpty() ? network : storedNames.computeIfAbsent(network, this::canonical);
+  }
+
+  /** The meaning of a network's name depends on the other networks that are named. */
+  private String canonical(String network) {
+    var station = new StationSelector(network, "any");
+    return context.canonical(asked.withStations(List.of(station))).stations().get(0).network();
   }
 
   private static Selection ofNetworks(List<String> names) {
@@ -308,10 +310,7 @@ final class SelectionResolver {
     }
     // The lookup has confirmed the digests.
     PeerStations now = context.peerStations();
-    List<String> names =
-        absent.stream()
-            .filter(name -> QualifiedName.isQualified(stored(name)) && !now.mayOffer(stored(name)))
-            .toList();
+    List<String> names = absent.stream().filter(name -> now.isUnshared(stored(name))).toList();
     context.record(
         names.stream()
             .limit(EXPLAINED_MAX)
@@ -384,7 +383,7 @@ final class SelectionResolver {
     boolean isLocal = context.scope() == Scope.LOCAL;
     // Locally all namesakes are known; a peer without a list is reached only by a bare id.
     boolean needsKnownNamesake = isLocal || peers.hasUnlisted();
-    Set<String> joint = isLocal ? Set.of() : peers.jointNetworks(asked.stations().size());
+
     Set<StationKey> namedInFull =
         asked.stations().stream()
             .filter(one -> !one.network().isEmpty())
@@ -400,7 +399,10 @@ final class SelectionResolver {
       if (station.network().isEmpty()
           && hasOwnRows(stations)
           && !(needsKnownNamesake && namesakes.isEmpty())) {
-        var networks = new TreeSet<>(joint);
+        var networks = new TreeSet<String>();
+        if (!isLocal) {
+          networks.addAll(peers.jointNetworks(station.station(), asked.stations().size()));
+        }
         stations.forEach(key -> networks.add(key.network()));
         confined.put(station.station(), networks);
         if (!namedInFull.containsAll(namesakes) && notices.size() < EXPLAINED_MAX) {

@@ -225,13 +225,8 @@ public final class StationRegister implements ListedStations {
   @Override
   @Internal(shared = true)
   public Set<String> recordedNetworks(CatalogueState at) {
-    DescribedStations described = described(at);
     var networks = new HashSet<String>();
-    for (StationKey key : described.keys()) {
-      if (!networks.contains(key.network()) && !described.entries(key).isEmpty()) {
-        networks.add(key.network());
-      }
-    }
+    described(at).keys().forEach(key -> networks.add(key.network()));
     return networks;
   }
 

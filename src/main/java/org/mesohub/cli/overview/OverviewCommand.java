@@ -164,7 +164,7 @@ public final class OverviewCommand extends ClientCommand implements RefusesOptio
         page.getRowsList().forEach(row -> rows.add(OverviewCodec.cells(row)));
       }
     }
-    notices.addAll(NoticeCodec.read(header.getTypedNoticesList()));
+    notices.addAll(NoticeCodec.read(header.getRequestNoticesList()));
     return OverviewCodec.read(header, rows);
   }
 
@@ -174,7 +174,7 @@ public final class OverviewCommand extends ClientCommand implements RefusesOptio
       out.write(OverviewText.render(overview).getBytes(StandardCharsets.UTF_8));
       return overview;
     }
-    var writer = new OverviewWriter(overview, format.name(), output.guard());
+    var writer = new OverviewWriter(overview, format.name(), output.guard(), NoticeCodec::json);
     var text = new ByteBuilder(1 << 16);
     for (boolean more = true; more; text.clear()) {
       more = writer.write(text);

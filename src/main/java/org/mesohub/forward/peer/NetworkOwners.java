@@ -49,6 +49,11 @@ public final class NetworkOwners {
       Set<String> emptied) {
     private static final Usage UNKNOWN = new Usage(-1, Set.of(), Set.of(), Set.of(), Set.of());
 
+    /** Whether rows in a network would take its name from a partner's network. */
+    public boolean isVacant(String name) {
+      return offered.contains(name) && !used.contains(name);
+    }
+
     /** The offered names that networks here have taken since an earlier usage, ascending. */
     public List<String> takenSince(Usage earlier) {
       return earlier.commit < 0
@@ -263,6 +268,7 @@ public final class NetworkOwners {
   public boolean isUnshared(String network) {
     String owner = QualifiedName.owner(network);
     return !owner.isEmpty()
+        && !owner.equals(settings.cluster())
         && !isInDigest(network)
         && !isOwn(network)
         && (seen.contains(network) || !settings.partners().get().isEmpty())

@@ -70,7 +70,7 @@ public final class OverviewApi {
     return OverviewCodec.header(overview).toBuilder()
         .clearIncomplete()
         .addAllIncomplete(notices.failures().stream().map(PeerOutcome::cluster).toList())
-        .addAllTypedNotices(NoticeCodec.write(notices.all()))
+        .addAllRequestNotices(NoticeCodec.write(notices.all()))
         .build();
   }
 }

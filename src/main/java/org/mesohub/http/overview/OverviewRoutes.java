@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.Question;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
@@ -59,7 +60,7 @@ public final class OverviewRoutes {
                       new Body(
                           exchange,
                           overview,
-                          new OverviewWriter(overview, format, guard),
+                          new OverviewWriter(overview, format, guard, NoticeCodec::json),
                           encoder));
         });
   }

@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -320,10 +321,12 @@ public final class IndexRequest {
                             .stream())
                 .distinct()
                 .toList();
-        refuse(
-            sites.stream().noneMatch(site -> needed.stream().anyMatch(id -> has(site, id))),
-            "index: %s needs %s, which %s; choose other stations or indices"
-                .formatted(index.name(), String.join(" or ", needed), lack(sites)));
+        if (sites.stream().noneMatch(site -> needed.stream().anyMatch(id -> has(site, id)))) {
+          throw new InvalidQueryException(
+              ReadCode.INDEX_LACKS_VARIABLE
+                  .of(index.name(), String.join(" or ", needed), lack(sites))
+                  .at("index"));
+        }
       }
     }
     if (needsSite()) {
@@ -342,15 +345,16 @@ public final class IndexRequest {
       int first = year(longest.rows.fromMicros() + YEAR - 32 * Micros.DAY);
       int last = year(longest.rows.toMicros() + 32 * Micros.DAY - YEAR);
       throw new InvalidQueryException(
-          "base-period: normals and percentiles need 80 %% of the years %s, and the longest record, that of %s, is from %d to %d; %s"
-              .formatted(
-                  base,
+          ReadCode.RECORD_TOO_SHORT
+              .of(
+                  base.toString(),
                   longest.key,
                   year(longest.rows.fromMicros()),
                   year(longest.rows.toMicros() - 1),
                   last > first
                       ? "set base-period to " + new BasePeriod(first, last)
-                      : "they need at least two whole years, so leave them out"));
+                      : "they need at least two whole years, so leave them out")
+              .at("base-period"));
     }
   }
 
@@ -361,11 +365,11 @@ public final class IndexRequest {
   }
 
   private static void require(List<Site> sites, String what, String flags, Predicate<Period> has) {
-    refuse(
-        !sites.isEmpty()
-            && sites.stream().flatMap(site -> site.timeline.selected().stream()).noneMatch(has),
-        "index: reference evapotranspiration needs %s, which %s; record it with 'mesohub station set' and %s, or put a station list"
-            .formatted(what, lack(sites), flags));
+    if (!sites.isEmpty()
+        && sites.stream().flatMap(site -> site.timeline.selected().stream()).noneMatch(has)) {
+      throw new InvalidQueryException(
+          ReadCode.INDEX_LACKS_SITE.of(what, lack(sites), flags).at("index"));
+    }
   }
 
   private boolean has(Site site, String variable) {

@@ -5,6 +5,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +13,7 @@ import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.JsonText;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.ValueKind;
@@ -19,6 +21,7 @@ import org.mesohub.overview.OpenFindings;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.Overview.Heading;
 import org.mesohub.overview.Overview.Kind;
+import org.mesohub.quality.check.Dismissal;
 import org.mesohub.quality.check.Event;
 import org.mesohub.quality.check.Reviews;
 import org.mesohub.station.Change;
@@ -41,6 +44,7 @@ public final class OverviewWriter {
   private static final int PAGE_ROWS = 1_000;
 
   private final Overview overview;
+  private final Function<Notice, String> noticeJson;
 
   /** Whether numbers are written as text, so that an unknown one is empty and not NaN. */
   private final boolean spellsNumbers;
@@ -51,8 +55,10 @@ public final class OverviewWriter {
   private int written;
 
   /** Throws {@link InvalidQueryException} for an unknown format. */
-  public OverviewWriter(Overview overview, String format, FormulaGuard guard) {
+  public OverviewWriter(
+      Overview overview, String format, FormulaGuard guard, Function<Notice, String> noticeJson) {
     this.overview = overview;
+    this.noticeJson = noticeJson;
     this.spellsNumbers = OutputFormat.parse(format).has(Trait.UNTYPED);
     List<TableColumn> columns =
         overview.headings().stream().map(one -> column(one, spellsNumbers)).toList();
@@ -163,7 +169,7 @@ public final class OverviewWriter {
   }
 
   private String jsonHead() {
-    return "{\"time\":%s,\"total\":%s,\"counts\":{%s},\"unchecked\":%s,\"notices\":%s%s,\n\"units\":{%s},\n\"stations\":["
+    return "{\"time\":%s,\"total\":%s,\"counts\":{%s},\"unchecked\":%s,\"notices\":%s,\"typed_notices\":%s%s,\n\"units\":{%s},\n\"stations\":["
         .formatted(
             json(overview.timeMicros() / 1_000_000 * 1_000_000),
             overview.total(),
@@ -172,6 +178,7 @@ public final class OverviewWriter {
                 .collect(Collectors.joining(",")),
             overview.unchecked(),
             json(overview.notices()),
+            json(overview.typedNotices()),
             overview.cluster().isEmpty()
                 ? ""
                 : ",\"cluster\":%s,\"incomplete\":%s"
@@ -197,7 +204,10 @@ public final class OverviewWriter {
     return text.contains("E") ? new BigDecimal(text).stripTrailingZeros().toPlainString() : text;
   }
 
-  private static String json(@Nullable Object cell) {
+  private String json(@Nullable Object cell) {
+    if (cell instanceof Notice notice) {
+      return noticeJson.apply(notice);
+    }
     if (cell instanceof Double number) {
       return spelled(number);
     }
@@ -205,7 +215,7 @@ public final class OverviewWriter {
       return '"' + Timestamps.format(time) + '"';
     }
     if (cell instanceof Event event) {
-      return "{\"from\":%s,\"to\":%s,\"ongoing\":%s,\"check\":%s,\"variables\":%s,\"text\":%s,\"dismissal\":%s,\"flags\":%s}"
+      return "{\"from\":%s,\"to\":%s,\"ongoing\":%s,\"check\":%s,\"variables\":%s,\"text\":%s,\"dismissal\":%s,\"checks\":%s,\"notice\":%s,\"flags\":%s}"
           .formatted(
               json(event.fromMicros()),
               json(event.toMicros()),
@@ -214,6 +224,8 @@ public final class OverviewWriter {
               json(event.variables()),
               json(event.text()),
               json(Reviews.dismissal(event).text()),
+              json(Dismissal.of(event).checks()),
+              json(event.notice()),
               json(
                   event.findings().stream()
                       .map(one -> one.flag(Grade.BAD))
@@ -229,7 +241,7 @@ public final class OverviewWriter {
               edit.period().toMicros());
     }
     if (cell instanceof List<?> list) {
-      return list.stream().map(OverviewWriter::json).collect(Collectors.joining(",", "[", "]"));
+      return list.stream().map(this::json).collect(Collectors.joining(",", "[", "]"));
     }
     return cell == null ? "null" : JsonText.quote(cell.toString());
   }

@@ -1,11 +1,12 @@
 /** Degree days, ET0 and rain, accumulated by /indices against their normals. */
 
-import { Refused, sentence } from "./ask.js";
+import { Refused } from "./ask.js";
 import { chart, periodPoints } from "./chart.js";
 import { colourAt, figureTable, memoized, nameOf } from "./charts-lines.js";
 import { GAUGES } from "./charts-rain.js";
 import { YEARS_MIN } from "./climate.js";
 import { now } from "./clock.js";
+import { sentence } from "./notices.js";
 import { wholeDays } from "./range.js";
 import { records, request } from "./statistics.js";
 import { DAY, addDays, localDate, parseTime, startOfDay } from "./time.js";
@@ -102,6 +103,9 @@ async function season(station, params, years, context) {
 /** @type {(season: Season) => Period | undefined} */
 const lastKnown = ({ days }) => days.findLast(({ stat }) => stat.total != null);
 
+/** @type {(failure: unknown, ...codes: string[]) => boolean} */
+const isRefusal = (failure, ...codes) => failure instanceof Refused && codes.includes(failure.notice?.code ?? "");
+
 /**
  * The season with the first base period that has a normal, else without a normal.
  * @type {(station: Station, params: Record<string, string>, periods: string[], context: Context) => Promise<Season>}
@@ -113,8 +117,7 @@ async function bestSeason(station, params, periods, context) {
       found = await season(station, params, years, context);
       if (lastKnown(found)?.stat.normal !== null) break;
     } catch (failure) {
-      const isRecordTooShort = failure instanceof Refused && failure.message.startsWith("base-period:");
-      if (!isRecordTooShort) throw failure;
+      if (!isRefusal(failure, "record_too_short")) throw failure;
     }
   }
   return found ?? season(station, params, "", context);
@@ -122,9 +125,8 @@ async function bestSeason(station, params, periods, context) {
 
 /** @type {(failure: unknown) => Season} A station that lacks an input must not hide the others. Throws any other failure. */
 function withoutInput(failure) {
-  const [, need] = /^index: .+? (needs .+?), which station /.exec(failure instanceof Refused ? failure.message : "") ?? [];
-  if (!need) throw failure;
-  return { days: [], column: "", years: "", need: sentence(need) };
+  if (!isRefusal(failure, "index_lacks_variable", "index_lacks_site")) throw failure;
+  return { days: [], column: "", years: "", need: sentence(failure) };
 }
 
 /** @type {(days: Period[]) => string} The runs of incomplete days. */

@@ -1,6 +1,7 @@
 /** Compares the stations of a file with those that this cluster has. */
 
 import { messages } from "./edits.js";
+import { noticeText } from "./notices.js";
 import { may } from "./session.js";
 import { count } from "./words.js";
 
@@ -54,7 +55,7 @@ export async function placement({ preview, stations: total, stored }, typed, sig
   /** @type {string[]} */
   const warnings = [];
   const found = await known([...new Set(idsIn(preview, typed))].map((id) => (id.includes("/") ? `/${id}` : id)), signal).catch((failure) => {
-    warnings.push(`it is unknown whether these stations exist in another network: ${failure.message}`);
+    warnings.push(`it is unknown whether these stations exist in another network: ${noticeText(failure)}`);
     return [];
   });
   signal.throwIfAborted();
@@ -66,10 +67,10 @@ export async function placement({ preview, stations: total, stored }, typed, sig
   const twins = stations.filter((key) => homesOf(key).length && !homesOf(key).map(spelling).includes(spelling(networkOf(key))));
   if (twins.length) {
     const existing = twins.flatMap((key) => homesOf(key).map((network) => `${network}/${idOf(key)}`));
-    warnings.push(`this would create “${some(twins)}” beside the existing “${some(existing)}”; if they are the same, change the --network`);
+    warnings.push(`this would create “${some(twins)}” beside the existing “${some(existing)}”; if they are the same, change the network`);
   }
   if (stored && total > stations.length) {
-    warnings.push(`only the first ${stations.length} of ${count(total)} stations were looked for in other networks; check the --network`);
+    warnings.push(`only the first ${stations.length} of ${count(total)} stations were looked for in other networks; check the network`);
   }
   const homes = [...new Set(found.map(({ network }) => network))].filter((network) => may("put", network));
   const used = new Set(stations.map(networkOf).map(spelling));

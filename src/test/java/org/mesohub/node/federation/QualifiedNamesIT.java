@@ -155,9 +155,11 @@ class QualifiedNamesIT {
     var expected = new ArrayList<>(List.of(partners));
     expected.add("default/SHED=-3");
     for (String box : List.of("", " --bbox 0,30,20,50")) {
-      assertThat(rows("hub", "-s SHED --qc remove" + box))
+      assertThat(rows("hub", "-s SHED -n default,default@farm --qc remove" + box))
           .hasSize(2 * expected.size())
           .hasSameElementsAs(expected);
+      assertThat(rows("hub", "-s SHED --qc remove" + box))
+          .containsExactly("default/SHED=-3", "default/SHED=-3");
     }
   }
 
@@ -231,10 +233,8 @@ class QualifiedNamesIT {
   }
 
   @Test
-  void a_revert_returns_the_name_and_a_deletion_never_means_the_partners_network() {
+  void a_revert_returns_the_name() {
     all.run("hub", "revert --commit " + put("hub", "hill,MINE,1").getCommit() + " --yes");
-    assertThat(rows("hub", "--network hill")).containsOnly("hill@lab/TOP=8");
-    all.attempt("hub", "delete", "--network", "hill", "--yes");
     assertThat(rows("hub", "--network hill")).containsOnly("hill@lab/TOP=8");
   }
 
@@ -322,6 +322,18 @@ class QualifiedNamesIT {
             folder.resolve("soil.csv"), HEADER + "\nsoil,MINE,2024-01-01T12:00:00Z,40,10,1\n");
     var output = all.attempt("desk", "put", file.toString(), "--token", limited);
     assertThat(output.out() + output.err()).contains("name soil@north").doesNotContain("south");
+
+    // The past of an emptied network is the own one's for a limited token too.
+    String asAdmin =
+        " --token "
+            + all.run("desk", "token create four --rights admin,read,put,delete --token " + admin)
+                .strip();
+    String commit =
+        all.run("desk", "commits -f csv" + asAdmin).lines().toList().get(1).split(",", -1)[0];
+    all.run("desk", "delete --network soil --yes" + asAdmin);
+    assertThat(rows("desk", "--network soil --token " + limited)).containsOnly("soil@north/S=1");
+    assertThat(rows("desk", "--network soil --as-of " + commit + " --token " + limited))
+        .containsOnly("soil/MINE=1");
   }
 
   @Test

@@ -24,6 +24,7 @@ import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.ZipArchive;
 import org.mesohub.format.binary.workbook.Book.Sheet;
 import org.mesohub.format.read.ForwardingSink;
+import org.mesohub.notice.PutCode;
 
 /**
  * Reads each visible or selected sheet of an Excel workbook as a CSV file. A sheet that is refused
@@ -117,15 +118,12 @@ public final class Workbook {
       sink.warn(skipped);
     }
     if (!stationSheets.isEmpty()) {
-      sink.warn(
-          "no column names the station, so each sheet's name is its station: %s; for another id, give --sheet NAME --station ID"
-              .formatted(SheetNames.list(stationSheets)));
+      sink.warn(PutCode.SHEETS_ARE_STATIONS.of(SheetNames.list(stationSheets)));
     }
     refusals.forEach(
         (sheet, refusal) ->
             sink.warn(
-                "skipped %s; if it holds observations, put the file again with --sheet %s, which says how to store them"
-                    .formatted(firstReason(sheet, refusal), SheetNames.quoted(sheet))));
+                PutCode.SHEET_SKIPPED.of(firstReason(sheet, refusal), SheetNames.quoted(sheet))));
     if (cells.lacksResults()) {
       sink.warn(
           "the workbook has formulas that were never calculated, which are read as empty; open it in a spreadsheet program, recalculate it, save it and put it again");
