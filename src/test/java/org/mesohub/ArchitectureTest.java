@@ -192,6 +192,7 @@ class ArchitectureTest {
           "LocalNode.confirmPeers/1",
           "LocalNode.unaffectedPeers/1",
           "LocalNode.checkAccess/1",
+          "LocalNode.canonicalHere/1",
           "LocalNode.listDays/1",
           "LocalNode.listStations/1",
           "LocalNode.peerVersions/1",

@@ -421,6 +421,12 @@ public final class ScopedNode implements NodeApi {
 
   @Override
   @Internal(shared = true)
+  public Selection canonicalHere(Selection selection) {
+    return node.canonicalHere(selection);
+  }
+
+  @Override
+  @Internal(shared = true)
   public Future<String> confirmPeers(Selection selection) {
     return listed(selection).compose(node::confirmPeers);
   }

@@ -76,7 +76,7 @@ record ReportFindings(List<String> events, List<Notice> notices) {
   }
 
   static Notice unchecked(Throwable cause) {
-    return ReadCode.CHECKS_FAILED.of(Refusal.of(cause).text());
+    return ReadCode.REPORT_NOT_CHECKED.of(Refusal.of(cause).text());
   }
 
   /**

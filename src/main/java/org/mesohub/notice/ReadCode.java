@@ -153,7 +153,7 @@ public enum ReadCode implements Code {
 
   // Checks.
   NOT_CHECKED(NOTE, "not checked: {check}, {reason}: {amount} of {stations}", Remedy.NONE),
-  CHECKS_FAILED(
+  REPORT_NOT_CHECKED(
       WARNING,
       "The values were not checked for faults of sensors ({cause})",
       Remedy.everywhere("check them before use.")),
