@@ -19,6 +19,8 @@ import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.StationEdits;
 import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
+import org.mesohub.notice.Severity;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
@@ -72,6 +74,12 @@ public final class ReportQuery {
       List<StationInfo> listed,
       NetworkDescriptions networks,
       Supplier<Workspace> workspaces) {
+    List<String> failed = context.notices().failures().stream().map(PeerOutcome::cluster).toList();
+    if (listed.isEmpty() && !failed.isEmpty()) {
+      throw new ApiException(
+          ApiException.Reason.NOT_FOUND,
+          ReadCode.UNCONFIRMED_NAME.of(request.station(), failed).as(Severity.ERROR));
+    }
     NetworkView view = context.view();
     ReportStation site = found(() -> station(request, listed));
     NetworkDescription network = networks.of(site.key().network(), view);

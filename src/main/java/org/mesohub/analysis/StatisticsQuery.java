@@ -197,7 +197,7 @@ public final class StatisticsQuery {
         .addAll(
             indexColumns().isEmpty()
                 ? Assumptions.of(options, request(), stations.toList())
-                : new IndexRequest(options, nowMicros).cuts());
+                : new IndexRequest(options, nowMicros).assumptions());
     return this;
   }
 

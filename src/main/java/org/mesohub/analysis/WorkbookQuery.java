@@ -81,6 +81,7 @@ public final class WorkbookQuery {
     this.spaces = spaces;
     this.networks = networks;
     this.request = new IndexRequest(options, nowMicros);
+    context.notices().addAll(request.assumptions());
     Selection rows = request.statistics().selection;
     closed.thenRun(context.hold());
     this.parts =

@@ -107,9 +107,17 @@ public enum ReadCode implements Code {
       NOTE,
       "the range ends within the period {period}, which therefore lacks its part from {time} on",
       Remedy.everywhere("the end of a range is excluded")),
+  WHOLE_PERIOD(
+      NOTE,
+      "the period {period} is computed whole, although the range divides it at {time}",
+      new Remedy("for the range alone, use --every all", "for the range alone, use every=all", "")),
+  LAST_DAY_EXCLUDED(
+      NOTE,
+      "{date} is not included, because the end of a range is excluded",
+      Remedy.everywhere("to include it, end the range at {next}")),
   REPORTED_EXTREMES(
       NOTE,
-      "these are the extremes of the samples, but {station} also reports its highs and lows",
+      "where {station} has samples, these figures ignore the highs and lows that it also reports",
       Remedy.of("the variable daily_temperature includes those", "")),
   DEFAULT_BASE(
       NOTE,

@@ -85,7 +85,7 @@ final class SelectionResolver {
         .compose(done -> findOwnNetworks())
         .compose(done -> context.scope() == Scope.LOCAL ? Future.succeededFuture() : findAtPeers())
         .compose(done -> reportAbsent())
-        .map(done -> new Selected(asked, ownIds(), selectedOwn()));
+        .map(done -> selected(ownIds()));
   }
 
   private String stored(String network) {
@@ -366,13 +366,20 @@ final class SelectionResolver {
             });
   }
 
-  private List<StationInfo> selectedOwn() {
-    return asked.stations().stream()
-        .flatMap(this::named)
-        .distinct()
-        .filter(this::isSelected)
-        .flatMap(key -> Stream.ofNullable(own.get(key)))
-        .toList();
+  /** The copy of a partner's namesake is stored here, but an own id does not select it. */
+  private Selected selected(Map<String, Set<String>> ownIds) {
+    List<StationInfo> stations =
+        asked.stations().stream()
+            .flatMap(
+                name -> {
+                  boolean isOwnId = name.network().isEmpty() && ownIds.containsKey(name.station());
+                  return named(name).filter(key -> !(isOwnId && isPartners(key)));
+                })
+            .distinct()
+            .filter(this::isSelected)
+            .flatMap(key -> Stream.ofNullable(own.get(key)))
+            .toList();
+    return new Selected(asked, ownIds, stations);
   }
 
   /** By bare id, the networks to which it is confined. */

@@ -1,5 +1,6 @@
 package org.mesohub.statistics;
 
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -8,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
@@ -47,10 +49,10 @@ public final class Assumptions {
     if (!timing.zoneStated() && dependsOnDays(timing)) {
       stations.stream().flatMap(Assumptions::utcDays).findFirst().ifPresent(notes::add);
     }
-    notes.addAll(cuts(timing));
+    notes.addAll(cuts(timing, ReadCode.CUT_AT_START, ReadCode.CUT_AT_END));
     if (options.variables.contains("air_temperature")
         && dependsOnDays(timing)
-        && request.has(one -> one == Measure.MAX || one == Measure.MIN)) {
+        && request.has(one -> one == Measure.MAX || one == Measure.MIN || one == Measure.DAYS)) {
       stations.stream()
           .filter(one -> !Collections.disjoint(one.variables, REPORTED_EXTREMES))
           .findFirst()
@@ -85,24 +87,45 @@ public final class Assumptions {
         .map(zone -> ReadCode.UTC_DAYS.of(station.key, zone));
   }
 
+  /** The notes on the range of indices, whose periods are computed whole. */
+  public static List<Notice> ofIndices(Timing timing, boolean accumulates) {
+    return cuts(timing, accumulates ? null : ReadCode.WHOLE_PERIOD, ReadCode.WHOLE_PERIOD);
+  }
+
   /**
-   * The periods that a date or a clock time cuts. These have the same names in every zone; an
-   * instant such as now-6h is meant to cut.
+   * The periods that a date or a clock time divides. These have the same names in every zone; an
+   * instant such as now-6h is meant to divide.
+   *
+   * @param atStart null if the start is meant to divide its period
    */
-  public static List<Notice> cuts(Timing timing) {
-    if (timing.every().unit() == Every.Unit.ALL) {
-      return List.of();
-    }
+  private static List<Notice> cuts(Timing timing, @Nullable ReadCode atStart, ReadCode atEnd) {
     Periods periods = timing.in(Objects.requireNonNullElse(timing.zone().fixed(), ZoneOffset.UTC));
     TimeRange range = periods.range();
+    boolean hasPeriods = timing.every().unit() != Every.Unit.ALL;
     var notes = new ArrayList<Notice>();
-    if (timing.from().kind() != Bound.Kind.INSTANT && !range.isEmpty()) {
-      cut(ReadCode.CUT_AT_START, periods, range.fromMicros()).ifPresent(notes::add);
+    if (range.isEmpty()) {
+      return notes;
     }
-    if (timing.to().kind() != Bound.Kind.INSTANT && !range.isEmpty()) {
-      cut(ReadCode.CUT_AT_END, periods, range.toMicros()).ifPresent(notes::add);
+    if (hasPeriods && atStart != null && timing.from().kind() != Bound.Kind.INSTANT) {
+      cut(atStart, periods, range.fromMicros()).ifPresent(notes::add);
+    }
+    if (timing.to().kind() != Bound.Kind.INSTANT) {
+      (hasPeriods ? cut(atEnd, periods, range.toMicros()) : Optional.<Notice>empty())
+          .or(() -> excludedLastDay(timing, periods))
+          .ifPresent(notes::add);
     }
     return notes;
+  }
+
+  /** A range that has all of a month but its last day was probably meant to include that. */
+  private static Optional<Notice> excludedLastDay(Timing timing, Periods periods) {
+    LocalDate end = Micros.local(periods.range().toMicros(), periods.zone()).toLocalDate();
+    LocalDate start = Micros.local(periods.range().fromMicros(), periods.zone()).toLocalDate();
+    return timing.to().kind() == Bound.Kind.DATE
+            && end.getDayOfMonth() == end.lengthOfMonth()
+            && !start.isAfter(end.withDayOfMonth(1))
+        ? Optional.of(ReadCode.LAST_DAY_EXCLUDED.of(end.toString(), end.plusDays(1).toString()))
+        : Optional.empty();
   }
 
   private static Optional<Notice> cut(ReadCode code, Periods periods, long bound) {

@@ -130,6 +130,7 @@ class DataOverHttpIT {
   @Test
   void whatHasNotChangedIsNotSentAgain() throws Exception {
     open(Principals.of(List.of()));
+    port.node.stations = List.of(FakeNode.station(new StationKey("1", "KSLC")));
     String tag = get(LATEST).headers().firstValue("etag").orElseThrow();
     HttpResponse<byte[]> again = get(LATEST, "if-none-match", "\"x\", " + tag);
     assertThat(again.statusCode()).isEqualTo(304);

@@ -323,30 +323,32 @@ public final class FakeNode implements NodeApi {
         new Day(epochDay), new DayEntry(40, TreePVector.empty(), 9, new TreeSet<>(networks)));
   }
 
-  /** Stations enough for several messages. */
   public static List<StationInfo> manyStations(int count) {
     var list = new ArrayList<StationInfo>();
     for (int i = 0; i < count; i++) {
-      list.add(
-          new StationInfo(
-              new StationKey("8", "S" + i),
-              "40.5",
-              "-111.9",
-              "1288",
-              1,
-              2,
-              3,
-              "Name",
-              "UT",
-              "US",
-              "Net",
-              "ACTIVE",
-              "America/Denver",
-              "list.csv",
-              List.of(),
-              List.of(),
-              NodeApi.ListedPlace.NONE));
+      list.add(station(new StationKey("8", "S" + i)));
     }
     return list;
+  }
+
+  static StationInfo station(StationKey key) {
+    return new StationInfo(
+        key,
+        "40.5",
+        "-111.9",
+        "1288",
+        1,
+        2,
+        3,
+        "Name",
+        "UT",
+        "US",
+        "Net",
+        "ACTIVE",
+        "America/Denver",
+        "list.csv",
+        List.of(),
+        List.of(),
+        NodeApi.ListedPlace.NONE);
   }
 }

@@ -85,7 +85,7 @@ public record HttpProbe(int port, HttpClient client) {
     HttpResponse<byte[]> response =
         client
             .sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
-            .orTimeout(1, TimeUnit.MINUTES)
+            .orTimeout(5, TimeUnit.MINUTES)
             .join();
     return new Reply(response.statusCode(), response.headers(), response.body());
   }

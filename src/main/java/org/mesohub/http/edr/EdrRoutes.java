@@ -177,7 +177,7 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
       TimeRange range,
       Function<EdrCollection, Iterator<ResponsePart>> text) {
     exchange.then(
-        stations(exchange, range),
+        stations(exchange, range, ""),
         known ->
             exchange.then(
                 collection(exchange, known, dataset(exchange, caches.datasets(exchange, known))),
@@ -251,13 +251,17 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
             .formatted(exchange.pathParam("collectionId")));
   }
 
-  /** A current list with every station that has rows of the requested collection in a range. */
-  private Future<Known> stations(Exchange exchange, TimeRange range) {
+  /**
+   * A current list with every station that has rows of the requested collection in a range.
+   *
+   * @param location the id of the only one that is needed; empty for all
+   */
+  private Future<Known> stations(Exchange exchange, TimeRange range, String location) {
     Selection named = selection(exchange, TimeRange.ALL);
-    String location = exchange.pathParam("locationId");
+
     Function<List<Site>, Selection> needed =
         sites ->
-            location == null
+            location.isEmpty()
                 ? named
                 : named.withStations(
                     EdrCollection.named(sites, location, named)
@@ -285,11 +289,12 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
   }
 
   /** Includes what the rows of legacy peers show, which have MesoWest's columns. */
-  private Future<EdrCollection> queried(Exchange exchange, Known known, TimeRange range) {
+  private Future<EdrCollection> queried(
+      Exchange exchange, Known known, TimeRange range, String location) {
     if (!LegacyStations.mayExist(web, exchange)) {
       Dataset dataset = dataset(exchange, known.datasets());
-      String location = exchange.pathParam("locationId");
-      if (location != null && known.peers().stream().anyMatch(PeerOutcome::isIncomplete)) {
+
+      if (!location.isEmpty() && known.peers().stream().anyMatch(PeerOutcome::isIncomplete)) {
         // The columns of all networks would depend on the cluster that has failed.
         List<String> networks =
             EdrCollection.named(known.sites(), location, selection(exchange, range))
@@ -332,8 +337,8 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
 
   private void query(Exchange exchange, EdrRequest request, String id) {
     exchange.then(
-        stations(exchange, request.range())
-            .compose(known -> queried(exchange, known, request.range())),
+        stations(exchange, request.range(), id)
+            .compose(known -> queried(exchange, known, request.range(), id)),
         found -> {
           Callable<Planned> plan = () -> Planned.of(request, found, id);
           exchange.then(

@@ -15,6 +15,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
+import org.mesohub.notice.Argument;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.DisplayUnits;
@@ -87,9 +88,17 @@ public final class IndexRequest {
   private final List<Measure> measures;
   private final StatisticsOptions options;
 
-  /** The periods that the range cuts. */
-  public List<Notice> cuts() {
-    return Assumptions.cuts(timing);
+  /** What the request leaves to a default: whole periods, and the units of bare thresholds. */
+  public List<Notice> assumptions() {
+    var notes = new ArrayList<>(Assumptions.ofIndices(timing, accumulates));
+    if (options.units.isEmpty()) {
+      for (String text : options.indices) {
+        Index.impliedUnit(text, unitSystem)
+            .ifPresent(
+                unit -> notes.add(ReadCode.THRESHOLD_UNIT.of(text, new Argument.Unit(unit))));
+      }
+    }
+    return notes;
   }
 
   /** Fills in the defaults of the options. Throws {@link InvalidQueryException}. */

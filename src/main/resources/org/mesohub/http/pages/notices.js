@@ -6,7 +6,7 @@ import { converted } from "./units.js";
 import { interval, reading, unit, variable } from "./words.js";
 
 /**
- * The messages of notices.proto, as JSON. Empty fields may be absent.
+ * The notices of observations.proto, as JSON. Empty fields may be absent.
  * @typedef {{code: string, severity?: string, field?: string, statement?: string, remedy?: string, arguments?: Argument[]}} Notice
  * @typedef {{name?: string, type?: string, text?: string, items?: Argument[], notice?: Notice} & Record<string, any>} Argument
  */

@@ -213,14 +213,21 @@ class Upload {
     return [...this.proposals.lines(), ...[...proposed, "network"].filter((option) => !chosen.has(option)).flatMap((option) => reported[option] ?? [])];
   }
 
-  /** @param {Source[]} columns none if the station is known */
+  /**
+   * Once shown, the field stays, since the fields below it would move.
+   * @param {Source[]} columns none if the station is known
+   */
   askStationColumn(columns) {
     const offered = columns.filter(({ role }) => !role);
+    if (!offered.length) {
+      this.stationColumn.querySelector("select")?.setAttribute("disabled", "");
+      return;
+    }
     const select = h("select", { id: "upload-station-column", onchange: () => this.correct(offered[select.selectedIndex - 1], { role: "station" }) },
       h("option", { disabled: true, selected: true }, "Choose…"), offered.map((column) => h("option", {}, columnOption(column)[1])));
     fill(this.stationColumn, h("label", { htmlFor: select.id }, "Or the column with the station"), select);
-    this.stationColumn.hidden = !offered.length;
-    if (offered.length) this.form.fields.station.element.after(this.stationColumn);
+    this.stationColumn.hidden = false;
+    this.form.fields.station.element.after(this.stationColumn);
   }
 
   /** @param {Source[]} columns */

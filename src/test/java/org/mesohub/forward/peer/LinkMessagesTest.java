@@ -24,6 +24,7 @@ class LinkMessagesTest {
   private static final Set<String> EXEMPT =
       Set.of(
           "QueryResponse.batch",
+          "Notice.arguments",
           "Digest.networks",
           "StationInfo.network_name",
           "StationFields.network_name",

@@ -70,6 +70,7 @@ class StationListIT {
                 .clearLastDay()
                 .clearWithoutPosition()
                 .clearNotes()
+                .clearTypedNotices()
                 .build());
     assertThat(counts(put(HEADING + HILL + KIYA, 0))).containsExactly(0L, 2L, 0L, 0L);
     List<StationInfo> before = stations(StationsRequest.getDefaultInstance());

@@ -226,13 +226,15 @@ class CopiesIT {
     assertThat(hub("days").err()).contains("s old");
     assertThat(get("/pages/field?variable=air_temperature&time=2024-01-01T01:00Z").body())
         .contains("warning: cluster lab is down");
-    assertThat(get(TABLE + "V1%22&.max-copy-age=0s").statusCode()).isEqualTo(503);
+    assertThat(get(TABLE + "V1%22&network=%22valley@lab%22&.max-copy-age=0s").statusCode())
+        .isEqualTo(503);
 
     assertThat(hub("peer copy lab valley --stop").out()).contains("copying nothing");
     hub("peer remove lab");
     eventually(
         "the copy is frozen", () -> assertThat(hub("get").err()).contains("no longer updated"));
-    assertThat(warning(TABLE + "V1%22")).contains("no longer updated");
+    assertThat(warning(TABLE + "V1%22&network=%22valley@lab%22")).contains("no longer updated");
+    assertThat(get(TABLE + "V1%22").body()).contains("-14.5").doesNotContain("9.5");
   }
 
   @Test

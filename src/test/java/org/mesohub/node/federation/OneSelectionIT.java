@@ -261,6 +261,7 @@ class OneSelectionIT {
       for (String url :
           List.of(
               "/stats.csv?var=temp&station=ROOF",
+              "/edr/collections/insitu-observations/locations/ROOF?datetime=2020-01-01T00:00:00Z/2020-01-02T00:00:00Z",
               "/v2/stations/timeseries?" + SPAN + "&stid=ROOF",
               "/erddap/tabledap/observations.csv?latitude,air_temperature&station=%22ROOF%22")) {
         NodeFixture.eventually(

@@ -187,7 +187,9 @@ class PeerCallFailuresIT {
     }
     return new Seen(
         withoutClock(output.out()),
-        output.code() != ExitCode.OK || output.err().contains("cluster lab did not"));
+        output.code() != ExitCode.OK
+            || output.err().contains("cluster lab did not")
+            || output.err().contains("were not checked"));
   }
 
   private static String withoutClock(String text) {

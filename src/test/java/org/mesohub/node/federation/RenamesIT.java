@@ -298,7 +298,7 @@ class RenamesIT {
           .contains("uni,-14")
           .doesNotContain("17");
 
-      assertThat(all.run(hub, "get -s ROOF -f csv"))
+      assertThat(all.run(hub, "get -s ROOF,default@farm/ROOF -f csv"))
           .containsPattern("uni,ROOF.*-14")
           .containsPattern("default@farm,ROOF.*17");
       assertThat(all.run(hub, "get -n default -f csv")).contains("-14").doesNotContain("17");

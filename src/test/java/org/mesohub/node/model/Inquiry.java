@@ -46,6 +46,9 @@ record Inquiry(View view, Filter filter, Client client, Facts expected, Facts ac
     try {
       asker.ask(this);
     } catch (Client.Incomplete e) {
+      if (isUnshared(e.getMessage())) {
+        return;
+      }
       if (!view.mayBeIncomplete(filter.network()) || !e.getMessage().contains(view.down())) {
         throw new WrongAnswer(name, context + e, e);
       }
@@ -70,6 +73,11 @@ record Inquiry(View view, Filter filter, Client client, Facts expected, Facts ac
     if (view.down() != null && !view.mayBeIncomplete(filter.network())) {
       tally.add(name + " in an outage", expected.count(Draw.NETWORK));
     }
+  }
+
+  /** Whether the cause of an incomplete answer is that the named network is not shared. */
+  boolean isUnshared(String cause) {
+    return view.mayBeUnshared(filter.network()) && cause.contains("REFUSED");
   }
 
   private boolean isDeclaredOutdated(String difference) {

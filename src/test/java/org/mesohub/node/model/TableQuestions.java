@@ -107,7 +107,9 @@ final class TableQuestions {
             humidities(inquiry, Row::good));
     for (InterfaceReads.Read read : reads.all()) {
       if (!read.incomplete().isEmpty()) {
-        assertThat(inquiry.view().mayBeIncomplete(inquiry.filter().network()))
+        assertThat(
+                inquiry.view().mayBeIncomplete(inquiry.filter().network())
+                    || inquiry.isUnshared(read.incomplete()))
             .as(read.incomplete())
             .isTrue();
         continue;

@@ -126,7 +126,7 @@ class ChartsPageIT {
     open(page + "&from=2019-12-01&to=2020-02-29");
     user.in("farm/LONG").sees("424 °C·d 0 of 91 180.3 °C·d 2016–2018");
     user.in("farm/CLOSED").sees("No day has enough data");
-    user.in("farm/BLIND").sees("Needs", "temperature");
+    user.in("farm/BLIND").sees("needs", "temperature");
     user.look("charts-winter");
 
     open(page + "&from=2016-02-29&to=2017-02-28");

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.query.Conditions;
 import org.mesohub.query.WhereParser;
@@ -235,6 +236,7 @@ class PlainNamesIT {
             Conditions.unitNotes(
                 List.of(WhereParser.parse("rain>2")),
                 List.of(Column.decimal(SINCE_LOCAL_MIDNIGHT, 0, "mm"))))
+        .map(Notice::text)
         .singleElement()
         .asString()
         .contains("not the rain counter; name " + SINCE_LOCAL_MIDNIGHT);

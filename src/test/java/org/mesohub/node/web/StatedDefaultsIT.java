@@ -58,6 +58,9 @@ class StatedDefaultsIT {
       station=MAST&var=temp&every=year&from=2020-01-01&to=2021-01-01      |
       station=MAST&var=temp&every=month&from=2019-12-15                   | cut_at_start
       station=MAST&var=temp&every=year&from=2019-10-01&to=2020-10-01&from-start |
+      station=MAST&var=temp&every=all&from=2020-01-01&to=2020-12-31       | last_day_excluded
+      station=MAST&var=temp&from=2020-01-30&to=2020-01-31                 |
+      station=PORT&var=temp&stat=days&where=temp%3E0C&zone=station        | reported_extremes
       station=MAST&var=temp&stat=hdd&units=metric                         | default_base
       station=MAST&var=temp&stat=hdd&units=metric&base=18C                |
       station=MAST&var=gust&stat=count&where=gust%3E15                    | threshold_in_other_unit
@@ -71,6 +74,24 @@ class StatedDefaultsIT {
       assertThat(CODE.matcher(header).results().map(one -> one.group(1)))
           .containsExactlyElementsOf(Stream.ofNullable(expected).toList());
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      /indices.csv?index=TXx&from=2020-06-15&to=2021                    | whole_period
+      /indices.csv?index=TXx&from=2020-01-01&to=2020-12-31&every=all    | last_day_excluded
+      /indices.csv?index=hot=count(TX%3E=90)                            | threshold_unit
+      /indices.csv?index=count(TX%3E=90F),SU                            |
+      /indices.csv?index=count(TX%3E=90)&units=english                  |
+      /workbook.xlsx?from=2020-01-01&to=2020-01-31                      | last_day_excluded
+      """)
+  void indicesStateWhatTheyAssume(String url, String expected) {
+    String header = http.get(url + "&station=MAST").expect(200).header("mesohub-notices");
+    assertThat(CODE.matcher(header).results().map(one -> one.group(1)))
+        .containsExactlyElementsOf(Stream.ofNullable(expected).toList());
   }
 
   @Test

@@ -26,4 +26,9 @@ public record View(
   public boolean mayBeIncomplete(@Nullable String network) {
     return down != null && (network == null || !own.contains(network));
   }
+
+  /** Whether a request names another cluster's network of which it can read nothing. */
+  public boolean mayBeUnshared(@Nullable String network) {
+    return network != null && network.contains("@") && !networks().contains(network);
+  }
 }
