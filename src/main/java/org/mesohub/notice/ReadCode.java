@@ -12,6 +12,9 @@ public enum ReadCode implements Code {
   /** A sentence without a code of its own, such as one from another release. */
   TEXT(NOTE, "{text}", Remedy.NONE),
 
+  /** A part of another notice. */
+  EITHER(NOTE, "{one} or {other}", Remedy.NONE),
+
   // The names of a selection.
   UNKNOWN_STATION(WARNING, "station {name} is unknown; {hint}", Remedy.NONE),
   UNKNOWN_NETWORK(WARNING, "network {name} is unknown; {hint}", Remedy.NONE),

@@ -333,7 +333,7 @@ public final class IndexRequest {
         if (sites.stream().noneMatch(site -> needed.stream().anyMatch(id -> has(site, id)))) {
           throw new InvalidQueryException(
               ReadCode.INDEX_LACKS_VARIABLE
-                  .of(index.name(), String.join(" or ", needed), lack(sites))
+                  .of(index.name(), anyOf(needed), lack(sites))
                   .at("index"));
         }
       }
@@ -365,6 +365,13 @@ public final class IndexRequest {
                       : "they need at least two whole years, so leave them out")
               .at("base-period"));
     }
+  }
+
+  private static Argument anyOf(List<String> variables) {
+    return variables.stream()
+        .<Argument>map(Argument.Variable::new)
+        .reduce((one, other) -> new Argument.Nested(ReadCode.EITHER.of(one, other)))
+        .orElseThrow();
   }
 
   private static String lack(List<Site> sites) {
