@@ -14,6 +14,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Refusal;
 import org.mesohub.format.ByteBuilder;
@@ -235,14 +236,16 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
     if (!selection(exchange, TimeRange.ALL).networks().isEmpty()) {
       return Future.succeededFuture(id);
     }
-    return exchange
-        .context()
+    ReadContext context = exchange.context();
+    return context
         .select(Selection.ALL.withStations(List.of(new StationSelector("", id))), 0)
-        .map(
+        .compose(
             selected ->
-                !selected.ownIds().isEmpty() && selected.stations().size() == 1
-                    ? selected.stations().get(0).key().network() + ":" + id
-                    : id);
+                selected.ownIds().isEmpty()
+                    ? Future.succeededFuture(List.<StationInfo>of())
+                    // A peer that is no partner may hold another own station of that id.
+                    : context.stations(selected.selection()))
+        .map(own -> own.size() == 1 ? own.get(0).key().network() + ":" + id : id);
   }
 
   private static ApiException unknownCollection(Exchange exchange) {
