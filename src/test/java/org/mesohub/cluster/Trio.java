@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
 import java.io.IOException;
+import java.lang.reflect.Method;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +27,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.ratis.conf.Parameters;
 import org.awaitility.core.ConditionTimeoutException;
+import org.junit.platform.commons.support.ReflectionSupport;
 import org.mesohub.Eventually;
 import org.mesohub.FreePorts;
 import org.mesohub.RatisPolling;
@@ -244,8 +246,27 @@ public final class Trio implements AutoCloseable {
 
   /** With long timeouts for votes too. */
   static Trio clustered(Path folder, RaftConfig.Election election) throws Exception {
-    return startPatient(
-        new Trio(folder, contacts(), true, 0, config -> config.withElection(election)));
+    Trio trio =
+        startPatient(
+            new Trio(folder, contacts(), true, 0, config -> config.withElection(election)));
+    trio.await("a first leader", trio::hasLeaderElseVotesAgain);
+    return trio;
+  }
+
+  /** After a split vote all nodes are followers, and would wait for the configured timeout. */
+  private boolean hasLeaderElseVotesAgain() {
+    if (running().stream().map(node -> node.log.status()).allMatch(Trio::awaitsElectionAfterVote)) {
+      Object division = assertThat(running().get(0).log).extracting("division").actual();
+      Method change =
+          ReflectionSupport.findMethod(division.getClass(), "changeToCandidate", boolean.class)
+              .orElseThrow();
+      ReflectionSupport.invokeMethod(change, division, false);
+    }
+    return leader().isPresent();
+  }
+
+  private static boolean awaitsElectionAfterVote(ReplicatedLog.LogStatus status) {
+    return status.role().equals("FOLLOWER") && status.leaderId().isEmpty() && status.term() > 0;
   }
 
   private static List<Voter> contacts() {
