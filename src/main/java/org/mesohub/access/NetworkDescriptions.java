@@ -55,6 +55,11 @@ public final class NetworkDescriptions {
     return shown;
   }
 
+  /** Whether this cluster has its own description of a network with a qualified name. */
+  public boolean describesForeign() {
+    return configured.get().keySet().stream().anyMatch(QualifiedName::isQualified);
+  }
+
   /** A short text for cache keys, which changes with any description. */
   public String key() {
     return merged().key;

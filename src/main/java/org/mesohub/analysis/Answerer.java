@@ -3,7 +3,9 @@ package org.mesohub.analysis;
 import io.vertx.core.Future;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.mesohub.Internal;
 import org.mesohub.access.NetworkDescriptions;
@@ -22,6 +24,7 @@ import org.mesohub.query.Query;
 import org.mesohub.read.ReadContext;
 import org.mesohub.read.Selected;
 import org.mesohub.routing.Scope;
+import org.mesohub.station.NetworkDescription;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.Workspace;
 
@@ -33,7 +36,11 @@ import org.mesohub.statistics.Workspace;
  */
 @Internal(shared = true)
 public record Answerer(
-    ReadContext context, Supplier<Workspace> workspaces, NetworkDescriptions networks) {
+    ReadContext context,
+    Supplier<Workspace> workspaces,
+    NetworkDescriptions networks,
+    Owners owners) {
+
   private Future<Selected> select(Question question) {
     if (question instanceof Question.OfRows rows && rows.query().history()) {
       // A history is local, and may be that of a station whose rows are all deleted.
@@ -94,69 +101,125 @@ public record Answerer(
             query -> DerivedReads.prepare(context, query, question.latest(), question.derived()));
   }
 
-  /** Changes the question's options: it resolves their names, and fills in defaults. */
-  public Future<StatisticsQuery> statistics(Question.Statistics question) {
-    StatisticsOptions options = question.options();
-    return select(question)
+  /** See {@link Gathering#answer}. */
+  private <T> Future<Optional<T>> gather(Question question, Function<StationResults, T> finish) {
+    var done = new CompletableFuture<Void>();
+    context.reach().whenGone().accept(() -> done.complete(null));
+    return Gathering.answer(this, question, done, finish);
+  }
+
+  private static <T> Future<T> orElse(Future<Optional<T>> gathered, Supplier<Future<T>> fromRows) {
+    return gathered.compose(answer -> answer.map(Future::succeededFuture).orElseGet(fromRows));
+  }
+
+  public Future<StatisticsAnswer> statistics(Question.Statistics asked) {
+    return select(asked)
         .compose(
             selected -> {
-              options.selection = selected.selection();
-              return StatisticsQuery.of(context, options, question.nowMicros())
-                  .map(query -> query.asked(options, selected.stations(), question.nowMicros()));
+              Question.Statistics question = asked.selecting(selected.selection());
+              StatisticsOptions options = question.options();
+              long now = question.nowMicros();
+              return orElse(
+                  gather(
+                      question,
+                      results -> GatheredStatistics.of(question, results, context.notices())),
+                  () ->
+                      StatisticsQuery.of(context, options, now)
+                          .map(query -> query.asked(options, selected.stations(), now)));
             });
   }
 
   /** Fails as NOT_FOUND if the station is unknown. */
-  public Future<ReportQuery> report(Question.Report question) {
+  public Future<ReportAnswer> report(Question.Report question) {
     return select(question)
-        .compose(selected -> context.stations(selected.selection()))
         .compose(
-            listed -> ReportQuery.of(context, question.request(), listed, networks, workspaces));
+            selected -> {
+              // An owner would describe its network in its own words.
+              Future<Optional<ReportAnswer>> gathered =
+                  selected.ownIds().isEmpty() && !networks.describesForeign()
+                      ? gather(question, results -> GatheredReport.of(results, context.notices()))
+                      : Future.succeededFuture(Optional.empty());
+              return orElse(
+                  gathered,
+                  () ->
+                      context
+                          .stations(selected.selection())
+                          .compose(
+                              listed ->
+                                  ReportQuery.of(
+                                      context, question.request(), listed, networks, workspaces))
+                          .map(query -> query));
+            });
   }
 
   /** The caller closes the result. */
-  public Future<WorkbookQuery> workbook(Question.Workbook question) {
-    StatisticsOptions options = question.options();
+  public Future<WorkbookQuery> workbook(Question.Workbook asked) {
     NetworkView view = context.view();
-    return select(question)
-        .map(
-            selected -> {
-              options.selection = selected.selection();
-              return new WorkbookQuery(
-                  context, options, question.nowMicros(), workspaces, id -> networks.of(id, view));
-            });
+    Function<String, NetworkDescription> described = id -> networks.of(id, view);
+    return select(asked)
+        .map(selected -> asked.selecting(selected.selection()))
+        .compose(
+            question ->
+                orElse(
+                    gather(
+                        question,
+                        results ->
+                            new WorkbookQuery(context, question, results, workspaces, described)),
+                    () ->
+                        Future.succeededFuture(
+                            new WorkbookQuery(context, question, null, workspaces, described))));
   }
 
   /**
    * @param done the caller must complete it; that cancels the check and releases its memory
    */
-  public Future<CheckQuery.Result> check(Question.Check question, CompletableFuture<?> done) {
-    return select(question)
+  public Future<CheckQuery.Result> check(Question.Check asked, CompletableFuture<?> done) {
+    return select(asked)
+        .map(selected -> asked.selecting(selected.selection()))
         .compose(
-            selected ->
-                question
-                    .request()
-                    .selecting(selected.selection())
-                    .start(context, workspaces, done));
+            question ->
+                orElse(
+                        Gathering.answer(this, question, done, Answerer::withRows),
+                        () -> question.request().run(context, workspaces, done))
+                    .compose(results -> CheckSummary.finish(context, question.request(), results)));
+  }
+
+  /** An empty result is left to the read of rows, which confirms the digests of peers. */
+  private static StationResults withRows(StationResults results) {
+    if (results.reporting.isEmpty()) {
+      throw Owners.declined("the owners have no rows");
+    }
+    return results;
   }
 
   /**
-   * It has the stations of peers only if the request says so, and else a hint if there are peers.
+   * It has the stations of peers if the request says so or names a partner's, and else a hint if
+   * there are peers.
    */
   public Future<Overview> overview(Question.Overview question) {
-    OverviewRequest request = question.request();
     return select(question)
-        .compose(selected -> context.overview(request.selecting(selected.selection())))
+        .compose(
+            selected -> {
+              OverviewRequest own = question.request().selecting(selected.selection());
+              boolean withPeers =
+                  own.federated() || (context.scope() == Scope.AUTO && selected.namesPartners());
+              return withPeers ? federated(own.withPeers()) : context.overview(own, null);
+            })
         .compose(
             overview -> {
               context.record(
                   overview.incomplete().stream()
                       .map(peer -> new PeerOutcome(peer, PeerOutcome.State.UNREACHABLE, 0, ""))
                       .toList());
-              return context.scope() == Scope.AUTO
+              return context.scope() == Scope.AUTO && overview.cluster().isEmpty()
                   ? context.hasPeers().map(any -> any ? overview.withoutPeers() : overview)
                   : Future.succeededFuture(overview);
             });
+  }
+
+  private Future<Overview> federated(OverviewRequest request) {
+    return gather(new Question.Overview(request), results -> results.states)
+        .compose(gathered -> context.overview(request, gathered.orElse(null)));
   }
 
   /**

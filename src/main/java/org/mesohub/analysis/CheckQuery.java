@@ -105,13 +105,20 @@ public record CheckQuery(Query rows, ZoneId zone, boolean brief, long nowMicros)
    */
   Future<Result> start(
       ReadContext reads, Supplier<Workspace> workspaces, CompletableFuture<?> done) {
+    return run(reads, workspaces, done)
+        .compose(results -> CheckSummary.finish(reads, this, results));
+  }
+
+  /** As {@link #start}, without the summary. */
+  Future<StationResults> run(
+      ReadContext reads, Supplier<Workspace> workspaces, CompletableFuture<?> done) {
     Context context = Vertx.currentContext();
     Caller caller = reads.caller();
     Runnable release = reads.hold();
     done.whenComplete((value, failure) -> release.run());
     Turns threads = brief ? BRIEF : caller.scope().publicOnly() ? ANONYMOUS : THREADS;
     Executor thread = work -> Threads.daemon("mesohub-check", work).start();
-    Supplier<Result> run =
+    Supplier<StationResults> run =
         () -> {
           try (var source = new CheckSource(context, reads, workspaces, nowMicros, done)) {
             return new CheckRun(this, source).run(caller.scope().publicOnly());

@@ -19,7 +19,6 @@ import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Refusal;
 import org.mesohub.api.StationEdits;
 import org.mesohub.heap.HeapPlan;
-import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -37,7 +36,6 @@ import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
-import org.mesohub.read.Notices;
 import org.mesohub.read.ReadContext;
 import org.mesohub.station.Edit;
 
@@ -52,7 +50,7 @@ final class CheckRun {
   private final CheckQuery request;
   private final Query query;
   private final CheckSource source;
-  private final List<Notice> notices = new ArrayList<>();
+  private final StationResults results = new StationResults();
   private final Set<String> failures = new LinkedHashSet<>();
 
   CheckRun(CheckQuery request, CheckSource source) {
@@ -61,42 +59,26 @@ final class CheckRun {
     this.source = source;
   }
 
-  CheckQuery.Result run(boolean anonymous) {
-    var outcomes = new CheckOutcomes(source::holdOutcomes);
-    List<Event> events = List.of();
+  StationResults run(boolean anonymous) {
     if (hasRows()) {
       Set<StationKey> selected = listStations();
       List<Edit> flags = flags(anonymous);
-      outcomes = check(selected, flags);
-      events = events(outcomes.findings(), flags);
+      CheckOutcomes outcomes = check(selected, flags);
+      results.events.addAll(events(outcomes.findings(), flags));
+      results.unchecked.addAll(outcomes.unchecked());
+      results.testedRows.putAll(outcomes.testedRows());
     }
-    notices.addAll(outcomes.summary(events));
-    Notices all = source.reads.notices();
-    List<Notice> warnings =
-        Stream.concat(
-                all.own().stream().filter(one -> one.code() == ReadCode.NO_NEIGHBOURS),
-                source.unadjustable.notices().stream())
-            .toList();
+    results.notices.addAll(source.unadjustable.notices());
     source.failed.forEach(
         (station, e) ->
             failures.add(
                 station + " was neither checked nor used as a neighbour: " + Refusal.of(e).text()));
-    if (failures.isEmpty() && all.isComplete()) {
-      var keys = source.reporting.stream().map(StationKey::toString).collect(Collectors.toSet());
-      var read = new ResultSummary(keys.size(), keys, source.variables, "");
-      notices.addAll(
-          source.await(new MissingData(source.reads, query, false, read, request.zone())::explain));
-    }
-    all.addAll(warnings);
-    all.addAll(notices);
-    return new CheckQuery.Result(
-        events,
-        outcomes.unchecked(),
-        notices,
-        warnings,
-        List.copyOf(failures),
-        source.sources,
-        all.with(List.copyOf(source.peers.values())));
+    results.failures.addAll(failures);
+    results.reporting.addAll(source.reporting);
+    results.variables.addAll(source.variables);
+    results.sources.include(source.sources);
+    results.peers.addAll(source.peers.values());
+    return results;
   }
 
   /** Lists the possible neighbours, and returns the stations to check. */
@@ -167,7 +149,7 @@ final class CheckRun {
       return List.of();
     }
     if (anonymous) {
-      notices.add(ReadCode.FLAGS_IGNORED.of());
+      results.notices.add(ReadCode.FLAGS_IGNORED.of());
       return List.of();
     }
     var all =
@@ -233,7 +215,7 @@ final class CheckRun {
       events.addAll(Event.summarize(open, context, any -> true));
     }
     if (dismissed) {
-      notices.add(ReadCode.DISMISSED_FINDINGS.of());
+      results.notices.add(ReadCode.DISMISSED_FINDINGS.of());
     }
     return events;
   }

@@ -141,17 +141,16 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
 
     options.selection = forPeers(options.selection);
     StatisticsQuery query = await(() -> StatisticsQuery.of(around, options, nowMicros));
-    Function<PreparedRead, StatisticsQuery.Result> compute =
+    Function<PreparedRead, StatisticsResult> compute =
         read ->
             use(
                 () -> Future.succeededFuture(query.open(context.owner(), read, workspaces)),
                 result -> pages(result, rows),
-                StatisticsQuery.Result::close);
+                StatisticsResult::close);
     use(query::prepare, compute, PreparedRead::close);
   }
 
-  private StatisticsQuery.Result pages(
-      StatisticsQuery.Result result, Consumer<StatisticsRow> rows) {
+  private StatisticsResult pages(StatisticsResult result, Consumer<StatisticsRow> rows) {
     List<StatisticsRow> page;
     do {
       page = await(() -> result.next(List::copyOf));

@@ -7,6 +7,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.report.ReportRequest;
+import org.mesohub.statistics.StatisticsOption;
 import org.mesohub.statistics.StatisticsOptions;
 
 /**
@@ -21,6 +22,14 @@ public sealed interface Question {
   /** 0 for the latest commit. */
   default long asOfCommit() {
     return 0;
+  }
+
+  /** The same question about other stations and networks. Shares no mutable state with this one. */
+  Question selecting(Selection other);
+
+  /** Whether a row of its result may be of several networks, so that results cannot be merged. */
+  default boolean poolsNetworks() {
+    return false;
   }
 
   /** A question that is a query. */
@@ -45,19 +54,39 @@ public sealed interface Question {
    * @param derive whether to compute the variables that were not observed
    */
   @Internal(shared = true)
-  record Rows(Query query, boolean derive) implements OfRows {}
+  record Rows(Query query, boolean derive) implements OfRows {
+    @Override
+    public Rows selecting(Selection other) {
+      return new Rows(query.selecting(other), derive);
+    }
+  }
 
   /** The latest of each station's {@link Rows}, within the {@code Horizon} of a time. */
   @Internal(shared = true)
-  record Latest(Query query, boolean derive, long nowMicros) implements OfRows {}
+  record Latest(Query query, boolean derive, long nowMicros) implements OfRows {
+    @Override
+    public Latest selecting(Selection other) {
+      return new Latest(query.selecting(other), derive, nowMicros);
+    }
+  }
 
   /** The number of {@link Rows}. */
   @Internal(shared = true)
-  record Count(Query query, boolean derive) implements OfRows {}
+  record Count(Query query, boolean derive) implements OfRows {
+    @Override
+    public Count selecting(Selection other) {
+      return new Count(query.selecting(other), derive);
+    }
+  }
 
   /** The rows of a table whose columns are known, as for ERDDAP and the pages. */
   @Internal(shared = true)
-  record Table(Query query, boolean latest, List<Derived> derived) implements OfRows {}
+  record Table(Query query, boolean latest, List<Derived> derived) implements OfRows {
+    @Override
+    public Table selecting(Selection other) {
+      return new Table(query.selecting(other), latest, derived);
+    }
+  }
 
   /** Statistics or indices, which include extremes and totals of rain. */
   @Internal(shared = true)
@@ -71,10 +100,28 @@ public sealed interface Question {
     public long asOfCommit() {
       return options.asOfCommit;
     }
+
+    @Override
+    public Statistics selecting(Selection other) {
+      return new Statistics(Question.selecting(options, other), nowMicros);
+    }
+
+    @Override
+    public boolean poolsNetworks() {
+      return options.by.equals("all");
+    }
   }
 
   @Internal(shared = true)
   record Report(ReportRequest request) implements Question {
+    @Override
+    public Report selecting(Selection other) {
+      if (other.stations().size() != 1) {
+        throw Owners.declined("the id of a report may be in several own networks");
+      }
+      return new Report(request.of(other.stations().get(0)));
+    }
+
     @Override
     public Selection selection() {
       return request.selection();
@@ -87,6 +134,11 @@ public sealed interface Question {
   @Internal(shared = true)
   record Workbook(StatisticsOptions options, long nowMicros) implements Question {
     @Override
+    public Workbook selecting(Selection other) {
+      return new Workbook(Question.selecting(options, other), nowMicros);
+    }
+
+    @Override
     public Selection selection() {
       return options.selection;
     }
@@ -94,6 +146,11 @@ public sealed interface Question {
 
   @Internal(shared = true)
   record Check(CheckQuery request) implements OfRows {
+    @Override
+    public Check selecting(Selection other) {
+      return new Check(request.selecting(other));
+    }
+
     @Override
     public Query query() {
       return request.rows();
@@ -103,8 +160,19 @@ public sealed interface Question {
   @Internal(shared = true)
   record Overview(OverviewRequest request) implements Question {
     @Override
+    public Overview selecting(Selection other) {
+      return new Overview(request.selecting(other));
+    }
+
+    @Override
     public Selection selection() {
       return request.selection();
     }
+  }
+
+  private static StatisticsOptions selecting(StatisticsOptions options, Selection other) {
+    StatisticsOptions copy = StatisticsOption.copy(options);
+    copy.selection = other;
+    return copy;
   }
 }

@@ -8,9 +8,9 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.access.NetworkView;
 import org.mesohub.api.ApiException;
@@ -22,6 +22,7 @@ import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
 import org.mesohub.notice.Severity;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationTimeline;
@@ -38,8 +39,7 @@ import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Workspace;
 
 /** Reads the daily statistics and the rules of a station, and assembles its report. */
-@Internal(shared = true)
-public final class ReportQuery {
+final class ReportQuery implements ReportAnswer {
   /** The heap of a row of statistics, with its share of the figures that are made of it. */
   private static final long ROW_BYTES = 400;
 
@@ -119,30 +119,25 @@ public final class ReportQuery {
     }
   }
 
-  /** Prepares the read of the rows, whose name covers all that the report depends on. */
+  @Override
   public Future<PreparedRead> prepare() {
     String variant = DependentRead.hash(Stream.of(subject));
     return daily.prepare().map(read -> new DependentRead(read, variant, null));
   }
 
-  /**
-   * @param read from {@link #prepare}; the caller closes it
-   * @param workspaces supplies workspaces, which are closed with the result
-   */
+  @Override
   public Result open(Vertx vertx, PreparedRead read, Supplier<Workspace> workspaces) {
     return new Result(vertx, read, workspaces);
   }
 
-  /** The outcomes of the peers so far. */
+  @Override
   public List<PeerOutcome> peers() {
     return context.notices().with(readPeers);
   }
 
-  /** One computation of the report. */
-  @Internal(shared = true)
-  public final class Result {
+  final class Result implements ReportAnswer.Result {
     private final Vertx vertx;
-    private final StatisticsQuery.Result statistics;
+    private final StatisticsResult statistics;
     private final long commit;
     private final Workspace memory;
     private final List<StatisticsRow> rows = new ArrayList<>();
@@ -154,11 +149,25 @@ public final class ReportQuery {
       this.memory = workspaces.get();
     }
 
-    /** Reads all input, then assembles and encodes the report on a worker. Call it once. */
+    @Override
     public <T> Future<T> encode(Function<Report, T> encoder) {
+      return withoutNotices(
+          network -> network,
+          report -> encoder.apply(report.withNotices(Notice.texts(context.notices().all()))));
+    }
+
+    /**
+     * As {@link #encode}, but leaves the notices in the context alone.
+     *
+     * @param shownAs the reader's name for a network
+     */
+    <T> Future<T> withoutNotices(UnaryOperator<String> shownAs, Function<Report, T> encoder) {
+      StationKey key = subject.site.key();
+      var shown = new StationKey(shownAs.apply(key.network()), key.station());
       return drain()
           .compose(drained -> rules())
-          .compose(rules -> vertx.executeBlocking(() -> encoder.apply(report(rules)), false));
+          .compose(
+              rules -> vertx.executeBlocking(() -> encoder.apply(report(rules, shown)), false));
     }
 
     private Future<Void> drain() {
@@ -182,7 +191,7 @@ public final class ReportQuery {
           .map(entries -> entries.stream().map(StationEdits.Entry::edit).toList());
     }
 
-    private Report report(@Nullable List<Edit> rules) {
+    private Report report(@Nullable List<Edit> rules, StationKey shown) {
       readPeers = statistics.peers();
       Notices notices = context.notices();
       notices.addAll(statistics.notices());
@@ -195,17 +204,17 @@ public final class ReportQuery {
               statistics.sources().list(),
               statistics.removedValues(),
               notices.failures().stream().map(PeerOutcome::cluster).toList(),
-              Notice.texts(notices.all()),
+              List.of(),
               subject.findings.events());
       try {
-        return found(() -> Report.of(subject.request, rows, provenance));
+        return found(() -> Report.of(subject.request, rows, provenance, shown));
       } finally {
         rows.clear();
         memory.close();
       }
     }
 
-    /** Idempotent. */
+    @Override
     public void close() {
       statistics.close();
       memory.close();

@@ -44,7 +44,7 @@ import org.mesohub.statistics.index.IndexRequest;
  * their own stations; otherwise, and if that fails, this node aggregates the rows of all.
  */
 @Internal(shared = true)
-public final class StatisticsQuery {
+public final class StatisticsQuery implements StatisticsAnswer {
   private final StatisticsReads plan;
   private final Query rows;
   private final @Nullable Split split;
@@ -176,7 +176,7 @@ public final class StatisticsQuery {
         .map(stations -> new StatisticsTask(options, nowMicros, untilNow, hash, stations));
   }
 
-  /** Of indices, the request for their daily statistics. */
+  @Override
   public StatisticsRequest request() {
     return plan.request();
   }
@@ -201,17 +201,17 @@ public final class StatisticsQuery {
     return this;
   }
 
-  /** The columns of the result's values. */
+  @Override
   public List<Statistic> columns() {
     return staged == null ? request().columns() : staged.columns;
   }
 
-  /** Empty unless the result has indices. */
+  @Override
   public List<IndexColumn> indexColumns() {
     return staged == null ? List.of() : staged.indices;
   }
 
-  /** The read of all rows, for {@link #open}. Its name is that of the statistics. */
+  @Override
   public Future<PreparedRead> prepare() {
     Staged made = staged;
     return made == null
@@ -238,11 +238,8 @@ public final class StatisticsQuery {
             }));
   }
 
-  /**
-   * @param read from {@link #prepare}; the caller closes it
-   * @param workspaces they are closed with the result
-   */
-  public Result open(Vertx vertx, PreparedRead read, Supplier<Workspace> workspaces) {
+  @Override
+  public StatisticsResult open(Vertx vertx, PreparedRead read, Supplier<Workspace> workspaces) {
     return new Result(
         new StatisticsStream(vertx, request(), plan.stations(), read, workspaces.get()),
         split == null
@@ -281,12 +278,7 @@ public final class StatisticsQuery {
             });
   }
 
-  /**
-   * The rows of the statistics. At most one {@link #next} is in flight; everything else is
-   * available from the first rows on.
-   */
-  @Internal(shared = true)
-  public final class Result {
+  private final class Result implements StatisticsResult {
     private final StatisticsStream fromRows;
     private final @Nullable MergedStatistics merged;
     private final @Nullable StagedRows stage;
@@ -304,7 +296,7 @@ public final class StatisticsQuery {
       this.merged = merged;
     }
 
-    /** Encodes the next rows on a worker; at the end there are none. */
+    @Override
     public <T> Future<T> next(Function<List<StatisticsRow>, T> encode) {
       return stage == null ? nextStatistics(encode) : stage.next(this::nextStatistics, encode);
     }
@@ -362,34 +354,31 @@ public final class StatisticsQuery {
       return begun == null ? null : begun.result();
     }
 
-    /** Empty unless the result has indices. */
-    public List<IndexColumn> indexColumns() {
-      return StatisticsQuery.this.indexColumns();
-    }
-
+    @Override
     public AnswerSources sources() {
       StatisticsPart all = summary();
       return all == null ? fromRows.input().sources() : all.sources();
     }
 
+    @Override
     public List<PeerOutcome> peers() {
       StatisticsPart all = summary();
       return all == null ? fromRows.input().peers() : plan.context().notices().with(all.peers());
     }
 
-    /** The values that failed a check and were left out. */
+    @Override
     public long removedValues() {
       StatisticsPart all = summary();
       return all == null ? fromRows.removedValues() : all.removedValues();
     }
 
-    /** Those that name the stations whose values were left out. */
+    @Override
     public List<Notice> notices() {
       StatisticsPart all = summary();
       return all == null ? fromRows.notices() : all.notices();
     }
 
-    /** Idempotent. */
+    @Override
     public void close() {
       closed = true;
       fromRows.close();

@@ -1,156 +1,128 @@
 package org.mesohub.analysis;
 
-import static java.util.stream.Collectors.groupingBy;
-
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
-import org.mesohub.api.PreparedRead;
-import org.mesohub.api.ResultDrain;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.StationKey;
-import org.mesohub.quality.check.CheckSuite;
-import org.mesohub.quality.check.Finding;
-import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.InvalidQueryException;
-import org.mesohub.query.Quality;
-import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.read.ReadContext;
 import org.mesohub.report.DailyWorkbook;
-import org.mesohub.report.SuspectTimes;
 import org.mesohub.station.NetworkDescription;
-import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Workspace;
-import org.mesohub.statistics.index.IndexRequest;
 
 /** Reads what a {@link DailyWorkbook} needs. Fails if a cluster is missing. */
 @Internal(shared = true)
 public final class WorkbookQuery {
-  private static final long CHECK_SECONDS_MAX = 40;
-  private static final List<String> CHECKED =
-      CheckSuite.variables().stream()
-          .filter(id -> id.matches("air_temperature.*|.*precipitation_(?!rate).*"))
-          .toList();
-
   private final Vertx vertx = Vertx.currentContext().owner();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
-  private final Map<StationKey, String> names = new HashMap<>();
-
-  private final SuspectTimes suspects = new SuspectTimes();
   private final ReadContext context;
   private final Supplier<Workspace> spaces;
   private final Function<String, NetworkDescription> networks;
-  private final IndexRequest request;
+  private final WorkbookReads reads;
   private final Future<Supplier<Future<byte[]>>> parts;
   private boolean ended;
 
   /**
    * Starts to read, on an event loop. Throws {@link InvalidQueryException}.
    *
-   * @param options the selection, dates and units
+   * @param gathered what the owners of the stations have read; null to read rows
    */
   WorkbookQuery(
       ReadContext context,
-      StatisticsOptions options,
-      long nowMicros,
+      Question.Workbook question,
+      @Nullable StationResults gathered,
       Supplier<Workspace> spaces,
       Function<String, NetworkDescription> networks) {
-    options.indices = DailyWorkbook.INDICES;
-    options.every = "day";
     this.context = context;
     this.spaces = spaces;
     this.networks = networks;
-    this.request = new IndexRequest(options, nowMicros);
-    context.notices().addAll(request.assumptions());
-    Selection rows = request.statistics().selection;
-    closed.thenRun(context.hold());
+    this.reads = new WorkbookReads(context, question, spaces, closed);
+    context.notices().addAll(reads.request.assumptions());
     this.parts =
-        context
-            .stations(options.selection)
-            .map(listed -> name(listed, context.canonical(rows)))
-            .compose(named -> check(rows))
-            .compose(book -> read(book, nowMicros));
+        gathered == null ? read(question) : Future.succeededFuture(finish(question, gathered));
   }
 
-  /** Notes the names, and refuses an unknown station or network. */
-  private Selection name(List<StationInfo> listed, Selection named) {
-    requireAll();
-    var unknown = new TreeSet<>(named.networks());
-    var stations = new ArrayList<>(named.stations());
-    for (StationInfo one : listed) {
-      names.put(one.key(), one.name());
-      unknown.remove(one.key().network());
-      stations.removeIf(id -> one.keys().anyMatch(id::matches));
+  /** Throws unless the results have every named station; the read of rows knows former ids. */
+  private Supplier<Future<byte[]>> finish(Question.Workbook question, StationResults gathered) {
+    Selection named = context.canonical(question.selection());
+    Set<StationKey> listed = gathered.names.keySet();
+    if (!unknown(named, listed.stream()).isEmpty()) {
+      throw Owners.declined("the owners lack a named station or network");
     }
-    stations.forEach(id -> unknown.add(id.station()));
-    if (!unknown.isEmpty()) {
-      throw notFound("no station was found for " + String.join(", ", unknown) + "; check the name");
-    }
-    return named;
+    var daily = new Question.Statistics(reads.daily(), question.nowMicros());
+    return open(
+        reads.book(gathered),
+        GatheredStatistics.of(daily, gathered, context.notices()).open(vertx, spaces.get()));
   }
 
-  private Future<DailyWorkbook> check(Selection rows) {
-    var done = closed.copy().completeOnTimeout(null, CHECK_SECONDS_MAX, TimeUnit.SECONDS);
-    Query.Builder values = Query.builder(rows).variables(CHECKED);
-    return readSuspects(values.quality(Quality.MARK).build(), done)
-        .compose(read -> ReportFindings.events(context, values, spaces, done))
-        .map(events -> events.stream().flatMap(event -> event.findings().stream()))
-        .map(all -> all.collect(groupingBy(Finding::station)))
-        .map(findings -> new DailyWorkbook(request, names, findings, suspects))
-        .otherwise(
-            e -> {
-              context.notices().add(ReportFindings.unchecked(e));
-              return new DailyWorkbook(request, names, null, suspects);
+  private Future<Supplier<Future<byte[]>>> read(Question.Workbook question) {
+    closed.thenRun(context.hold());
+    return context
+        .stations(question.selection())
+        .map(listed -> known(listed, context.canonical(question.selection())))
+        .compose(listed -> reads.describe(listed, new StationResults()))
+        .compose(
+            described -> {
+              context.notices().addAll(described.notices);
+              return read(reads.book(described), question.nowMicros());
             });
   }
 
-  /** Reads marked rows, since neither anonymous readers nor peers can list the flags. */
-  private Future<AnswerStream> readSuspects(Query marked, CompletableFuture<Void> done) {
-    Consumer<AnswerBatch> take =
-        batch -> {
-          if (done.isDone()) {
-            throw ApiException.unavailable("that took too long");
-          }
-          suspects.add(batch.rows());
-        };
-    return context
-        .aside(ReadCode.WORKBOOK_INCOMPLETE::of)
-        .query(marked)
-        .compose(open -> ResultDrain.into(open, take));
+  /** Refuses an unknown station or network. */
+  private List<StationInfo> known(List<StationInfo> listed, Selection named) {
+    requireAll();
+    Set<String> unknown = unknown(named, listed.stream().flatMap(StationInfo::keys));
+    if (!unknown.isEmpty()) {
+      throw notFound("no station was found for " + String.join(", ", unknown) + "; check the name");
+    }
+    return listed;
+  }
+
+  private static Set<String> unknown(Selection named, Stream<StationKey> listed) {
+    var unknown = new TreeSet<>(named.networks());
+    var stations = new ArrayList<>(named.stations());
+    listed.forEach(
+        key -> {
+          unknown.remove(key.network());
+          stations.removeIf(id -> id.matches(key));
+        });
+    stations.forEach(id -> unknown.add(id.station()));
+    return unknown;
   }
 
   private Future<Supplier<Future<byte[]>>> read(DailyWorkbook book, long nowMicros) {
-    StatisticsOptions daily = request.statistics();
-    daily.statistics = Stream.concat(daily.statistics.stream(), Stream.of("trace")).toList();
-    return StatisticsQuery.of(context, daily, nowMicros)
-        .compose(query -> query.prepare().map(read -> open(book, query, read)));
+    return StatisticsQuery.of(context, reads.daily(), nowMicros)
+        .compose(
+            query ->
+                query
+                    .prepare()
+                    .map(
+                        read -> {
+                          closed.thenRun(read::close);
+                          return open(book, query.open(vertx, read, spaces));
+                        }));
   }
 
-  private Supplier<Future<byte[]>> open(
-      DailyWorkbook book, StatisticsQuery query, PreparedRead read) {
-    closed.thenRun(read::close);
-    StatisticsQuery.Result input = query.open(vertx, read, spaces);
-    var indices = new StagedRows(vertx, (workers, bytes) -> request.stage(List.of()), spaces.get());
+  private Supplier<Future<byte[]>> open(DailyWorkbook book, StatisticsResult input) {
+    var indices =
+        new StagedRows(vertx, (workers, bytes) -> reads.request.stage(List.of()), spaces.get());
     closed.thenRun(input::close).thenRun(indices::close);
     StagedRows.Source source = take -> input.next(take.compose(book::noteTraces));
     return () ->
@@ -159,7 +131,7 @@ public final class WorkbookQuery {
             .compose(rows -> vertx.executeBlocking(() -> write(book, input, rows), false));
   }
 
-  private byte[] write(DailyWorkbook book, StatisticsQuery.Result input, List<StatisticsRow> rows)
+  private byte[] write(DailyWorkbook book, StatisticsResult input, List<StatisticsRow> rows)
       throws IOException {
     requireAll();
     ended = rows.isEmpty();

@@ -32,7 +32,7 @@ import org.mesohub.station.Edit;
  */
 public interface FederationApi {
   /** The highest federation protocol version that this release supports. */
-  int PROTOCOL = 4;
+  int PROTOCOL = 5;
 
   /** The lowest supported version. */
   int PROTOCOL_MIN = 1;

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -25,6 +26,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.analysis.Owners;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
@@ -74,6 +76,7 @@ import org.mesohub.forward.peer.FederationWarnings;
 import org.mesohub.forward.peer.InboundPeerGuard;
 import org.mesohub.forward.peer.NetworkOwners;
 import org.mesohub.forward.peer.OverflowLocations;
+import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerListClient;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.ReplicatedDays;
@@ -86,6 +89,7 @@ import org.mesohub.forward.query.ForwardedQueryHandler;
 import org.mesohub.forward.query.Forwarder;
 import org.mesohub.forward.query.RouteCounts;
 import org.mesohub.forward.query.RoutePlanner;
+import org.mesohub.forward.question.PeerOwners;
 import org.mesohub.forward.sync.DeletionExchange;
 import org.mesohub.forward.sync.EditExchange;
 import org.mesohub.forward.sync.PartnerCopies;
@@ -566,6 +570,34 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   /** A view of the node whose reads may query peers. */
   public NodeApi federated() {
     return new FederatedNode(local, this);
+  }
+
+  /** The peers that answer questions about their networks. */
+  @Internal(shared = true)
+  public Owners answeringOwners() {
+    return new PeerOwners(
+        new PeerOwners.Links() {
+          @Override
+          public ListFanOut lister() {
+            return ForwardingVerticle.this.lister();
+          }
+
+          @Override
+          public PeerClient client(String cluster) {
+            return Objects.requireNonNull(started(peers).clients().get(cluster), cluster);
+          }
+
+          @Override
+          public NodeApi local() {
+            return local;
+          }
+
+          @Override
+          public boolean hasWarnings(Selection rows, Reach reach) {
+            return resultWarnings.of(rows, reach, commits.now()).needRows();
+          }
+        },
+        null);
   }
 
   /** Whether any cluster subscribes to this cluster's digests. */

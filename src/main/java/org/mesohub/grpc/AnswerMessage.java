@@ -2,6 +2,7 @@ package org.mesohub.grpc;
 
 import static org.mesohub.api.ApiException.invalid;
 
+import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.grpc.common.CodecException;
 import io.vertx.grpc.common.GrpcMessage;
@@ -10,7 +11,9 @@ import io.vertx.grpc.common.ServiceMethod;
 import io.vertx.grpc.common.WireFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.Packed;
 import org.mesohub.grpc.wire.MessageBytes;
 import org.mesohub.grpc.wire.Messages;
 import org.mesohub.grpc.wire.WireBatch;
@@ -28,6 +31,8 @@ import org.mesohub.query.AnswerBatch;
 public final class AnswerMessage {
   /** Most columns that are parsed, more than any result has; further ones are only counted. */
   private static final int COLUMNS_MAX = 1 << 14;
+
+  private static final int PACKED_BYTES_MIN = 1_024;
 
   private final @Nullable WireBatch batch;
 
@@ -75,6 +80,33 @@ public final class AnswerMessage {
     return only == null
         ? read(bytes)
         : new AnswerMessage(null, only, QueryResponse.getDefaultInstance());
+  }
+
+  /** A serialized message as {@code QueryResponse.packed}, unless that saves little. */
+  @Internal(shared = true)
+  public static Buffer packed(Buffer message) {
+    if (message.length() < PACKED_BYTES_MIN) {
+      return message;
+    }
+    byte[] frame = Packed.pack(message.getBytes());
+    return frame.length > message.length() - message.length() / 8
+        ? message
+        : Buffer.buffer(
+            QueryResponse.newBuilder()
+                .setPacked(UnsafeByteOperations.unsafeWrap(frame))
+                .build()
+                .toByteArray());
+  }
+
+  /**
+   * Undoes {@link #packed}. Throws INVALID if the content is malformed, or too long for a message.
+   */
+  @Internal(shared = true)
+  public static Buffer unpacked(Buffer message) {
+    MessageBytes frame = MessageBytes.of(message).onlyField(QueryResponse.PACKED_FIELD_NUMBER);
+    return frame == null
+        ? message
+        : Buffer.buffer(Packed.unpack(frame.copy(), BatchCodec.MESSAGE_BYTES_MAX));
   }
 
   private static AnswerMessage read(MessageBytes message) {

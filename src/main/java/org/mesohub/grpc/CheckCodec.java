@@ -71,7 +71,7 @@ public final class CheckCodec {
         .build();
   }
 
-  private static Station write(StationKey key) {
+  static Station write(StationKey key) {
     return Station.newBuilder().setNetwork(key.network()).setId(key.station()).build();
   }
 
@@ -109,7 +109,7 @@ public final class CheckCodec {
         one.getRows());
   }
 
-  private static StationKey read(Station station) {
+  static StationKey read(Station station) {
     return new StationKey(station.getNetwork(), station.getId());
   }
 

@@ -330,7 +330,8 @@ public final class FederationCodec {
     return parts;
   }
 
-  static org.mesohub.proto.v1.Ticket write(Ticket ticket) {
+  @Internal(shared = true)
+  public static org.mesohub.proto.v1.Ticket write(Ticket ticket) {
     var id = ByteBuffer.allocate(ID_BYTES);
     id.putLong(ticket.requestId().high());
     id.putLong(ticket.requestId().low());
@@ -344,7 +345,8 @@ public final class FederationCodec {
         .build();
   }
 
-  static Ticket read(org.mesohub.proto.v1.Ticket ticket) {
+  @Internal(shared = true)
+  public static Ticket read(org.mesohub.proto.v1.Ticket ticket) {
     if (ticket.getRequestId().size() != ID_BYTES) {
       throw invalid("ticket.request_id: 16 bytes are required");
     }

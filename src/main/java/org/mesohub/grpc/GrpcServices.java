@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.admission.RelayTurns;
+import org.mesohub.analysis.Owners;
 import org.mesohub.api.Alerts;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.api.FederationApi;
@@ -35,6 +36,7 @@ import org.mesohub.grpc.service.HealthService;
 import org.mesohub.grpc.service.ObjectCalls;
 import org.mesohub.grpc.service.ObservationApi;
 import org.mesohub.grpc.service.OverviewApi;
+import org.mesohub.grpc.service.QuestionCall;
 import org.mesohub.grpc.service.Reflection;
 import org.mesohub.grpc.service.ReportApi;
 import org.mesohub.grpc.service.StationApi;
@@ -138,13 +140,14 @@ public record GrpcServices(
       SharedPeers list,
       String nodeId,
       @Internal(shared = true) List<SettingsCall<?>> settings,
-      @Internal(shared = true) @Nullable Function<ServiceContext, Service> links) {
+      @Internal(shared = true) @Nullable Function<ServiceContext, Service> links,
+      @Internal(shared = true) Owners owners) {
     @Internal(shared = true)
     public Federated {}
 
     /** Without replicated settings. */
     public Federated(FederationApi api, SharedPeers list, String nodeId) {
-      this(api, list, nodeId, List.of(), null);
+      this(api, list, nodeId, List.of(), null, Owners.NONE);
     }
   }
 
@@ -163,7 +166,13 @@ public record GrpcServices(
     var limiter = new ObjectReadLimiter(objects);
     FederationApi policies = federation == null ? null : federation.api();
     var alertApi = new AlertApi(alerts, policies);
-    var contexts = new CallContexts(node, policies, guard, networks);
+    var contexts =
+        new CallContexts(
+            node,
+            policies,
+            guard,
+            networks,
+            federation == null ? Owners.NONE : federation.owners());
     services.add(ObservationApi.of(context, contexts, results, alertApi, mqtt, problems));
     services.add(StationApi.of(context, node, networks, policies));
     services.add(OverviewApi.of(context, contexts));
@@ -196,7 +205,8 @@ public record GrpcServices(
               federation.nodeId(),
               limiter,
               principals,
-              guard));
+              guard,
+              new QuestionCall(contexts, results)::serve));
     }
     return services;
   }

@@ -7,6 +7,7 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.access.NetworkDescriptions;
+import org.mesohub.analysis.Owners;
 import org.mesohub.api.Caller;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.api.FederationApi;
@@ -43,7 +44,8 @@ public record Web(
     @Nullable ResultCache results,
     boolean partialAllowed,
     MapTiles mapTiles,
-    @Internal(shared = true) NetworkDescriptions networks) {
+    @Internal(shared = true) NetworkDescriptions networks,
+    @Internal(shared = true) Owners owners) {
   /** The header in which a proxying node passes the client's address to the leader. */
   public static final String CALLER_HOST = "mesohub-host";
 
@@ -75,7 +77,8 @@ public record Web(
         results,
         partialAllowed,
         mapTiles,
-        NetworkDescriptions.NONE);
+        NetworkDescriptions.NONE,
+        Owners.NONE);
   }
 
   /** Without map tiles. */
@@ -151,6 +154,7 @@ public record Web(
     private boolean partialAllowed;
     private MapTiles mapTiles = MapTiles.NONE;
     private NetworkDescriptions networks = NetworkDescriptions.NONE;
+    private Owners owners = Owners.NONE;
 
     private Builder(Web base) {
       this.base = base;
@@ -193,6 +197,11 @@ public record Web(
       return this;
     }
 
+    public Builder owners(Owners owners) {
+      this.owners = owners;
+      return this;
+    }
+
     public Web build() {
       return new Web(
           base.node,
@@ -206,7 +215,8 @@ public record Web(
           results,
           partialAllowed,
           mapTiles,
-          networks);
+          networks,
+          owners);
     }
   }
 

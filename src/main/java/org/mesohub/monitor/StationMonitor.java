@@ -3,8 +3,10 @@ package org.mesohub.monitor;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -18,9 +20,11 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.analysis.Owners;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
@@ -231,22 +235,60 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   }
 
   @Override
-  public Future<Overview> list(OverviewRequest request, Predicate<String> networks) {
+  public Future<Overview> list(
+      OverviewRequest request, Predicate<String> networks, @Nullable List<StationStatus> ofOwners) {
     return translated(
-        board(true)
-            .map(update -> complete(update, request.selection(), networks))
-            .compose(board -> view(request, board))
+        board(request, networks)
+            .compose(
+                board ->
+                    ofOwners == null
+                        ? view(request, board)
+                        : Future.succeededFuture(new View(board, Peers.NONE)))
             .compose(
                 view ->
-                    onWorker(() -> select(request, view, networks))
-                        .compose(selected -> list(request, view, selected, networks))));
+                    checked(request, view, networks, request.filter())
+                        .compose(
+                            selected -> {
+                              List<StationStatus> others =
+                                  Objects.requireNonNullElse(ofOwners, List.of());
+                              return onWorker(
+                                  selected.size() + others.size(),
+                                  () -> table(request, view, selected, others, networks));
+                            })));
   }
 
-  private List<Status> select(OverviewRequest request, View view, Predicate<String> networks) {
+  @Override
+  public Future<List<StationStatus>> states(
+      OverviewRequest request, Predicate<String> networks, UnaryOperator<String> shownAs) {
+    return translated(
+        board(request, networks)
+            .compose(
+                board -> {
+                  if (!board.damaged(request.selection(), networks).isEmpty()) {
+                    throw Owners.declined("stations may be missing because rows are lost");
+                  }
+                  var view = new View(board, Peers.NONE);
+                  return checked(request, view, networks, request.filter(shownAs))
+                      .compose(
+                          selected ->
+                              onWorker(
+                                  selected.size(),
+                                  () ->
+                                      reports(request, view, selected, networks)
+                                          .map(one -> one.detached(board.timeMicros()))
+                                          .toList()));
+                }));
+  }
+
+  private Future<Board> board(OverviewRequest request, Predicate<String> networks) {
+    return board(true).map(update -> complete(update, request.selection(), networks));
+  }
+
+  private List<Status> select(View view, Predicate<String> networks, Predicate<Status> filter) {
     StoredCopies copies = copies();
     return view.visible(networks)
         .filter(one -> !(copies.isDeleted(one.key().network()) && view.isOnlyStored(one.key())))
-        .filter(request.filter())
+        .filter(filter)
         .toList();
   }
 
@@ -261,59 +303,75 @@ public final class StationMonitor implements Overviews, AutoCloseable {
             && own.networks().containsAll(named))) {
       return Future.succeededFuture(new View(own, Peers.NONE));
     }
-    return onContext(
-        (request.anonymous() ? publicPeers : peers)
-            .current()
-            .thenApply(read -> new View(own, read)));
+    return onContext(peersOf(request).current().thenApply(read -> new View(own, read)));
   }
 
-  private Future<Overview> list(
-      OverviewRequest request, View view, List<Status> selected, Predicate<String> networks) {
-    Predicate<String> stored = name -> view.visible(networks).anyMatch(one -> one.has(name));
-    PeerMonitor others = request.anonymous() ? publicPeers : peers;
+  /** The selected stations, once their checks are current or the request's wait is over. */
+  private Future<List<Status>> checked(
+      OverviewRequest request, View view, Predicate<String> networks, Predicate<Status> filter) {
+    Checker ofPeers = peersOf(request).checker;
+    return onWorker(() -> select(view, networks, filter))
+        .compose(
+            selected -> {
+              long waitMillis = request.waitMillis(selected.size());
+              Function<Checker, CompletableFuture<Void>> await =
+                  checks ->
+                      checks.await(
+                          selected.stream()
+                              .filter(
+                                  one ->
+                                      waitMillis > 0
+                                          && view.isFederated(one) == checks.equals(ofPeers))
+                              .filter(
+                                  one ->
+                                      request.waitsForEveryRow(view.size()) || checks.isUrgent(one))
+                              .toList(),
+                          view.own.timeMicros(),
+                          waitMillis);
+              return onContext(CompletableFuture.allOf(await.apply(checker), await.apply(ofPeers)))
+                  .map(selected);
+            });
+  }
+
+  private PeerMonitor peersOf(OverviewRequest request) {
+    return request.anonymous() ? publicPeers : peers;
+  }
+
+  private Overview table(
+      OverviewRequest request,
+      View view,
+      List<Status> selected,
+      List<StationStatus> ofOwners,
+      Predicate<String> networks) {
+    Predicate<String> stored =
+        name ->
+            Stream.concat(view.visible(networks), ofOwners.stream().map(StationStatus::status))
+                .anyMatch(one -> one.has(name));
     Set<String> named = request.selection().namedNetworks();
-    long now = view.own.timeMicros();
-    long waitMillis = request.waitMillis(selected.size());
-    Function<Checker, CompletableFuture<Void>> await =
-        checks ->
-            checks.await(
-                selected.stream()
-                    .filter(
-                        one ->
-                            waitMillis > 0
-                                && view.isFederated(one) == checks.equals(others.checker))
-                    .filter(one -> request.waitsForEveryRow(view.size()) || checks.isUrgent(one))
-                    .toList(),
-                now,
-                waitMillis);
     StoredCopies copies = copies();
-    Supplier<Overview> table =
-        () ->
-            OverviewTable.of(
-                    request,
-                    reports(
-                            view,
-                            others,
-                            selected.stream(),
-                            networks.and(evidence(request, view.own)::contains))
-                        .map(copies::mark)
-                        .toList(),
-                    stored,
-                    store.federation().cluster(),
-                    now)
-                .withDamaged(view.own.damaged(request.selection(), networks))
-                .withNotices(
-                    selected.stream()
-                        .map(Status::key)
-                        .filter(key -> view.isOnlyStored(key) || copies.isFrozen(key.network()))
-                        .map(StationKey::network)
-                        .distinct()
-                        .flatMap(network -> copies.warning(network).stream())
-                        .toList())
-                .withoutLegacy(peers.reads.legacyPeers())
-                .without(view.down(networks.and(one -> named.isEmpty() || named.contains(one))));
-    return onContext(CompletableFuture.allOf(await.apply(checker), await.apply(others.checker)))
-        .compose(waited -> onWorker(selected.size(), table));
+    List<StationStatus> rows =
+        Stream.concat(reports(request, view, selected, networks), ofOwners.stream())
+            .sorted(Comparator.comparing(row -> row.status().key()))
+            .toList();
+    return OverviewTable.of(
+            request, rows, stored, store.federation().cluster(), view.own.timeMicros())
+        .withDamaged(view.own.damaged(request.selection(), networks))
+        .withNotices(
+            selected.stream()
+                .map(Status::key)
+                .filter(key -> view.isOnlyStored(key) || copies.isFrozen(key.network()))
+                .map(StationKey::network)
+                .distinct()
+                .flatMap(network -> copies.warning(network).stream())
+                .toList())
+        .withoutLegacy(peers.reads.legacyPeers())
+        .without(view.down(networks.and(one -> named.isEmpty() || named.contains(one))));
+  }
+
+  private Stream<StationStatus> reports(
+      OverviewRequest request, View view, List<Status> selected, Predicate<String> networks) {
+    Predicate<String> evidence = networks.and(evidence(request, view.own)::contains);
+    return reports(view, peersOf(request), selected.stream(), evidence).map(copies()::mark);
   }
 
   /**

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.analysis.Owners;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Overflow;
@@ -428,5 +429,9 @@ final class FederationModule {
 
   FederationApi api() {
     return verticle;
+  }
+
+  Owners owners() {
+    return verticle.answeringOwners();
   }
 }

@@ -182,6 +182,7 @@ final class Ports {
                 .results(results)
                 .mapTiles(new MapTiles(config.http().mapTiles(), config.http().mapAttribution()))
                 .networks(networks)
+                .owners(federation.owners())
                 .build());
 
     if (cluster != null) {
@@ -201,7 +202,8 @@ final class Ports {
                 federation.peerRegistry(),
                 config.nodeId(),
                 federation.settingsCalls().all(),
-                federation.partnerPort()),
+                federation.partnerPort(),
+                federation.owners()),
             webGuard,
             alerts,
             mqtt,

@@ -163,6 +163,8 @@ public enum ReadCode implements Code {
           "select that station alone, start the range before the gauge fell to zero, or flag the whole outage")),
 
   // Checks.
+  NOTHING_TO_CHECK(
+      NOTE, "not checked: no selected values that have checks: {stations}", Remedy.NONE),
   NOT_CHECKED(NOTE, "not checked: {check}, {reason}: {amount} of {stations}", Remedy.NONE),
   REPORT_NOT_CHECKED(
       WARNING,

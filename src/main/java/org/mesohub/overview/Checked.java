@@ -75,6 +75,13 @@ public record Checked(
         false);
   }
 
+  /** What the notices of an overview say of a check. */
+  public static Checked withoutEvents(
+      long fromMicros, long checkedMicros, String failure, boolean partial) {
+    var range = new TimeRange(fromMicros, TimeRange.TIME_END_MICROS);
+    return new Checked(0, checkedMicros, 0, range, List.of(), failure, partial);
+  }
+
   /** Marks this check as partial, and keeps the earlier events that it could not repeat. */
   public Checked lacking(Set<StationKey> neighbours, @Nullable Checked earlier) {
     var all = new ArrayList<>(events);

@@ -78,4 +78,9 @@ public final class Current {
   Stream<String> variables() {
     return Stream.of(values).map(value -> value.column().variable());
   }
+
+  /** The preferred columns first. */
+  public List<Value> values() {
+    return List.of(values);
+  }
 }

@@ -6,6 +6,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
@@ -95,6 +96,22 @@ public record OverviewRequest(
     return with(selection, true);
   }
 
+  /** A copy that lists the stations of peers too. */
+  public OverviewRequest withPeers() {
+    return new OverviewRequest(
+        selection,
+        states,
+        search,
+        variables,
+        units,
+        sort,
+        offset,
+        limit,
+        waitMillis,
+        true,
+        anonymous);
+  }
+
   private OverviewRequest with(Selection rows, boolean open) {
     return new OverviewRequest(
         rows, states, search, variables, units, sort, offset, limit, waitMillis, federated, open);
@@ -112,6 +129,11 @@ public record OverviewRequest(
 
   /** The test of all filters but the state. A station is also found by its former ids. */
   public Predicate<Status> filter() {
+    return filter(network -> network);
+  }
+
+  /** The same for a reader who knows the networks by other names. */
+  public Predicate<Status> filter(UnaryOperator<String> shownAs) {
     var named = NamedStations.of(selection.stations());
     var words = new SearchWords(search);
     BoundingBox box = selection.bbox();
@@ -121,6 +143,8 @@ public record OverviewRequest(
             && (box == null || box.contains(station.longitude(), station.latitude()))
             && (search.isBlank()
                 || words.matches(
-                    station.key().toString(), station.listing(), station.listing().history()));
+                    shownAs.apply(station.key().network()) + "/" + station.key().station(),
+                    station.listing(),
+                    station.listing().history()));
   }
 }

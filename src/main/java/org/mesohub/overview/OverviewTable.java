@@ -114,11 +114,7 @@ public final class OverviewTable {
     add("findings", Kind.PHRASES, "", OverviewTable::findings);
     number("latitude", "deg", row -> row.status().latitude());
     number("longitude", "deg", row -> row.status().longitude());
-    number(
-        "elevation",
-        "m",
-        row ->
-            row.status().coordinate("surface_altitude", "m", row.status().listing().elevation()));
+    number("elevation", "m", row -> row.status().elevation());
     add(
         "maintenance_until",
         Kind.TIME,

@@ -64,6 +64,27 @@ public record StationStatus(
         maintenance);
   }
 
+  /** A copy for another cluster's overview. It has no evidence beyond that of its findings. */
+  public StationStatus detached(long nowMicros) {
+    Checked last =
+        checked == null
+            ? null
+            : Checked.withoutEvents(
+                checked.range().fromMicros(),
+                checked.checkedMicros(),
+                checked.failure(),
+                checked.partial());
+    return new StationStatus(
+        status.detached(nowMicros),
+        state,
+        intervalMicros,
+        findings,
+        unchecked,
+        last,
+        cluster,
+        maintenanceEndMicros);
+  }
+
   /** This station at a peer, of which nothing is known while that is down. */
   public StationStatus at(String peer, boolean down) {
     return down

@@ -1,11 +1,14 @@
 package org.mesohub.overview;
 
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.StationPositions;
+import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
+import org.mesohub.station.RecordHistory;
 
 /**
  * What the rows and records of a station say in one snapshot. Versions count snapshots.
@@ -33,6 +36,9 @@ public record Status(
     boolean unreadable,
     long changed,
     long revised) {
+  private static final Set<String> COORDINATES =
+      Set.of("latitude", "longitude", "surface_altitude");
+
   public StationKey key() {
     return listing.key();
   }
@@ -62,7 +68,7 @@ public record Status(
    * A coordinate: that of its last rows unless it has a recorded move, else the listed one; NaN if
    * unknown.
    */
-  double coordinate(String variable, String unit, String listed) {
+  private double coordinate(String variable, String unit, String listed) {
     Value own = current.get(variable);
     return own == null || new StationPositions(listing.history(), listing.places()).followsMoves()
         ? Listing.number(listed)
@@ -75,6 +81,57 @@ public record Status(
 
   public double longitude() {
     return coordinate("longitude", "deg", listing.longitude());
+  }
+
+  double elevation() {
+    return coordinate("surface_altitude", "m", listing.elevation());
+  }
+
+  /** A copy that gives the same row of an overview at an instant, without records and flags. */
+  Status detached(long nowMicros) {
+    Description present =
+        Description.from(
+            field ->
+                switch (field) {
+                  case LATITUDE -> text(latitude());
+                  case LONGITUDE -> text(longitude());
+                  case ELEVATION -> text(elevation());
+                  case TIME_ZONE -> listing.recordedZoneAt(nowMicros);
+                  default -> listing.description().get(field);
+                });
+    boolean moves = new StationPositions(listing.history(), listing.places()).followsMoves();
+    List<Value> values =
+        current.values().stream()
+            .filter(value -> !moves || !COORDINATES.contains(value.column().variable()))
+            .toList();
+    return detached(key(), present, listing.variables(), lastMicros, values, today);
+  }
+
+  /** A status that has only what the row of an overview shows. */
+  public static Status detached(
+      StationKey key,
+      Description present,
+      List<String> variables,
+      long lastMicros,
+      List<Value> values,
+      Today.Figures today) {
+    var listing = new Listing(key, present, 0, 0, 0, variables, List.of(), RecordHistory.NONE);
+    return new Status(
+        listing,
+        lastMicros,
+        lastMicros,
+        0,
+        new Current.Factory().of(values),
+        today,
+        List.of(),
+        List.of(),
+        false,
+        0,
+        0);
+  }
+
+  private static String text(double number) {
+    return Double.isNaN(number) ? "" : Double.toString(number);
   }
 
   /** Its listing, extended to the rows that were appended since. */

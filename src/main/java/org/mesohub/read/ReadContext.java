@@ -10,6 +10,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.overview.Health;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.OverviewRequest;
+import org.mesohub.overview.StationStatus;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
@@ -143,7 +145,7 @@ public final class ReadContext {
 
   /** Keeps the deadline and the accepted age of copies. */
   public ReadContext within(Scope scope) {
-    Reach own = reach == null ? Reach.LOCAL : reach;
+    Reach own = reach();
     return reaching(
         new Reach(scope, own.deadlineNanos(), own.whenGone(), own.anonymous(), own.maxCopyAge()));
   }
@@ -258,6 +260,15 @@ public final class ReadContext {
 
   public Scope scope() {
     return reach == null ? Scope.AUTO : reach.scope();
+  }
+
+  public Reach reach() {
+    return reach == null ? Reach.LOCAL : reach;
+  }
+
+  /** Tests whether the caller may read a network that a peer has announced. */
+  public Predicate<String> readable() {
+    return federation == null ? view()::shows : PeerStations.visible(view(), federation);
   }
 
   /** The networks that the caller may see now. */
@@ -458,8 +469,16 @@ public final class ReadContext {
 
   // The present state, which has no snapshot.
 
-  public Future<Overview> overview(OverviewRequest request) {
-    return Overviews.of(snapshot.live(), request);
+  /** See {@link Overviews#list}. */
+  public Future<Overview> overview(
+      OverviewRequest request, @Nullable List<StationStatus> ofOwners) {
+    return Overviews.of(snapshot.live(), request, ofOwners);
+  }
+
+  /** See {@link Overviews#states}. */
+  public Future<List<StationStatus>> states(
+      OverviewRequest request, UnaryOperator<String> shownAs) {
+    return snapshot.live().overviews().states(request, network -> true, shownAs);
   }
 
   public Future<List<Health>> health() {

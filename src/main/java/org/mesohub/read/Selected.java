@@ -19,10 +19,14 @@ import org.mesohub.query.Selection;
  * @param ownIds the bare ids that mean own stations although a partner may have a namesake, each
  *     with the networks to which it is confined
  * @param stations those of this cluster that it names, as they were last listed
+ * @param namesPartners whether it names a network or a station of a partner
  */
 @Internal(shared = true)
 public record Selected(
-    Selection asked, Map<String, Set<String>> ownIds, List<StationInfo> stations) {
+    Selection asked,
+    Map<String, Set<String>> ownIds,
+    List<StationInfo> stations,
+    boolean namesPartners) {
   /** The selection to read with. */
   public Selection selection() {
     return confine(asked);

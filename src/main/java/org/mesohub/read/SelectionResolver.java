@@ -77,7 +77,7 @@ final class SelectionResolver {
 
   Future<Selected> resolve() {
     if (asked.stations().isEmpty() && asked.networks().isEmpty()) {
-      return Future.succeededFuture(new Selected(asked, Map.of(), List.of()));
+      return Future.succeededFuture(new Selected(asked, Map.of(), List.of(), false));
     }
     context.checkAccess(asked);
     asked.networks().forEach(name -> selectedNetworks.add(stored(name)));
@@ -368,7 +368,7 @@ final class SelectionResolver {
 
   /** The copy of a partner's namesake is stored here, but an own id does not select it. */
   private Selected selected(Map<String, Set<String>> ownIds) {
-    List<StationInfo> stations =
+    List<StationKey> keys =
         asked.stations().stream()
             .flatMap(
                 name -> {
@@ -377,9 +377,13 @@ final class SelectionResolver {
                 })
             .distinct()
             .filter(this::isSelected)
-            .flatMap(key -> Stream.ofNullable(own.get(key)))
             .toList();
-    return new Selected(asked, ownIds, stations);
+    boolean namesPartners =
+        keys.stream().anyMatch(SelectionResolver::isPartners)
+            || selectedNetworks.stream().anyMatch(QualifiedName::isQualified);
+    List<StationInfo> stations =
+        keys.stream().flatMap(key -> Stream.ofNullable(own.get(key))).toList();
+    return new Selected(asked, ownIds, stations, namesPartners);
   }
 
   /** By bare id, the networks to which it is confined. */

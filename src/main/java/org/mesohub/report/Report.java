@@ -6,6 +6,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.StationKey;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.station.Edit;
 import org.mesohub.station.NetworkDescription;
@@ -133,18 +134,40 @@ public record Report(
    */
   public static Report of(
       ReportRequest request, List<StatisticsRow> statistics, Provenance provenance) {
+    return of(request, statistics, provenance, provenance.site.key());
+  }
+
+  /** The same for a reader who knows the station by another key. */
+  public static Report of(
+      ReportRequest request,
+      List<StatisticsRow> statistics,
+      Provenance provenance,
+      StationKey shown) {
     var climate = new ClimateFigures(request, provenance.site.key(), statistics);
     var text = new ReportText(climate, provenance);
     var tables = new ReportTables(climate);
     return new Report(
-        provenance.site.key().toString(),
-        text.heading(),
+        shown.toString(),
+        text.heading(shown),
         text.warnings(),
         climate.whole.result(),
         climate.parts.stream().map(ClimateFigures.Period::result).toList(),
         tables.summaries(),
         tables.details(),
         text.notes());
+  }
+
+  /** Adds notices to a report that was made without them. */
+  public Report withNotices(List<String> notices) {
+    return new Report(
+        station,
+        heading,
+        warnings,
+        period,
+        parts,
+        summaries,
+        details,
+        ReportText.withNotices(notes, notices));
   }
 
   public List<Table> tables() {

@@ -107,6 +107,14 @@ public record ReportRequest(
     withNormals("day", "2000", basePeriod);
   }
 
+  /** The same request for another name of the station. */
+  public ReportRequest of(StationSelector other) {
+    boolean isBare = other.network().isEmpty() && !other.station().contains("/");
+    String name = isBare ? other.station() : other.network() + "/" + other.station();
+    return new ReportRequest(
+        name, month, year, units, zone, dayStarts, basePeriod, maxMissing, nowMicros);
+  }
+
   /** All times of the station that the request names. */
   public Selection selection() {
     return Selection.ALL.withStations(List.of(StationSelector.parse(station)));

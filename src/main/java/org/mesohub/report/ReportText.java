@@ -14,9 +14,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.UnitSymbols;
 import org.mesohub.observation.Wording;
@@ -38,6 +40,8 @@ import org.mesohub.station.NetworkDescription;
 final class ReportText {
   private static final int SOURCES_MAX = 4;
   private static final int RULES_MAX = 100;
+  private static final Set<String> EXPLAINING =
+      Set.of("Symbols", "Days", "Normals", "Records", "Quality");
   private static final String BASE = "base_";
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("d MMMM uuuu", Locale.US);
@@ -85,7 +89,7 @@ final class ReportText {
     return timeline.varies() ? timeline.at(noon) : provenance.site();
   }
 
-  List<String> heading() {
+  List<String> heading(StationKey shown) {
     ReportStation site = provenance.site();
     Located then = site();
     NetworkDescription network = provenance.network();
@@ -100,7 +104,7 @@ final class ReportText {
                 + whole.year(),
             joined(
                 " · ",
-                "Station " + site.key(),
+                "Station " + shown,
                 joined(", ", site.state(), site.country()),
                 position,
                 then.elevation().isEmpty() ? "" : then.elevation() + " m above sea level",
@@ -177,26 +181,35 @@ final class ReportText {
   List<Note> notes() {
     NetworkDescription network = provenance.network();
     String doi = network.citation().contains(network.doi()) ? "" : network.doiUrl();
-    return Stream.of(
-            Stream.of(
-                new Note("Symbols", symbols()),
-                new Note("Days", days()),
-                new Note("Normals", normals()),
-                new Note("Records", records()),
-                new Note("Quality", quality())),
-            provenance.notices().stream().map(text -> new Note("Notice", text)),
-            provenance.findings().stream().map(text -> new Note("Unreviewed", text)),
-            rules().stream(),
-            Stream.of(
-                new Note("Sources", sources()),
-                new Note("Licence", licences()),
-                new Note("Cite as", joined(" ", network.citation(), doi)),
-                new Note(
-                    "Compiled",
-                    DATE.format(climate.request.today(climate.zone)) + ", by Mesohub.")))
-        .flatMap(notes -> notes)
-        .filter(note -> !note.text().isEmpty())
-        .toList();
+    List<Note> notes =
+        Stream.of(
+                Stream.of(
+                    new Note("Symbols", symbols()),
+                    new Note("Days", days()),
+                    new Note("Normals", normals()),
+                    new Note("Records", records()),
+                    new Note("Quality", quality())),
+                provenance.findings().stream().map(text -> new Note("Unreviewed", text)),
+                rules().stream(),
+                Stream.of(
+                    new Note("Sources", sources()),
+                    new Note("Licence", licences()),
+                    new Note("Cite as", joined(" ", network.citation(), doi)),
+                    new Note(
+                        "Compiled",
+                        DATE.format(climate.request.today(climate.zone)) + ", by Mesohub.")))
+            .flatMap(some -> some)
+            .filter(note -> !note.text().isEmpty())
+            .toList();
+    return withNotices(notes, provenance.notices());
+  }
+
+  /** Notices follow the notes that explain the figures. */
+  static List<Note> withNotices(List<Note> notes, List<String> notices) {
+    var all = new ArrayList<>(notes);
+    long explaining = notes.stream().takeWhile(note -> EXPLAINING.contains(note.topic())).count();
+    all.addAll((int) explaining, notices.stream().map(text -> new Note("Notice", text)).toList());
+    return List.copyOf(all);
   }
 
   private static String symbols() {

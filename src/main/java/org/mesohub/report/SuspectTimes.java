@@ -1,6 +1,8 @@
 package org.mesohub.report;
 
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.mesohub.Internal;
@@ -23,6 +25,10 @@ public final class SuspectTimes {
 
   private record Sensor(StationKey station, boolean isRain) {}
 
+  /** Times with suspect values; both bounds are inclusive. */
+  @Internal(shared = true)
+  public record Span(StationKey station, boolean isRain, long fromMicros, long toMicros) {}
+
   /** The last time of each span, by its first. */
   private final Map<Sensor, TreeMap<Long, Long>> spans = new HashMap<>();
 
@@ -42,6 +48,21 @@ public final class SuspectTimes {
             .forEach(column -> add(station, column, withinDay(column, time)));
       }
     }
+  }
+
+  /** Takes a span of a station of which it has taken no rows. */
+  public void add(Span span) {
+    spans
+        .computeIfAbsent(new Sensor(span.station, span.isRain), absent -> new TreeMap<>())
+        .put(span.fromMicros, span.toMicros);
+  }
+
+  public List<Span> spans() {
+    var all = new ArrayList<Span>();
+    spans.forEach(
+        (sensor, own) ->
+            own.forEach((from, to) -> all.add(new Span(sensor.station, sensor.isRain, from, to))));
+    return all;
   }
 
   private void add(StationKey station, Column column, long time) {

@@ -126,4 +126,13 @@ public record StatisticsOption(Field field, Declared declared) {
         .toList()
         .toString();
   }
+
+  /** A copy, which can be changed independently. */
+  public static StatisticsOptions copy(StatisticsOptions options) {
+    var copy = new StatisticsOptions();
+    copy.selection = options.selection;
+    copy.quality = options.quality;
+    ALL.forEach(option -> option.set(copy, option.get(options)));
+    return copy;
+  }
 }

@@ -119,23 +119,31 @@ public record ListFanOut(
         messages -> decode(listing, tracker, messages));
   }
 
+  /**
+   * Those of some peers that a read would query.
+   *
+   * @param selection with the stored names of networks
+   */
+  public Future<List<PeerTracker>> queried(
+      NodeApi local, Selection selection, Scope scope, List<PeerTracker> among, Ticket ticket) {
+    return skipped(local, selection, scope)
+        .map(ticket::skipping)
+        .compose(
+            routed ->
+                selectPeers(
+                    local,
+                    selection,
+                    scope,
+                    among.stream().filter(peer -> routed.mayAsk(peer.cluster())).toList(),
+                    routed));
+  }
+
   /** The peers that a redirected client should query directly, with their endpoints. */
   public Future<List<PeerOutcome>> referrals(NodeApi local, Selection selection, Scope scope) {
     Future<List<PeerTracker>> wanted =
         scope == Scope.LOCAL
             ? Future.succeededFuture(List.of())
-            : skipped(local, selection, scope)
-                .map(newTicket()::skipping)
-                .compose(
-                    ticket ->
-                        selectPeers(
-                            local,
-                            local.canonical(selection),
-                            scope,
-                            trackers.stream()
-                                .filter(peer -> ticket.mayAsk(peer.cluster()))
-                                .toList(),
-                            ticket));
+            : queried(local, local.canonical(selection), scope, trackers, newTicket());
     return wanted.map(
         targets ->
             targets.stream()

@@ -34,6 +34,7 @@ public final class LinkMessages {
       """
       About owned?
       Announcement shares? descriptions?
+      CheckRequest selection
       ClosedNetwork network
       CopiedRows networks gaps?
       DayInfo networks
@@ -47,6 +48,7 @@ public final class LinkMessages {
       InsidePeriod station
       LicensedNetworks networks
       NetworkShare network
+      OverviewRequest selection
       PassedDeletions deletions?
       PassedEdits edits?
       PassedPolicies networks? closed?
@@ -57,9 +59,12 @@ public final class LinkMessages {
       QueryRequest selection
       QueryResponse header end statistics
       Reachable about
+      ReadableNetwork network
       RelayedList ticket selection
       RelayedQuery ticket query parts versions statistics
+      RelayedQuestion ticket readable statistics report workbook check overview
       RelayedStatistics station_hashes?
+      ReportRequest station
       RevertedVersions selection
       RowDeletion selection reverted
       Selection stations networks
@@ -69,8 +74,10 @@ public final class LinkMessages {
       StationHistory notes?
       StationInfo station history
       StationsResponse stations?
+      StatsRequest selection
       VersionContext deletions? listed? edits? moved?
       VersionRequest unfiltered?
+      WorkbookRequest networks stations
       """
           .lines()
           .map(line -> List.of(line.split(" ")))
@@ -171,7 +178,7 @@ public final class LinkMessages {
           ? bounded(selection)
           : translated;
     }
-    if (!field.getName().equals("stations")) {
+    if (!field.getName().startsWith("station")) {
       return network((String) value);
     }
     var selector = StationSelector.parse((String) value);

@@ -69,6 +69,9 @@ public final class PeerTracker {
   /** The first protocol whose clusters know the records and rules of stations. */
   private static final int EDITS_PROTOCOL = 4;
 
+  /** The first protocol whose clusters answer questions about their networks. */
+  private static final int QUESTIONS_PROTOCOL = 5;
+
   private final FederationSettings.Peer peer;
   private final IntSupplier tunnelCount;
   private final Breaker breaker = new Breaker(FAILURES_MAX, PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
@@ -184,6 +187,10 @@ public final class PeerTracker {
   public boolean lacksEdits() {
     int version = protocol;
     return peer.dial() == Dial.CONTRACT || (version > 0 && version < EDITS_PROTOCOL);
+  }
+
+  public boolean answersQuestions() {
+    return protocol >= QUESTIONS_PROTOCOL;
   }
 
   /** Whether the peer may be a hub of an older release, which drops a query's rule mode. */

@@ -133,7 +133,9 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
    * @param hedge whether to call the peer's next endpoint instead of its current one
    */
   public Future<Void> begin(PeerClient client, boolean hedge, RelayedQuery query) {
-    Message request = LinkMessages.toRemote(tracker, FederationCodec.write(query));
+    Message request =
+        LinkMessages.toRemote(
+            tracker, FederationCodec.write(query).toBuilder().setAcceptsPacked(true).build());
     if (request == null) { // the peer can hold none of its networks
       complete = true;
       finished = true;
@@ -200,7 +202,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
     finish(PeerClient.failure(cause));
   }
 
-  /** Rejects compressed messages: a few bytes could expand to any size. */
+  /** Rejects gRPC's compression, by which a few bytes could expand to any size. */
   @Override
   public void message(Buffer message, boolean compressed) {
     if (compressed) {
@@ -208,7 +210,8 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
       return;
     }
     try {
-      receive(new Buffered(AnswerMessage.passing(message), message.length()));
+      Buffer plain = AnswerMessage.unpacked(message);
+      receive(new Buffered(AnswerMessage.passing(plain), plain.length()));
     } catch (ApiException e) {
       finish(new PeerFailure(State.PARTIAL, "its response is invalid: " + e.getMessage()));
     }
@@ -287,7 +290,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   }
 
   /** Adds the sources that the end of a peer's response lists. */
-  static void credit(QueryEnd end, String peer, AnswerSources sources) {
+  public static void credit(QueryEnd end, String peer, AnswerSources sources) {
     UnaryOperator<String> qualify = cluster -> cluster.isEmpty() ? peer : cluster;
     sources.include(
         end.getSourcesList().stream()

@@ -14,6 +14,7 @@ import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.api.StatisticsPart;
+import org.mesohub.api.StatisticsSeries;
 import org.mesohub.forward.peer.LinkMessages;
 import org.mesohub.forward.peer.PeerFailure;
 import org.mesohub.forward.peer.PeerStream;
@@ -163,7 +164,10 @@ final class StatisticsCall {
               spooledBytes += length;
               pages.add(
                   new Page(
-                      network, () -> PeerStatisticsCodec.rows(spool.read(offset, length), values)));
+                      network,
+                      () ->
+                          StatisticsSeries.read(
+                              spool.read(offset, length), values, station -> station)));
             });
     return null;
   }
@@ -171,7 +175,7 @@ final class StatisticsCall {
   /** The rows of a message in local names, by {@link Page#network}. */
   private Map<String, List<StatisticsRow>> checked(byte[] page) {
     var byNetwork = new HashMap<String, List<StatisticsRow>>();
-    for (StatisticsRow row : PeerStatisticsCodec.rows(page, values, this::checked)) {
+    for (StatisticsRow row : StatisticsSeries.read(page, values, this::checked)) {
       String network = names.renames() ? row.station().network() : "";
       byNetwork.computeIfAbsent(network, absent -> new ArrayList<>()).add(row);
       rows++;

@@ -75,6 +75,7 @@ public record LeaderMethod(@Nullable Right right, boolean changes, int staleness
           change(V1 + "BackupService/Repair", Right.ADMIN),
           read(V1 + "FederationService/Digests", Right.PEER),
           read(V1 + "FederationService/Query", Right.PEER),
+          read(V1 + "FederationService/Ask", Right.PEER),
           read(V1 + "FederationService/Stations", Right.PEER),
           read(V1 + "FederationService/Days", Right.PEER),
           read(V1 + "FederationService/Object", Right.PEER),

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
+import java.util.function.BiConsumer;
 import org.mesohub.analysis.MergedStatistics;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
@@ -56,7 +57,9 @@ import org.mesohub.proto.v1.PeerChange;
 import org.mesohub.proto.v1.PeerStatus;
 import org.mesohub.proto.v1.PeersRequest;
 import org.mesohub.proto.v1.PeersResponse;
+import org.mesohub.proto.v1.ReadableNetwork;
 import org.mesohub.proto.v1.RelayedList;
+import org.mesohub.proto.v1.RelayedQuestion;
 import org.mesohub.proto.v1.RemovePeerRequest;
 import org.mesohub.proto.v1.StateTag;
 import org.mesohub.proto.v1.TakenDeletions;
@@ -89,7 +92,8 @@ public final class FederationService {
       String nodeId,
       ObjectReadLimiter limiter,
       Principals principals,
-      WebGuard guard) {
+      WebGuard guard,
+      BiConsumer<Call, RelayedQuestion> questions) {
     var service = new FederationService(federation, node, guard);
     var objects = new PeerObjectCalls(federation, limiter);
     return context
@@ -97,6 +101,14 @@ public final class FederationService {
         .serverStream("Digests", Right.PEER, DigestsRequest.parser(), service::digests)
         .serverStream(
             "Query", Right.PEER, org.mesohub.proto.v1.RelayedQuery.parser(), service::query)
+        .serverStream(
+            "Ask",
+            Right.PEER,
+            RelayedQuestion.parser(),
+            (call, message) -> {
+              service.endOnRevocation(call, message);
+              questions.accept(call, message);
+            })
         .serverStream("Stations", Right.PEER, RelayedList.parser(), service::stations)
         .serverStream("Days", Right.PEER, RelayedList.parser(), service::days)
         .serverStream(
@@ -245,7 +257,16 @@ public final class FederationService {
     federation
         .answer(query, call.principal().authenticatedName(), reach(call))
         .onComplete(
-            result -> ForwardedQueryResponse.write(call, result, !query.alone()), call::fail);
+            result ->
+                ForwardedQueryResponse.write(
+                    call, result, !query.alone(), message.getAcceptsPacked()),
+            call::fail);
+  }
+
+  private void endOnRevocation(Call call, RelayedQuestion message) {
+    List<String> networks =
+        message.getReadableList().stream().map(ReadableNetwork::getNetwork).toList();
+    PeerScope.endOnRevocation(call, federation, message.getTicket().getPathList(), networks);
   }
 
   private void statistics(Call call, RelayedQuery query, StatisticsTask task) {

@@ -3,11 +3,13 @@ package org.mesohub.grpc.peer;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.cache.Page;
+import org.mesohub.grpc.AnswerMessage;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.call.Call;
@@ -27,21 +29,23 @@ final class ForwardedQueryResponse {
   private final Function<AnswerBatch, Page> encode;
   private long failuresSent;
 
-  private ForwardedQueryResponse(AnswerStream result, boolean stamped) {
+  private ForwardedQueryResponse(AnswerStream result, boolean stamped, boolean packs) {
     this.result = result;
     this.encode =
-        batch ->
-            new Page(
-                BatchCodec.queryResponses(stamped ? batch : batch.unstamped()),
-                batch.rows().rows());
+        batch -> {
+          List<Buffer> messages = BatchCodec.queryResponses(stamped ? batch : batch.unstamped());
+          return new Page(
+              packs ? messages.stream().map(AnswerMessage::packed).toList() : messages,
+              batch.rows().rows());
+        };
   }
 
-  static void write(Call call, AnswerStream result, boolean stamped) {
+  static void write(Call call, AnswerStream result, boolean stamped, boolean packs) {
     call.cleanup(result::close);
     if (call.isDone()) {
       return;
     }
-    var response = new ForwardedQueryResponse(result, stamped);
+    var response = new ForwardedQueryResponse(result, stamped, packs);
     call.trailers().set(ObservationReads.COMMIT_TRAILER, Long.toString(result.header().commit()));
     QueryResponse.Builder header = ResponseCodec.header(result.header()).toBuilder();
     header.getHeaderBuilder().addAllPeers(response.outcomes().getPeersList());

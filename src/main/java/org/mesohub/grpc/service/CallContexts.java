@@ -1,11 +1,15 @@
 package org.mesohub.grpc.service;
 
 import java.time.Duration;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.analysis.Answerer;
+import org.mesohub.analysis.Owners;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
 import org.mesohub.api.FederationApi;
+import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Reach;
 import org.mesohub.grpc.call.Call;
@@ -15,6 +19,7 @@ import org.mesohub.http.WebGuard;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.read.Notices;
 import org.mesohub.read.ReadContext;
+import org.mesohub.routing.Ticket;
 
 /**
  * Opens the {@link ReadContext} of a call, which ends with it. A failed peer marks a response, and
@@ -24,7 +29,8 @@ public record CallContexts(
     NodeApi node,
     @Nullable FederationApi federation,
     WebGuard guard,
-    NetworkDescriptions networks) {
+    NetworkDescriptions networks,
+    Owners owners) {
   /**
    * @param maxStalenessMillis 0 for linearizable reads
    */
@@ -45,9 +51,11 @@ public record CallContexts(
   /** As {@link #open}, for the calls whose clients may query the peers themselves. */
   ReadContext redirectable(Call call, long maxStalenessMillis, Scope scope) {
     ReadContext context = open(call, maxStalenessMillis, scope);
-    return ProxyHeaders.PEERS.equals(call.request().headers().get(ProxyHeaders.REDIRECT))
-        ? context.redirecting()
-        : context;
+    return redirects(call) ? context.redirecting() : context;
+  }
+
+  private static boolean redirects(Call call) {
+    return ProxyHeaders.PEERS.equals(call.request().headers().get(ProxyHeaders.REDIRECT));
   }
 
   /** For a stream without an end: it reads this cluster, and holds no snapshot. */
@@ -57,7 +65,38 @@ public record CallContexts(
   }
 
   Answerer answerer(ReadContext context) {
-    return new Answerer(context, () -> guard.workspace(context.caller().name()), networks);
+    return answerer(context, owners);
+  }
+
+  /** For a {@link #redirectable} context. */
+  Answerer answerer(Call call, ReadContext context) {
+    return answerer(context, redirects(call) ? Owners.NONE : owners);
+  }
+
+  /**
+   * For the question of a peer. It reads rows from this cluster alone, since other clusters would
+   * take such a read for one of this cluster's own clients.
+   *
+   * @param readable not empty
+   */
+  Answerer relayed(Call call, Ticket ticket, Set<String> readable, Owners behind) {
+    long deadline = Call.deadlineNanos(call.request().timeout());
+    var scope = new NetworkScope(readable, ticket.origin().equals(Ticket.ANONYMOUS));
+    var caller = new Caller(ticket.caller(), deadline, scope, call.caller().revoked());
+    ReadContext context =
+        ReadContext.of(
+                node.relayed(ticket.clusters()),
+                federation,
+                caller,
+                Duration.ZERO,
+                Notices.acceptingFailures())
+            .reaching(new Reach(org.mesohub.routing.Scope.LOCAL, deadline, call::cleanup));
+    call.cleanup(context.hold());
+    return answerer(context, behind);
+  }
+
+  private Answerer answerer(ReadContext context, Owners asked) {
+    return new Answerer(context, () -> guard.workspace(context.caller().name()), networks, asked);
   }
 
   static Duration staleness(long millis) {

@@ -7,6 +7,7 @@ import org.mesohub.analysis.CheckQuery;
 import org.mesohub.analysis.Question;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.CheckCodec;
+import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;

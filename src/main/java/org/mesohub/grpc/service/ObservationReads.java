@@ -25,6 +25,7 @@ import org.mesohub.cache.Pages;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.grpc.FederationCodec;
+import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.PeerFailures;

@@ -11,6 +11,7 @@ import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.OverviewCodec;
+import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;

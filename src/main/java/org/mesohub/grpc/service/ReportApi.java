@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.Answerer;
 import org.mesohub.analysis.Question;
-import org.mesohub.analysis.ReportQuery;
+import org.mesohub.analysis.ReportAnswer;
 import org.mesohub.analysis.WorkbookQuery;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PeerOutcome;
@@ -18,6 +18,7 @@ import org.mesohub.cache.Page;
 import org.mesohub.cache.Pages;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.grpc.FederationCodec;
+import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.grpc.ReportCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
@@ -45,7 +46,7 @@ public record ReportApi(CallContexts contexts, ResultCache results) {
     ReadContext context =
         contexts.redirectable(call, message.getMaxStalenessMs(), message.getScope());
     contexts
-        .answerer(context)
+        .answerer(call, context)
         .workbook(QuestionCodec.read(message, System.currentTimeMillis() * 1_000))
         .onComplete(query -> write(call, query, context.notices()), call::fail);
   }
@@ -67,7 +68,7 @@ public record ReportApi(CallContexts contexts, ResultCache results) {
     Question.Report question = QuestionCodec.read(message, System.currentTimeMillis() * 1_000);
     Answerer answerer =
         contexts.answerer(
-            contexts.redirectable(call, message.getMaxStalenessMs(), message.getScope()));
+            call, contexts.redirectable(call, message.getMaxStalenessMs(), message.getScope()));
     Notices notices = answerer.context().notices();
     answerer
         .report(question)
@@ -77,7 +78,7 @@ public record ReportApi(CallContexts contexts, ResultCache results) {
             e -> fail(call, notices, e));
   }
 
-  private Future<Pages> pages(Call call, Answerer answerer, ReportQuery query) {
+  private Future<Pages> pages(Call call, Answerer answerer, ReportAnswer query) {
     ReadContext context = answerer.context();
     return query
         .prepare()
@@ -110,12 +111,12 @@ public record ReportApi(CallContexts contexts, ResultCache results) {
 
   /** An empty page, then one with the report. */
   private static final class ReportPages implements Pages {
-    private final ReportQuery query;
-    private final ReportQuery.Result result;
+    private final ReportAnswer query;
+    private final ReportAnswer.Result result;
     private final Notices notices;
     private int position;
 
-    ReportPages(ReportQuery query, ReportQuery.Result result, Notices notices) {
+    ReportPages(ReportAnswer query, ReportAnswer.Result result, Notices notices) {
       this.notices = notices;
       this.query = query;
       this.result = result;

@@ -7,11 +7,12 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.Answerer;
 import org.mesohub.analysis.Question;
-import org.mesohub.analysis.StatisticsQuery;
+import org.mesohub.analysis.StatisticsAnswer;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.cache.Page;
 import org.mesohub.cache.Pages;
 import org.mesohub.cache.ResultCache;
+import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ReadCalls;
@@ -26,7 +27,7 @@ record StatsCall(CallContexts contexts, ResultCache results) {
     ReadContext context =
         contexts.redirectable(call, message.getMaxStalenessMs(), message.getScope());
     context.notices().addAll(RequestCodec.notices(message.getSelection()));
-    Answerer answerer = contexts.answerer(context);
+    Answerer answerer = contexts.answerer(call, context);
     answerer
         .statistics(QuestionCodec.read(message, System.currentTimeMillis() * 1_000))
         .compose(
@@ -54,14 +55,13 @@ record StatsCall(CallContexts contexts, ResultCache results) {
   }
 
   private Future<Pages> pages(
-      Call call, Answerer answerer, StatisticsQuery query, PreparedRead read, boolean asArrow) {
+      Call call, Answerer answerer, StatisticsAnswer query, PreparedRead read, boolean asArrow) {
     Supplier<Pages> make =
         () ->
             new StatsPages(
                 query.open(call.vertx(), read, answerer.workspaces()),
                 answerer.context().notices(),
-                query.columns(),
-                query.request().query().asOfCommit(),
+                query,
                 asArrow);
     return cached(
         call, results, read, asArrow ? "mesohub.v1.Stats.arrow" : "mesohub.v1.Stats", make);

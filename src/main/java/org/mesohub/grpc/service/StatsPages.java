@@ -10,7 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.StatisticsQuery;
+import org.mesohub.analysis.StatisticsAnswer;
+import org.mesohub.analysis.StatisticsResult;
 import org.mesohub.cache.Page;
 import org.mesohub.cache.Pages;
 import org.mesohub.format.ByteBuilder;
@@ -21,6 +22,7 @@ import org.mesohub.proto.v1.StatsResponse;
 import org.mesohub.read.Notices;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.index.IndexColumn;
 import org.mesohub.web.statistics.StatisticsTable;
 import org.mesohub.web.table.ArrowWriter;
 
@@ -32,9 +34,10 @@ final class StatsPages implements Pages {
   /** Length from which a message takes no further row, so that it fits a page of the cache. */
   private static final int MESSAGE_BYTES = 128 << 10;
 
-  private final StatisticsQuery.Result stream;
+  private final StatisticsResult stream;
   private final Notices notices;
   private final List<Statistic> columns;
+  private final List<IndexColumn> indices;
   private final long asOfCommit;
   private final Deque<Page> ready = new ArrayDeque<>(List.of(new Page(List.of(), 0)));
 
@@ -44,17 +47,13 @@ final class StatsPages implements Pages {
   private boolean begun;
   private boolean ended;
 
-  StatsPages(
-      StatisticsQuery.Result stream,
-      Notices notices,
-      List<Statistic> columns,
-      long asOfCommit,
-      boolean asArrow) {
-    this.table = asArrow ? StatisticsTable.of(columns, stream.indexColumns()) : null;
-    this.asOfCommit = asOfCommit;
+  StatsPages(StatisticsResult stream, Notices notices, StatisticsAnswer query, boolean asArrow) {
+    this.columns = query.columns();
+    this.indices = query.indexColumns();
+    this.table = asArrow ? StatisticsTable.of(columns, indices) : null;
+    this.asOfCommit = query.request().query().asOfCommit();
     this.stream = stream;
     this.notices = notices;
-    this.columns = columns;
   }
 
   @Override
@@ -115,11 +114,11 @@ final class StatsPages implements Pages {
         .setRemovedValues(stream.removedValues())
         .addAllNotices(Notice.texts(stream.notices()))
         .setAsOfCommit(asOfCommit);
-    if (stream.indexColumns().isEmpty()) {
+    if (indices.isEmpty()) {
       columns.forEach(
           one -> header.addColumnsBuilder().setName(one.name()).setIsTime(one.measure().isTime()));
     } else {
-      stream.indexColumns().forEach(one -> header.addColumns(StatisticsCodec.column(one)));
+      indices.forEach(one -> header.addColumns(StatisticsCodec.column(one)));
     }
     add(response);
   }

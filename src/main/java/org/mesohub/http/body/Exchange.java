@@ -327,7 +327,7 @@ public final class Exchange {
   }
 
   public Answerer answerer() {
-    return new Answerer(context(), this::workspace, web.networks());
+    return new Answerer(context(), this::workspace, web.networks(), web.owners());
   }
 
   /** Returns new memory and disk space for statistics, out of the caller's share. */

@@ -6,7 +6,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.function.Function;
 import org.mesohub.analysis.Question;
-import org.mesohub.analysis.ReportQuery;
+import org.mesohub.analysis.ReportAnswer;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
@@ -65,7 +65,7 @@ public final class ReportRoutes {
   }
 
   private static Future<Content> content(
-      Exchange exchange, ReportQuery query, Function<Report, byte[]> render) {
+      Exchange exchange, ReportAnswer query, Function<Report, byte[]> render) {
     Vertx vertx = exchange.vertx();
 
     return Content.of(

@@ -5,7 +5,7 @@ import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.StatisticsQuery;
+import org.mesohub.analysis.StatisticsResult;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
@@ -19,7 +19,7 @@ import org.mesohub.web.table.TableWriter;
 final class StatisticsBody implements BodySource {
   private static final String REMOVED = "mesohub-removed-values";
 
-  private final StatisticsQuery.Result stream;
+  private final StatisticsResult stream;
   private final Notices notices;
   private final StatisticsTable table;
   private final TableWriter writer;
@@ -30,7 +30,7 @@ final class StatisticsBody implements BodySource {
   private boolean ended;
 
   StatisticsBody(
-      StatisticsQuery.Result stream,
+      StatisticsResult stream,
       Notices notices,
       StatisticsTable table,
       TableWriter writer,

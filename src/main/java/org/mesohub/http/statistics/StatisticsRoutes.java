@@ -3,7 +3,7 @@ package org.mesohub.http.statistics;
 import io.vertx.core.Future;
 import java.util.List;
 import org.mesohub.analysis.Question;
-import org.mesohub.analysis.StatisticsQuery;
+import org.mesohub.analysis.StatisticsAnswer;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
@@ -63,7 +63,7 @@ public final class StatisticsRoutes {
   }
 
   private static Future<Content> content(
-      Exchange exchange, StatisticsQuery query, String format, FormulaGuard guard) {
+      Exchange exchange, StatisticsAnswer query, String format, FormulaGuard guard) {
     var table = StatisticsTable.of(query.columns(), query.indexColumns());
     return Content.of(
         PreparedReads.of(query::prepare),

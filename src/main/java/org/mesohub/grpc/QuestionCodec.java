@@ -1,14 +1,14 @@
-package org.mesohub.grpc.service;
+package org.mesohub.grpc;
 
 import com.google.protobuf.Message;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Set;
+import org.mesohub.Internal;
 import org.mesohub.analysis.CheckQuery;
+import org.mesohub.analysis.Owners;
 import org.mesohub.analysis.Question;
 import org.mesohub.api.ApiException;
-import org.mesohub.grpc.FederationCodec;
-import org.mesohub.grpc.StatisticsCodec;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeExpression;
@@ -17,6 +17,7 @@ import org.mesohub.overview.OverviewRequest;
 import org.mesohub.proto.v1.CheckRequest;
 import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.proto.v1.RelayedQuestion;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.WorkbookRequest;
@@ -30,15 +31,16 @@ import org.mesohub.statistics.StatisticsOptions;
  * Converts questions to and from the requests of {@code mesohub.v1}, which are their serialized
  * form. Reading validates, and fails as INVALID with the field's name.
  */
-final class QuestionCodec {
+@Internal(shared = true)
+public final class QuestionCodec {
   private QuestionCodec() {}
 
-  static Question.Rows read(QueryRequest request) {
+  public static Question.Rows read(QueryRequest request) {
     return new Question.Rows(
         RequestCodec.inUnits(RequestCodec.query(request)), request.getDerive());
   }
 
-  static Question.Latest read(LatestRequest request, long nowMicros) {
+  public static Question.Latest read(LatestRequest request, long nowMicros) {
     var query =
         Query.builder(RequestCodec.selection(request.getSelection()))
             .variables(RequestCodec.variables(request.getVariablesList()))
@@ -50,11 +52,11 @@ final class QuestionCodec {
     return new Question.Latest(RequestCodec.inUnits(query), request.getDerive(), nowMicros);
   }
 
-  static Question.Statistics read(StatsRequest request, long nowMicros) {
+  public static Question.Statistics read(StatsRequest request, long nowMicros) {
     return new Question.Statistics(StatisticsCodec.options(request), nowMicros);
   }
 
-  static Question.Check read(CheckRequest request, long nowMicros) {
+  public static Question.Check read(CheckRequest request, long nowMicros) {
     var rows =
         QueryRequest.newBuilder()
             .setSelection(request.getSelection())
@@ -71,7 +73,7 @@ final class QuestionCodec {
         new CheckQuery(RequestCodec.query(rows.build()), zone, false, nowMicros));
   }
 
-  static Question.Report read(org.mesohub.proto.v1.ReportRequest message, long nowMicros) {
+  public static Question.Report read(org.mesohub.proto.v1.ReportRequest message, long nowMicros) {
     var request =
         new ReportRequest(
             message.getStation(),
@@ -87,7 +89,7 @@ final class QuestionCodec {
     return new Question.Report(request);
   }
 
-  static Question.Workbook read(WorkbookRequest message, long nowMicros) {
+  public static Question.Workbook read(WorkbookRequest message, long nowMicros) {
     var options = new StatisticsOptions();
     var stations = message.getStationsList().stream().map(StationSelector::parse).toList();
     options.selection =
@@ -100,7 +102,7 @@ final class QuestionCodec {
     return new Question.Workbook(options, nowMicros);
   }
 
-  static Question.Overview read(org.mesohub.proto.v1.OverviewRequest message) {
+  public static Question.Overview read(org.mesohub.proto.v1.OverviewRequest message) {
     return new Question.Overview(
         new OverviewRequest(
             RequestCodec.selection(message.getSelection()),
@@ -142,6 +144,41 @@ final class QuestionCodec {
       return workbook(workbook.options());
     }
     return overview(((Question.Overview) question).request());
+  }
+
+  /** A question for the owner of its networks, without routing header and readable networks. */
+  public static RelayedQuestion.Builder relayed(Question question) {
+    var message = RelayedQuestion.newBuilder();
+    Message request = write(question);
+    if (question instanceof Question.Statistics statistics) {
+      return message.setStatistics((StatsRequest) request).setNowUs(statistics.nowMicros());
+    } else if (question instanceof Question.Report report) {
+      return message
+          .setReport((org.mesohub.proto.v1.ReportRequest) request)
+          .setNowUs(report.request().nowMicros());
+    } else if (question instanceof Question.Workbook workbook) {
+      return message.setWorkbook((WorkbookRequest) request).setNowUs(workbook.nowMicros());
+    } else if (question instanceof Question.Check check) {
+      return message.setCheck((CheckRequest) request).setNowUs(check.request().nowMicros());
+    }
+    return message.setOverview((org.mesohub.proto.v1.OverviewRequest) request);
+  }
+
+  public static Question read(RelayedQuestion message) {
+    long now = message.getNowUs();
+    Question question =
+        switch (message.getQuestionCase()) {
+          case STATISTICS -> read(message.getStatistics(), now);
+          case REPORT -> read(message.getReport(), now);
+          case WORKBOOK -> read(message.getWorkbook(), now);
+          case CHECK -> read(message.getCheck(), now);
+          case OVERVIEW -> read(message.getOverview());
+          case QUESTION_NOT_SET -> throw Owners.declined("this release does not know its kind");
+        };
+    if (question.asOfCommit() != 0) {
+      throw ApiException.invalid("as_of_commit: commits are not forwarded between clusters");
+    }
+    return question;
   }
 
   private static QueryRequest.Builder rows(Query query, boolean derive) {

@@ -1,4 +1,4 @@
-package org.mesohub.grpc.service;
+package org.mesohub.grpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

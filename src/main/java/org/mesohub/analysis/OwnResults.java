@@ -1,0 +1,183 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.overview.OverviewRequest;
+import org.mesohub.query.Selection;
+import org.mesohub.read.Notices;
+import org.mesohub.read.ReadContext;
+import org.mesohub.report.ReportRequest;
+import org.mesohub.statistics.StatisticsOptions;
+import org.mesohub.statistics.Workspace;
+
+/** Answers each kind of question for this cluster's stations. The notices go into the results. */
+final class OwnResults {
+  private final Answerer answerer;
+  private final UnaryOperator<String> shownAs;
+  private final CompletableFuture<?> done;
+
+  /** Reaches peers only for the neighbours of checks. */
+  private final ReadContext context;
+
+  private final ReadContext local;
+  private final Vertx vertx = Vertx.currentContext().owner();
+
+  /** The parameters are those of {@link Gathering}. */
+  OwnResults(Answerer answerer, UnaryOperator<String> shownAs, CompletableFuture<?> done) {
+    this.answerer = answerer;
+    this.shownAs = shownAs;
+    this.done = done;
+    this.context = answerer.context().aside(Notices.acceptingFailures());
+    this.local = context.local();
+  }
+
+  Future<PreparedResults> prepare(Question question) {
+    return plan(question)
+        .map(
+            part ->
+                new PreparedResults(
+                    context.shared(part.read()),
+                    () -> part.compute().get().map(this::withNotices)));
+  }
+
+  private StationResults withNotices(StationResults results) {
+    results.notices.addAll(context.notices().own());
+    results.peers.addAll(context.notices().reported());
+    return results;
+  }
+
+  private Future<PreparedResults> plan(Question question) {
+    if (question instanceof Question.Statistics statistics) {
+      return statistics(statistics.options(), statistics.nowMicros());
+    } else if (question instanceof Question.Report report) {
+      return report(report.request());
+    } else if (question instanceof Question.Workbook workbook) {
+      return unnamed(() -> workbook(workbook));
+    } else if (question instanceof Question.Check check) {
+      return unnamed(() -> check.request().run(context, answerer.workspaces(), done));
+    } else if (question instanceof Question.Overview overview) {
+      return unnamed(() -> overview(overview.request()));
+    }
+    throw Owners.declined("its result is rows");
+  }
+
+  private static Future<PreparedResults> unnamed(Supplier<Future<StationResults>> compute) {
+    return Future.succeededFuture(PreparedResults.unnamed(compute));
+  }
+
+  private Future<PreparedResults> statistics(StatisticsOptions options, long nowMicros) {
+    Selection rows = options.selection;
+    Future<List<StationInfo>> named =
+        rows.stations().isEmpty()
+            ? Future.succeededFuture(List.of())
+            : local.ownStations(
+                Selection.ALL.withStations(rows.stations()).withNetworks(rows.networks()));
+    return named
+        .compose(
+            stations ->
+                StatisticsQuery.of(local, options, nowMicros)
+                    .map(query -> query.asked(options, stations, nowMicros)))
+        .compose(
+            query ->
+                query
+                    .prepare()
+                    .map(
+                        read ->
+                            new PreparedResults(
+                                read, () -> collect(query, options, read, new StationResults()))));
+  }
+
+  /**
+   * @param options as the query has resolved them
+   */
+  private Future<StationResults> collect(
+      StatisticsAnswer query,
+      StatisticsOptions options,
+      PreparedRead read,
+      StationResults results) {
+    results.layout = GatheredStatistics.layout(options, query);
+    StatisticsResult input = query.open(vertx, read, answerer.workspaces());
+    Workspace memory = answerer.workspaces().get();
+    done.whenComplete((value, failure) -> input.close());
+    return drain(input, results, memory)
+        .map(
+            drained -> {
+              results.sources.include(input.sources());
+              results.removedValues = input.removedValues();
+              results.removalNotices.addAll(input.notices());
+              return results;
+            })
+        .andThen(
+            ended -> {
+              input.close();
+              memory.close();
+            });
+  }
+
+  private static Future<Void> drain(StatisticsResult input, StationResults into, Workspace memory) {
+    return input
+        .next(
+            rows -> {
+              memory.hold(into.statisticsBytes());
+              return into.statistics.addAll(StatisticsPage.of(rows));
+            })
+        .compose(more -> more ? drain(input, into, memory) : Future.succeededFuture());
+  }
+
+  private Future<PreparedResults> report(ReportRequest request) {
+    return local
+        .stations(request.selection())
+        .compose(
+            listed ->
+                listed.isEmpty()
+                    ? unnamed(() -> Future.succeededFuture(new StationResults()))
+                    : ReportQuery.of(
+                            local, request, listed, answerer.networks(), answerer.workspaces())
+                        .compose(
+                            query ->
+                                query
+                                    .prepare()
+                                    .map(
+                                        read ->
+                                            new PreparedResults(read, () -> report(query, read)))));
+  }
+
+  private Future<StationResults> report(ReportQuery query, PreparedRead read) {
+    ReportQuery.Result result = query.open(vertx, read, answerer.workspaces());
+    done.whenComplete((value, failure) -> result.close());
+    var results = new StationResults();
+    return result
+        .withoutNotices(shownAs, results.reports::add)
+        .map(results)
+        .andThen(ended -> result.close());
+  }
+
+  private Future<StationResults> workbook(Question.Workbook question) {
+    var reads = new WorkbookReads(context, question, answerer.workspaces(), done);
+    StatisticsOptions daily = reads.daily();
+    var results = new StationResults();
+    return local
+        .stations(question.selection())
+        .compose(listed -> reads.describe(listed, results))
+        .compose(described -> StatisticsQuery.of(local, daily, question.nowMicros()))
+        .compose(
+            query ->
+                query
+                    .prepare()
+                    .compose(
+                        read ->
+                            new PreparedResults(read, () -> collect(query, daily, read, results))
+                                .run()));
+  }
+
+  private Future<StationResults> overview(OverviewRequest request) {
+    var results = new StationResults();
+    return local.states(request, shownAs).map(results.states::addAll).map(results);
+  }
+}

@@ -1,0 +1,71 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Reach;
+import org.mesohub.query.Selection;
+import org.mesohub.routing.Ticket;
+
+/** The clusters that answer questions about their own networks. Call it on a Vert.x context. */
+@Internal(shared = true)
+public interface Owners {
+  /** Leaves every question to the cluster that was asked. */
+  Owners NONE =
+      new Owners() {
+        @Override
+        public Future<List<Owner>> of(Selection rows, Predicate<String> readable, Reach reach) {
+          return Future.succeededFuture(List.of());
+        }
+
+        @Override
+        public Owners passingOn(
+            Ticket ticket, @Nullable String caller, Set<String> readable, long deadlineNanos) {
+          throw declined("this node answers no questions of peers");
+        }
+      };
+
+  /** The failure that makes the cluster which the client called compute a result from rows. */
+  static ApiException declined(String cause) {
+    return ApiException.invalid("question: " + cause + "; query the rows instead");
+  }
+
+  /**
+   * The peers that may hold selected rows. Fails unless each of them alone has the rows, rules and
+   * records of its networks, and can be asked now.
+   *
+   * @param rows with the stored names of networks
+   */
+  Future<List<Owner>> of(Selection rows, Predicate<String> readable, Reach reach);
+
+  /**
+   * Admits the question of a peer, and returns the owners to which it may be passed on. Throws if
+   * its path may not read all of some networks.
+   *
+   * @param caller the authenticated principal; null if authentication is not required
+   */
+  Owners passingOn(
+      Ticket ticket, @Nullable String caller, Set<String> readable, long deadlineNanos);
+
+  /** A peer, for one question. */
+  @Internal(shared = true)
+  interface Owner {
+    /** Those that it answers for and that the reader may read; at least one is selected. */
+    Set<String> networks();
+
+    /**
+     * Returns its validated results, in this cluster's names.
+     *
+     * @param shownAs the name of each network at the cluster that the client called
+     * @param done cancels the call when it completes
+     */
+    Future<StationResults> ask(
+        Question question, UnaryOperator<String> shownAs, CompletableFuture<?> done);
+  }
+}

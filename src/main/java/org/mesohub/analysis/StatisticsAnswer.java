@@ -1,0 +1,34 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.function.Supplier;
+import org.mesohub.Internal;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.statistics.Statistic;
+import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.statistics.Workspace;
+import org.mesohub.statistics.index.IndexColumn;
+
+/** Statistics or indices, planned but not yet read. */
+@Internal(shared = true)
+public interface StatisticsAnswer {
+  /** Of indices, the request for their daily statistics. */
+  StatisticsRequest request();
+
+  /** The columns of the result's values. */
+  List<Statistic> columns();
+
+  /** Empty unless the result has indices. */
+  List<IndexColumn> indexColumns();
+
+  /** The read for {@link #open}. Its name is that of the statistics. */
+  Future<PreparedRead> prepare();
+
+  /**
+   * @param read from {@link #prepare}; the caller closes it
+   * @param workspaces they are closed with the result
+   */
+  StatisticsResult open(Vertx vertx, PreparedRead read, Supplier<Workspace> workspaces);
+}

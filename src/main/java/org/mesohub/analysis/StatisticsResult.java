@@ -1,0 +1,33 @@
+package org.mesohub.analysis;
+
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.function.Function;
+import org.mesohub.Internal;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.notice.Notice;
+import org.mesohub.query.AnswerSources;
+import org.mesohub.statistics.StatisticsRow;
+
+/**
+ * The rows of statistics. At most one {@link #next} is in flight; everything else is available from
+ * the first rows on.
+ */
+@Internal(shared = true)
+public interface StatisticsResult {
+  /** Encodes the next rows on a worker; at the end there are none. */
+  <T> Future<T> next(Function<List<StatisticsRow>, T> encode);
+
+  AnswerSources sources();
+
+  List<PeerOutcome> peers();
+
+  /** The values that failed a check and were left out. */
+  long removedValues();
+
+  /** Those that name the stations whose values were left out. */
+  List<Notice> notices();
+
+  /** Idempotent. */
+  void close();
+}

@@ -1,0 +1,198 @@
+package org.mesohub.forward.question;
+
+import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.analysis.Owners;
+import org.mesohub.api.AnnouncedNetwork;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.Reach;
+import org.mesohub.cluster.LogBootstrap.Owner;
+import org.mesohub.forward.FederationSettings;
+import org.mesohub.forward.listing.ListFanOut;
+import org.mesohub.forward.peer.PeerClient;
+import org.mesohub.forward.peer.PeerTracker;
+import org.mesohub.forward.peer.RequestIds;
+import org.mesohub.observation.QualifiedName;
+import org.mesohub.query.Selection;
+import org.mesohub.routing.AccessRules;
+import org.mesohub.routing.NetworkAccess;
+import org.mesohub.routing.Scope;
+import org.mesohub.routing.Ticket;
+
+/**
+ * Finds the peers that answer a question. A network with a qualified name has one owner and arrives
+ * by one link, so that owner's result is the whole result, unless this cluster has a copy or edits
+ * of the network. Thread-safe.
+ *
+ * @param relayed the routing header of a peer's question; null for a client's
+ */
+public record PeerOwners(Links links, @Nullable Ticket relayed) implements Owners {
+  /** What it uses of the federation. */
+  public interface Links {
+    /** For the current peers. */
+    ListFanOut lister();
+
+    PeerClient client(String cluster);
+
+    /** This cluster alone. */
+    NodeApi local();
+
+    /** Whether a read would carry a warning about a copy, lost rules or positions. */
+    boolean hasWarnings(Selection rows, Reach reach);
+  }
+
+  @Override
+  public Owners passingOn(
+      Ticket received, @Nullable String caller, Set<String> readable, long deadlineNanos) {
+    ListFanOut lister = links.lister();
+    Ticket ticket = lister.guard().admit(received, caller);
+    lister.guard().deduplicate(ticket, List.of(), deadlineNanos);
+    NetworkAccess access = lister.policies().now().along(ticket.path());
+    if (!readable.stream().allMatch(access::allows)
+        || !lister.policies().undecided(ticket, readable).isEmpty()) {
+      throw Owners.declined("it names a network that its path may not read");
+    }
+    return new PeerOwners(links, ticket);
+  }
+
+  @Override
+  public Future<List<Owner>> of(Selection rows, Predicate<String> readable, Reach reach) {
+    ListFanOut lister = links.lister();
+    FederationSettings settings = lister.settings();
+    Ticket ticket =
+        relayed == null
+            ? Ticket.issue(
+                RequestIds.random(), settings.cluster(), settings.hops(), reach.anonymous())
+            : relayed;
+    List<PeerTracker> candidates =
+        (relayed == null ? lister.trackers() : lister.policies().sources(ticket.path()))
+            .stream().filter(peer -> peer.mayContribute(rows)).toList();
+    if (candidates.isEmpty() && relayed == null) {
+      return Future.succeededFuture(List.of());
+    }
+    if (links.hasWarnings(rows, reach)) {
+      throw Owners.declined("its result needs a warning");
+    }
+    Set<String> named = rows.namedNetworks();
+    Predicate<String> selected =
+        readable.and(network -> named.isEmpty() || named.contains(network));
+    NodeApi local = links.local();
+    return lister
+        .queried(local, rows, relayed == null ? reach.scope() : Scope.ALL, candidates, ticket)
+        .compose(
+            peers ->
+                peers.isEmpty() && relayed == null
+                    ? Future.succeededFuture(List.of())
+                    : local
+                        .networks()
+                        .compose(
+                            stored ->
+                                lister
+                                    .workers()
+                                    .executeBlocking(
+                                        () -> networks(peers, readable, selected, stored), false))
+                        .map(networks -> owners(networks, ticket, reach)));
+  }
+
+  /**
+   * The readable networks of each peer that has a selected one.
+   *
+   * @param stored the networks with rows in this cluster
+   */
+  private Map<PeerTracker, Set<String>> networks(
+      List<PeerTracker> peers,
+      Predicate<String> readable,
+      Predicate<String> selected,
+      Set<String> stored) {
+    ListFanOut lister = links.lister();
+    var taken = new HashSet<>(stored);
+    lister
+        .planner()
+        .commits()
+        .now()
+        .edits()
+        .ledger()
+        .inForce()
+        .forEach(edit -> taken.add(edit.station().network()));
+    AccessRules shares = lister.policies().now();
+    if (relayed != null && taken.stream().anyMatch(selected.and(shares::isForeign))) {
+      throw Owners.declined("this hub has a copy or edits of another cluster's network");
+    }
+    var networks = new LinkedHashMap<PeerTracker, Set<String>>();
+    for (PeerTracker peer : peers) {
+      requireAvailable(peer);
+      Set<String> offered = offered(peer, readable);
+      for (String network : offered) {
+        if (selected.test(network) && !(isOwnedThere(peer, network) && taken.add(network))) {
+          throw Owners.declined("several clusters have rows, rules or records of " + network);
+        }
+      }
+      if (offered.stream().anyMatch(selected)) {
+        networks.put(peer, offered);
+      }
+    }
+    return networks;
+  }
+
+  private static void requireAvailable(PeerTracker peer) {
+    if (!peer.names().isPartner() || !peer.answersQuestions()) {
+      throw Owners.declined("cluster " + peer.cluster() + " answers no questions");
+    }
+    // The networks of a cluster that a hub cannot reach may be missing from its announcement.
+    if (!peer.isStreaming()
+        || peer.holdings().stream().anyMatch(one -> one.isDown() || one.networks() == null)) {
+      throw Owners.declined("cluster " + peer.cluster() + " or one behind it is down");
+    }
+  }
+
+  private static Set<String> offered(PeerTracker peer, Predicate<String> readable) {
+    return peer.announced().stream()
+        .map(AnnouncedNetwork::network)
+        .filter(readable)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /** A request cannot name the stations of a network that has a slash in its name. */
+  private static boolean isOwnedThere(PeerTracker peer, String network) {
+    return QualifiedName.isQualified(network)
+        && !Objects.requireNonNull(peer.peer().joint()).contains(network)
+        && !network.contains("/");
+  }
+
+  private List<Owner> owners(Map<PeerTracker, Set<String>> networks, Ticket ticket, Reach reach) {
+    if (networks.isEmpty()) {
+      return List.of();
+    }
+    if (networks.size() > ticket.fanOutMax()) {
+      throw Owners.declined("the hop limit is reached");
+    }
+    ListFanOut lister = links.lister();
+    Ticket passed =
+        ticket.passedOn(
+            lister.settings().cluster(),
+            networks.keySet().stream().map(PeerTracker::cluster).toList());
+    var owners = new ArrayList<Owner>();
+    networks.forEach(
+        (peer, readable) ->
+            owners.add(
+                new OwnerCall(
+                    lister.vertx(),
+                    lister.workers(),
+                    peer,
+                    links.client(peer.cluster()),
+                    readable,
+                    passed,
+                    reach.deadlineNanos())));
+    return owners;
+  }
+}
