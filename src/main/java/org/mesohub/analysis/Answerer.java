@@ -1,5 +1,7 @@
 package org.mesohub.analysis;
 
+import org.mesohub.statistics.StatisticsOption;
+
 import io.vertx.core.Future;
 import java.time.ZoneId;
 import java.util.List;
@@ -102,10 +104,16 @@ public record Answerer(
   }
 
   /** See {@link Gathering#answer}. */
-  private <T> Future<Optional<T>> gather(Question question, Function<StationResults, T> finish) {
-    var done = new CompletableFuture<Void>();
-    context.reach().whenGone().accept(() -> done.complete(null));
-    return Gathering.answer(this, question, done, finish);
+  private <T> Future<Optional<T>> gather(Question question, CompletableFuture<?> done, Function<StationResults, T> finish) {
+    return Gathering.forClient(this, question)
+        .compose(divided -> divided.isEmpty() ? Future.succeededFuture(Optional.empty()) : divided.get().answer(done, finish));
+  }
+
+  /** Completes when the client is known to have gone. */
+  private CompletableFuture<Void> gone() {
+    var gone = new CompletableFuture<Void>();
+    context.reach().whenGone().accept(() -> gone.complete(null));
+    return gone;
   }
 
   private static <T> Future<T> orElse(Future<Optional<T>> gathered, Supplier<Future<T>> fromRows) {
@@ -117,15 +125,17 @@ public record Answerer(
         .compose(
             selected -> {
               Question.Statistics question = asked.selecting(selected.selection());
-              StatisticsOptions options = question.options();
+              // Planning resolves the names in the options, and fills in defaults.
+              StatisticsOptions options = StatisticsOption.copy(question.options());
               long now = question.nowMicros();
-              return orElse(
-                  gather(
-                      question,
-                      results -> GatheredStatistics.of(question, results, context.notices())),
-                  () ->
-                      StatisticsQuery.of(context, options, now)
-                          .map(query -> query.asked(options, selected.stations(), now)));
+              Supplier<Future<StatisticsQuery>> fromRows =
+                  () -> StatisticsQuery.of(context, options, now).map(query -> query.asked(options, selected.stations(), now));
+              return Gathering.forClient(this, question)
+                  .compose(
+                      divided ->
+                          divided.isEmpty()
+                              ? fromRows.get().map(query -> query)
+                              : Future.succeededFuture(new OwnersStatistics(question, divided.get(), context.notices(), fromRows)));
             });
   }
 
@@ -134,21 +144,22 @@ public record Answerer(
     return select(question)
         .compose(
             selected -> {
-              // An owner would describe its network in its own words.
-              Future<Optional<ReportAnswer>> gathered =
-                  selected.ownIds().isEmpty() && !networks.describesForeign()
-                      ? gather(question, results -> GatheredReport.of(results, context.notices()))
-                      : Future.succeededFuture(Optional.empty());
-              return orElse(
-                  gathered,
+              Supplier<Future<ReportQuery>> fromRows =
                   () ->
                       context
                           .stations(selected.selection())
-                          .compose(
-                              listed ->
-                                  ReportQuery.of(
-                                      context, question.request(), listed, networks, workspaces))
-                          .map(query -> query));
+                          .compose(listed -> ReportQuery.of(context, question.request(), listed, networks, workspaces));
+              // An owner would describe its network in its own words, and not in this cluster's.
+              Future<Optional<Gathering>> planned =
+                  selected.ownIds().isEmpty() && !networks.describesForeign()
+                      ? Gathering.forClient(this, question)
+                      : Future.succeededFuture(Optional.empty());
+              return planned.compose(
+                  divided ->
+                      divided.isEmpty()
+                          ? fromRows.get().map(query -> query)
+                          : Future.succeededFuture(
+                              new OwnersReport(divided.get(), List.of(question.request(), networks.key()), context.notices(), fromRows)));
             });
   }
 
@@ -161,10 +172,7 @@ public record Answerer(
         .compose(
             question ->
                 orElse(
-                    gather(
-                        question,
-                        results ->
-                            new WorkbookQuery(context, question, results, workspaces, described)),
+                    gather(question, gone(), results -> new WorkbookQuery(context, question, results, workspaces, described)),
                     () ->
                         Future.succeededFuture(
                             new WorkbookQuery(context, question, null, workspaces, described))));
@@ -179,7 +187,7 @@ public record Answerer(
         .compose(
             question ->
                 orElse(
-                        Gathering.answer(this, question, done, Answerer::withRows),
+                        gather(question, done, Answerer::withRows),
                         () -> question.request().run(context, workspaces, done))
                     .compose(results -> CheckSummary.finish(context, question.request(), results)));
   }
@@ -218,7 +226,7 @@ public record Answerer(
   }
 
   private Future<Overview> federated(OverviewRequest request) {
-    return gather(new Question.Overview(request), results -> results.states)
+    return gather(new Question.Overview(request), gone(), results -> results.states)
         .compose(gathered -> context.overview(request, gathered.orElse(null)));
   }
 

@@ -1,42 +1,43 @@
 package org.mesohub.analysis;
 
+import org.mesohub.query.AnswerSources;
+import java.util.function.Function;
 import io.vertx.core.Future;
-import io.vertx.core.Vertx;
+import org.mesohub.statistics.index.IndexColumn;
+import org.mesohub.statistics.index.IndexRequest;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.Function;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.mesohub.api.PeerOutcome;
-import org.mesohub.api.PreparedRead;
 import org.mesohub.notice.Notice;
-import org.mesohub.query.AnswerSources;
 import org.mesohub.read.Notices;
 import org.mesohub.statistics.OverStations;
+import org.mesohub.api.PeerOutcome;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsOption;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
+import java.util.function.Supplier;
 import org.mesohub.statistics.Workspace;
-import org.mesohub.statistics.index.IndexColumn;
-import org.mesohub.statistics.index.IndexRequest;
+
+import io.vertx.core.Vertx;
 
 /** Statistics or indices that the owners of their stations have finished. */
-record GatheredStatistics(
-    StatisticsRequest request,
-    List<Statistic> columns,
-    List<IndexColumn> indexColumns,
-    StationResults results,
-    Notices ofRequest)
-    implements StatisticsAnswer {
+final class GatheredStatistics implements StatisticsResult {
+  private final Vertx vertx;
+  private final StationResults results;
+  private final Notices ofRequest;
+  private final List<Statistic> columns;
+  private final List<IndexColumn> indexColumns;
+  private final Iterator<StatisticsPage> pages;
+  private final long bytes;
+  private final Workspace memory;
 
   /**
    * Throws unless the results have rows, and the columns that this cluster would compute. An empty
    * result is left to the read of rows, which confirms the digests of peers and explains it.
    */
-  static GatheredStatistics of(
-      Question.Statistics question, StationResults results, Notices ofRequest) {
+  GatheredStatistics(
+      Vertx vertx, Question.Statistics question, StationResults results, Notices ofRequest, Supplier<Workspace> workspaces) {
     StationResults.Layout layout = results.layout;
     if (layout == null || results.statistics.isEmpty()) {
       throw Owners.declined("the owners have no rows");
@@ -46,90 +47,81 @@ record GatheredStatistics(
     }
     StatisticsOptions options = StatisticsOption.copy(question.options());
     options.variables = layout.variables();
-    GatheredStatistics gathered;
     if (options.indices.isEmpty()) {
       var request = new StatisticsRequest(options, question.nowMicros());
-      List<Statistic> columns =
-          OverStations.isRequested(options.by)
-              ? new OverStations(request, options.by).columns()
-              : request.columns();
-      gathered = new GatheredStatistics(request, columns, List.of(), results, ofRequest);
+      this.columns = OverStations.isRequested(options.by) ? new OverStations(request, options.by).columns() : request.columns();
+      this.indexColumns = List.of();
     } else {
       var indices = new IndexRequest(options, question.nowMicros());
-      var daily = new StatisticsRequest(indices.statistics(), question.nowMicros());
-      gathered =
-          new GatheredStatistics(
-              daily, indices.statisticColumns(), indices.columns(), results, ofRequest);
+      this.columns = indices.statisticColumns();
+      this.indexColumns = indices.columns();
     }
-    if (!layout(options, gathered).equals(layout)) {
+    if (!layout.columns().equals(names(columns, indexColumns))) {
       throw Owners.declined("an owner has computed other columns");
     }
-    return gathered;
+    this.vertx = vertx;
+    this.results = results;
+    this.ofRequest = ofRequest;
+    this.pages = results.statistics.iterator();
+    this.bytes = results.statisticsBytes();
+    this.memory = workspaces.get();
   }
 
   /**
    * @param options with resolved variables
    */
-  static StationResults.Layout layout(StatisticsOptions options, StatisticsAnswer answer) {
-    Stream<String> columns =
-        answer.indexColumns().isEmpty()
-            ? answer.columns().stream().map(Statistic::name)
-            : answer.indexColumns().stream().map(index -> index.name() + " " + index.unit());
-    return new StationResults.Layout(List.copyOf(options.variables), columns.toList());
+  static StationResults.Layout layout(StatisticsOptions options, StatisticsResult result) {
+    return new StationResults.Layout(List.copyOf(options.variables), names(result.columns(), result.indexColumns()));
+  }
+
+  private static List<String> names(List<Statistic> columns, List<IndexColumn> indices) {
+    return indices.isEmpty()
+        ? columns.stream().map(Statistic::name).toList()
+        : indices.stream().map(index -> index.name() + " " + index.unit()).toList();
   }
 
   @Override
-  public Future<PreparedRead> prepare() {
-    return Future.succeededFuture(
-        PreparedRead.unnamed(() -> Future.failedFuture("the statistics are finished")));
+  public <T> Future<T> next(Function<List<StatisticsRow>, T> encode) {
+    return vertx.executeBlocking(
+        () -> {
+          memory.hold(bytes);
+          return encode.apply(pages.hasNext() ? pages.next().rows(columns.size()) : List.of());
+        },
+        false);
   }
 
-  @Override
-  public StatisticsResult open(Vertx vertx, PreparedRead read, Supplier<Workspace> workspaces) {
-    return open(vertx, workspaces.get());
-  }
+@Override
+public List<Statistic> columns() {
+return columns;
+}
 
-  /**
-   * @param memory closed with the result
-   */
-  StatisticsResult open(Vertx vertx, Workspace memory) {
-    Iterator<StatisticsPage> pages = results.statistics.iterator();
-    long bytes = results.statisticsBytes();
-    return new StatisticsResult() {
-      @Override
-      public <T> Future<T> next(Function<List<StatisticsRow>, T> encode) {
-        return vertx.executeBlocking(
-            () -> {
-              memory.hold(bytes);
-              return encode.apply(pages.hasNext() ? pages.next().rows(columns.size()) : List.of());
-            },
-            false);
-      }
+@Override
+public List<IndexColumn> indexColumns() {
+return indexColumns;
+}
 
-      @Override
-      public AnswerSources sources() {
-        return results.sources;
-      }
+@Override
+public AnswerSources sources() {
+return results.sources;
+}
 
-      @Override
-      public List<PeerOutcome> peers() {
-        return ofRequest.with(results.peers);
-      }
+@Override
+public List<PeerOutcome> peers() {
+return ofRequest.with(results.peers);
+}
 
-      @Override
-      public long removedValues() {
-        return results.removedValues;
-      }
+@Override
+public long removedValues() {
+return results.removedValues;
+}
 
-      @Override
-      public List<Notice> notices() {
-        return results.removalNotices;
-      }
+@Override
+public List<Notice> notices() {
+return results.removalNotices;
+}
 
-      @Override
-      public void close() {
-        memory.close();
-      }
-    };
-  }
+@Override
+public void close() {
+memory.close();
+}
 }

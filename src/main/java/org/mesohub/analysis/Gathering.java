@@ -1,88 +1,85 @@
 package org.mesohub.analysis;
 
-import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashSet;
-import java.util.List;
-import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import java.util.function.UnaryOperator;
+import io.vertx.core.Future;
+import java.util.HashSet;
 import org.mesohub.Internal;
-import org.mesohub.analysis.Owners.Owner;
+import java.util.List;
+import java.util.Optional;
+import org.mesohub.read.ReadContext;
+import java.util.Set;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.quality.check.Unchecked;
-import org.mesohub.query.Selection;
-import org.mesohub.read.ReadContext;
+import java.util.function.UnaryOperator;
+
+import org.mesohub.concurrent.Futures;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.api.SplitRead;
+import java.util.stream.Stream;
+import java.util.function.Supplier;
+
+import org.mesohub.analysis.Owners.Owner;
 import org.mesohub.routing.Scope;
-import org.mesohub.statistics.StatisticsOptions;
-import org.mesohub.statistics.StatisticsRequest;
-import org.mesohub.statistics.index.IndexRequest;
+import org.mesohub.api.PreparedRead.AnswerName;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.mesohub.quality.check.Unchecked;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
 
 /**
- * Divides a question among the owners of its networks and this cluster, and merges their results.
- * It is the same step at the cluster that the client called and at a hub. Any failure means that
- * the result has to be computed from rows.
- *
- * @param shownAs the name of each network at the cluster that the client called
- * @param done the caller must complete it; that cancels the work and releases its memory
+ * A question, divided among the owners of its networks and this cluster. It is the same step at the
+ * cluster that the client called and at a hub. Holds no resources.
  */
 @Internal(shared = true)
-public record Gathering(
-    Answerer answerer, UnaryOperator<String> shownAs, CompletableFuture<?> done) {
+public final class Gathering {
   private static final Logger LOG = LoggerFactory.getLogger(Gathering.class);
 
-  /**
-   * Has the owners of partners' networks answer a client's question, and records their notices.
-   * Empty if it concerns none, or if the result has to be computed from rows, which then also
-   * reports any failure.
-   *
-   * @param question with its selection resolved
-   * @param gone cancels it when it completes
-   * @param finish makes the answer; throws if the results do not suffice
-   */
-  static <T> Future<Optional<T>> answer(
-      Answerer answerer,
-      Question question,
-      CompletableFuture<?> gone,
-      Function<StationResults, T> finish) {
-    ReadContext context = answerer.context();
-    if (context.scope() == Scope.LOCAL || question.asOfCommit() != 0) {
-      return Future.succeededFuture(Optional.empty());
+  private final Answerer answerer;
+  private final Question question;
+  private final List<Owner> owners;
+  private final Optional<Selection> own;
+  private final UnaryOperator<String> shownAs;
+  private volatile Optional<SplitRead> route = Optional.empty();
+
+  private Gathering(
+      Answerer answerer, Question question, List<Owner> owners, Optional<Selection> own, UnaryOperator<String> shownAs) {
+    if (question.poolsNetworks() && owners.size() + own.stream().count() > 1) {
+      throw Owners.declined("the stations of several clusters have to be pooled");
     }
-    var done = new CompletableFuture<Void>();
-    gone.thenRun(() -> done.complete(null));
-    Function<StationResults, T> recorded =
-        results -> {
-          T answer = finish.apply(results);
-          context.record(results.peers);
-          context.notices().addAll(results.notices);
-          return answer;
-        };
-    return context
-        .hasPeers()
-        .compose(
-            any ->
-                any
-                    ? new Gathering(answerer, network -> network, done)
-                        .forClient(question.selecting(context.canonical(question.selection())))
-                    : Future.succeededFuture(Optional.empty()))
-        .map(results -> results.map(recorded))
-        .otherwise(
-            failure -> {
-              LOG.debug("a question is answered from rows", failure);
-              return Optional.empty();
-            })
-        .andThen(answered -> done.complete(null));
+    this.answerer = answerer;
+    this.question = question;
+    this.owners = owners;
+    this.own = own;
+    this.shownAs = shownAs;
   }
 
-  private Future<Optional<StationResults>> forClient(Question question) {
-    return owners(question)
+  /**
+   * Divides a client's question. Empty if it concerns no partner, or if the result has to be
+   * computed from rows, which then also reports any failure.
+   *
+   * @param resolved with its selection resolved
+   */
+  static Future<Optional<Gathering>> forClient(Answerer answerer, Question resolved) {
+    ReadContext context = answerer.context();
+    if (context.scope() == Scope.LOCAL || resolved.asOfCommit() != 0) {
+      return Future.succeededFuture(Optional.empty());
+    }
+    return orFromRows(
+        context
+            .hasPeers()
+            .compose(
+                any ->
+                    any
+                        ? divide(answerer, resolved.selecting(context.canonical(resolved.selection())))
+                        : Future.succeededFuture(Optional.empty())));
+  }
+
+  private static Future<Optional<Gathering>> divide(Answerer answerer, Question question) {
+    return owners(answerer, question)
         .compose(
             owners -> {
               if (owners.isEmpty()) {
@@ -92,35 +89,30 @@ public record Gathering(
               Future<Optional<Selection>> own =
                   question instanceof Question.Overview
                       ? Future.succeededFuture(Optional.empty())
-                      : ownSelection(question.selection());
-              return own.compose(rows -> ofAll(question, owners, rows)).map(Optional::of);
+                      : ownSelection(answerer.context(), question.selection());
+              return own.map(rows -> Optional.of(new Gathering(answerer, question, owners, rows, network -> network)));
             });
   }
 
   /**
-   * Plans the answer to a peer.
+   * Divides a peer's question. Fails if the result has to be computed from rows.
    *
    * @param question with the stored names of networks
+   * @param shownAs the name of each network at the cluster that the client called
    */
-  public Future<PreparedResults> forPeer(Question question) {
-    return owners(question)
+  public static Future<Gathering> forPeer(Answerer answerer, Question question, UnaryOperator<String> shownAs) {
+    return owners(answerer, question)
         .compose(
             owners ->
-                ownSelection(question.selection())
-                    .compose(
-                        own ->
-                            owners.isEmpty() && own.isPresent()
-                                ? ownPart(question.selecting(own.get()))
-                                : Future.succeededFuture(
-                                    PreparedResults.unnamed(() -> ofAll(question, owners, own)))));
+                ownSelection(answerer.context(), question.selection())
+                    .map(own -> new Gathering(answerer, question, owners, own, shownAs)));
   }
 
-  private Future<List<Owner>> owners(Question question) {
+  private static Future<List<Owner>> owners(Answerer answerer, Question question) {
     ReadContext context = answerer.context();
     return context
         .version()
-        .compose(
-            current -> answerer.owners().of(rows(question), context.readable(), context.reach()));
+        .compose(current -> answerer.owners().of(rows(question), context.readable(), context.reach()));
   }
 
   /** The selection with the times whose rows the result depends on, for the Bloom filters. */
@@ -128,32 +120,8 @@ public record Gathering(
     if (!(question instanceof Question.Statistics statistics)) {
       return question.selection();
     }
-    long now = statistics.nowMicros();
-    StatisticsOptions asked = statistics.options();
-    StatisticsOptions options =
-        asked.indices.isEmpty() ? asked : new IndexRequest(asked, now).statistics();
-    TimeRange range = new StatisticsRequest(options, now).query().selection().range();
-    return asked.selection.withRange(options.empty ? TimeRange.ALL : range);
-  }
-
-  private Future<StationResults> ofAll(
-      Question question, List<Owner> owners, Optional<Selection> own) {
-    if (question.poolsNetworks() && owners.size() + own.stream().count() > 1) {
-      throw Owners.declined("the stations of several clusters have to be pooled");
-    }
-    var parts = new ArrayList<Future<StationResults>>();
-    for (Owner owner : owners) {
-      parts.add(
-          owner.ask(
-              question.selecting(within(question.selection(), owner.networks())), shownAs, done));
-    }
-    own.ifPresent(
-        rows -> parts.add(ownPart(question.selecting(rows)).compose(PreparedResults::run)));
-    return merged(parts);
-  }
-
-  private Future<PreparedResults> ownPart(Question question) {
-    return new OwnResults(answerer, shownAs, done).prepare(question);
+    TimeRange range = statistics.requestAsWritten().query().selection().range();
+return question.selection().withRange(statistics.daily().empty ? TimeRange.ALL : range);
   }
 
   private static Selection within(Selection all, Set<String> networks) {
@@ -165,8 +133,8 @@ public record Gathering(
   }
 
   /** Empty if this cluster has no selected network, or none of the named stations. */
-  private Future<Optional<Selection>> ownSelection(Selection all) {
-    ReadContext local = answerer.context().aside().local();
+  private static Future<Optional<Selection>> ownSelection(ReadContext context, Selection all) {
+    ReadContext local = context.aside().local();
     return local
         .networks()
         .map(networks -> within(all, networks))
@@ -185,6 +153,23 @@ public record Gathering(
             });
   }
 
+
+  /**
+   * Computes, receives and merges the results.
+   *
+   * @param done the caller must complete it; that cancels the work and releases its memory
+   */
+  public Future<StationResults> results(CompletableFuture<?> done) {
+    var parts = new ArrayList<Future<StationResults>>();
+    for (Owner owner : owners) {
+      Selection rows = within(question.selection(), owner.networks());
+      parts.add(Futures.attempt(() -> owner.ask(question.selecting(rows), shownAs, done)));
+    }
+    own.ifPresent(
+        rows -> parts.add(Futures.attempt(() -> new OwnResults(answerer, shownAs, done).of(question.selecting(rows)))));
+    return merged(parts);
+  }
+
   private static Future<StationResults> merged(List<Future<StationResults>> parts) {
     return Future.all(parts)
         .map(
@@ -197,6 +182,63 @@ public record Gathering(
               merged.events.sort(Comparator.comparing(event -> event.cause().station()));
               merged.unchecked.sort(Unchecked.ORDER);
               return merged;
+            });
+  }
+
+
+  /**
+   * Makes a client's answer of the results, and records their notices. Empty if it has to be
+   * computed from rows after all.
+   *
+   * @param closed cancels the work when it completes
+   * @param finish throws if the results do not suffice
+   */
+  <T> Future<Optional<T>> answer(CompletableFuture<?> closed, Function<StationResults, T> finish) {
+    var done = new CompletableFuture<Void>();
+    closed.thenRun(() -> done.complete(null));
+    Future<Optional<T>> answer =
+        results(done)
+            .map(
+                results -> {
+                  T finished = finish.apply(results);
+                  answerer.context().record(results.peers);
+                  answerer.context().notices().addAll(results.notices);
+                  route.ifPresent(planned -> planned.observe(results.peers));
+                  return Optional.of(finished);
+                });
+    return orFromRows(answer).andThen(answered -> done.complete(null));
+  }
+
+  private static <T> Future<Optional<T>> orFromRows(Future<Optional<T>> attempt) {
+    return attempt.otherwise(
+        failure -> {
+          LOG.debug("a question is answered from rows", failure);
+          return Optional.empty();
+        });
+  }
+
+  /**
+   * A read that stands for the {@link #answer} in the result cache, where the owners confirm it. An
+   * answer from rows is not stored under its name.
+   *
+   * @param variant all that the answer depends on beside its selection and the clusters' state
+   */
+  Future<PreparedRead> read(List<?> variant) {
+    return answerer
+        .context()
+        .split(Query.of(rows(question)))
+        .otherwise(Optional.empty())
+        .map(
+            planned -> {
+              route = planned;
+              Supplier<Future<PreparedRead>> none = () -> Future.failedFuture("the owners send no rows");
+              if (planned.isEmpty()) {
+                return PreparedRead.unnamed(() -> none.get().compose(PreparedRead::begin));
+              }
+              AnswerName routed = planned.get().name();
+              List<Set<String>> networks = owners.stream().map(Owner::networks).toList();
+              String text = DependentRead.hash(Stream.of("owners", routed.text(), networks, own, variant));
+              return new DeferredRead(planned.get().commit(), new AnswerName(text, false, routed.deadlineNanos(), routed.validator()), none);
             });
   }
 }

@@ -37,87 +37,77 @@ final class OwnResults {
     this.local = context.local();
   }
 
-  Future<PreparedResults> prepare(Question question) {
-    return plan(question)
+
+
+
+
+
+
+
+
+  Future<StationResults> of(Question question) {
+    return compute(question)
         .map(
-            part ->
-                new PreparedResults(
-                    context.shared(part.read()),
-                    () -> part.compute().get().map(this::withNotices)));
+            results -> {
+              results.notices.addAll(context.notices().own());
+              results.peers.addAll(context.notices().reported());
+              return results;
+            });
   }
 
-  private StationResults withNotices(StationResults results) {
-    results.notices.addAll(context.notices().own());
-    results.peers.addAll(context.notices().reported());
-    return results;
-  }
-
-  private Future<PreparedResults> plan(Question question) {
+  private Future<StationResults> compute(Question question) {
     if (question instanceof Question.Statistics statistics) {
       return statistics(statistics.options(), statistics.nowMicros());
     } else if (question instanceof Question.Report report) {
       return report(report.request());
     } else if (question instanceof Question.Workbook workbook) {
-      return unnamed(() -> workbook(workbook));
+      return workbook(workbook);
     } else if (question instanceof Question.Check check) {
-      return unnamed(() -> check.request().run(context, answerer.workspaces(), done));
+      return check.request().run(context, answerer.workspaces(), done);
     } else if (question instanceof Question.Overview overview) {
-      return unnamed(() -> overview(overview.request()));
+      return overview(overview.request());
     }
     throw Owners.declined("its result is rows");
   }
 
-  private static Future<PreparedResults> unnamed(Supplier<Future<StationResults>> compute) {
-    return Future.succeededFuture(PreparedResults.unnamed(compute));
-  }
-
-  private Future<PreparedResults> statistics(StatisticsOptions options, long nowMicros) {
+  private Future<StationResults> statistics(StatisticsOptions options, long nowMicros) {
     Selection rows = options.selection;
     Future<List<StationInfo>> named =
         rows.stations().isEmpty()
             ? Future.succeededFuture(List.of())
-            : local.ownStations(
-                Selection.ALL.withStations(rows.stations()).withNetworks(rows.networks()));
+            : local.ownStations(Selection.ALL.withStations(rows.stations()).withNetworks(rows.networks()));
     return named
-        .compose(
-            stations ->
-                StatisticsQuery.of(local, options, nowMicros)
-                    .map(query -> query.asked(options, stations, nowMicros)))
-        .compose(
-            query ->
-                query
-                    .prepare()
-                    .map(
-                        read ->
-                            new PreparedResults(
-                                read, () -> collect(query, options, read, new StationResults()))));
+        .compose(stations -> StatisticsQuery.of(local, options, nowMicros).map(query -> query.asked(options, stations, nowMicros)))
+        .compose(query -> collect(query, options, new StationResults()));
   }
 
   /**
    * @param options as the query has resolved them
    */
-  private Future<StationResults> collect(
-      StatisticsAnswer query,
-      StatisticsOptions options,
-      PreparedRead read,
-      StationResults results) {
-    results.layout = GatheredStatistics.layout(options, query);
-    StatisticsResult input = query.open(vertx, read, answerer.workspaces());
+  private Future<StationResults> collect(StatisticsQuery query, StatisticsOptions options, StationResults results) {
     Workspace memory = answerer.workspaces().get();
-    done.whenComplete((value, failure) -> input.close());
-    return drain(input, results, memory)
+    whenDone(memory::close);
+    return query
+        .prepare()
+        .compose(
+            read -> {
+              whenDone(read::close);
+              StatisticsResult input = query.open(vertx, read, answerer.workspaces());
+              whenDone(input::close);
+              return drain(input, results, memory).map(input);
+            })
         .map(
-            drained -> {
+            input -> {
+              results.layout = GatheredStatistics.layout(options, input);
               results.sources.include(input.sources());
               results.removedValues = input.removedValues();
               results.removalNotices.addAll(input.notices());
               return results;
-            })
-        .andThen(
-            ended -> {
-              input.close();
-              memory.close();
             });
+  }
+
+  private void whenDone(Runnable release) {
+    done.whenComplete((value, failure) -> release.run());
   }
 
   private static Future<Void> drain(StatisticsResult input, StationResults into, Workspace memory) {
@@ -130,32 +120,23 @@ final class OwnResults {
         .compose(more -> more ? drain(input, into, memory) : Future.succeededFuture());
   }
 
-  private Future<PreparedResults> report(ReportRequest request) {
+  private Future<StationResults> report(ReportRequest request) {
     return local
         .stations(request.selection())
         .compose(
             listed ->
                 listed.isEmpty()
-                    ? unnamed(() -> Future.succeededFuture(new StationResults()))
-                    : ReportQuery.of(
-                            local, request, listed, answerer.networks(), answerer.workspaces())
-                        .compose(
-                            query ->
-                                query
-                                    .prepare()
-                                    .map(
-                                        read ->
-                                            new PreparedResults(read, () -> report(query, read)))));
+                    ? Future.succeededFuture(new StationResults())
+                    : ReportQuery.of(local, request, listed, answerer.networks(), answerer.workspaces())
+                        .compose(query -> query.prepare().compose(read -> report(query, read))));
   }
 
   private Future<StationResults> report(ReportQuery query, PreparedRead read) {
+    whenDone(read::close);
     ReportQuery.Result result = query.open(vertx, read, answerer.workspaces());
-    done.whenComplete((value, failure) -> result.close());
+    whenDone(result::close);
     var results = new StationResults();
-    return result
-        .withoutNotices(shownAs, results.reports::add)
-        .map(results)
-        .andThen(ended -> result.close());
+    return result.withoutNotices(shownAs, results.reports::add).map(results);
   }
 
   private Future<StationResults> workbook(Question.Workbook question) {
@@ -166,14 +147,7 @@ final class OwnResults {
         .stations(question.selection())
         .compose(listed -> reads.describe(listed, results))
         .compose(described -> StatisticsQuery.of(local, daily, question.nowMicros()))
-        .compose(
-            query ->
-                query
-                    .prepare()
-                    .compose(
-                        read ->
-                            new PreparedResults(read, () -> collect(query, daily, read, results))
-                                .run()));
+        .compose(query -> collect(query, daily, results));
   }
 
   private Future<StationResults> overview(OverviewRequest request) {

@@ -1,5 +1,8 @@
 package org.mesohub.analysis;
 
+import org.mesohub.statistics.index.IndexRequest;
+import org.mesohub.statistics.StatisticsRequest;
+
 import java.util.List;
 import org.mesohub.Internal;
 import org.mesohub.overview.OverviewRequest;
@@ -106,9 +109,16 @@ public sealed interface Question {
       return new Statistics(Question.selecting(options, other), nowMicros);
     }
 
-    @Override
-    public boolean poolsNetworks() {
-      return options.by.equals("all");
+    /** Of indices, the request for their daily statistics. Its variables are not resolved. */
+    StatisticsRequest requestAsWritten() {
+      return new StatisticsRequest(daily(), nowMicros);
+    }
+
+    StatisticsOptions daily() {
+      return options.indices.isEmpty() ? options : new IndexRequest(options, nowMicros).statistics();
+    }
+
+    @Override public boolean poolsNetworks() { return options.by.equals("all");
     }
   }
 

@@ -17,11 +17,9 @@ public interface StatisticsAnswer {
   /** Of indices, the request for their daily statistics. */
   StatisticsRequest request();
 
-  /** The columns of the result's values. */
-  List<Statistic> columns();
 
-  /** Empty unless the result has indices. */
-  List<IndexColumn> indexColumns();
+
+
 
   /** The read for {@link #open}. Its name is that of the statistics. */
   Future<PreparedRead> prepare();

@@ -195,21 +195,14 @@ public final class StatisticsQuery implements StatisticsAnswer {
     plan.context()
         .notices()
         .addAll(
-            indexColumns().isEmpty()
-                ? Assumptions.of(options, request(), stations.toList())
+            options.indices.isEmpty() ? Assumptions.of(options, request(), stations.toList())
                 : new IndexRequest(options, nowMicros).assumptions());
     return this;
   }
 
-  @Override
-  public List<Statistic> columns() {
-    return staged == null ? request().columns() : staged.columns;
-  }
 
-  @Override
-  public List<IndexColumn> indexColumns() {
-    return staged == null ? List.of() : staged.indices;
-  }
+
+
 
   @Override
   public Future<PreparedRead> prepare() {
@@ -354,8 +347,17 @@ public final class StatisticsQuery implements StatisticsAnswer {
       return begun == null ? null : begun.result();
     }
 
-    @Override
-    public AnswerSources sources() {
+      @Override
+  public List<Statistic> columns() {
+    return staged == null ? request().columns() : staged.columns;
+  }
+
+  @Override
+  public List<IndexColumn> indexColumns() {
+    return staged == null ? List.of() : staged.indices;
+  }
+
+@Override public AnswerSources sources() {
       StatisticsPart all = summary();
       return all == null ? fromRows.input().sources() : all.sources();
     }

@@ -1,5 +1,8 @@
 package org.mesohub.analysis;
 
+import org.mesohub.statistics.index.IndexColumn;
+import org.mesohub.statistics.Statistic;
+
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
@@ -18,7 +21,13 @@ public interface StatisticsResult {
   /** Encodes the next rows on a worker; at the end there are none. */
   <T> Future<T> next(Function<List<StatisticsRow>, T> encode);
 
-  AnswerSources sources();
+    /** The columns of the result's values. */
+  List<Statistic> columns();
+
+  /** Empty unless the result has indices. */
+  List<IndexColumn> indexColumns();
+
+AnswerSources sources();
 
   List<PeerOutcome> peers();
 

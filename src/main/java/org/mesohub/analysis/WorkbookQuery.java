@@ -69,7 +69,7 @@ public final class WorkbookQuery {
     var daily = new Question.Statistics(reads.daily(), question.nowMicros());
     return open(
         reads.book(gathered),
-        GatheredStatistics.of(daily, gathered, context.notices()).open(vertx, spaces.get()));
+        new GatheredStatistics(vertx, daily, gathered, context.notices(), spaces));
   }
 
   private Future<Supplier<Future<byte[]>>> read(Question.Workbook question) {

@@ -36,7 +36,10 @@ public interface SplitRead {
   /** Its text is equal for equal plans; never lasting. */
   AnswerName name();
 
-  /** How long a cluster may make no progress with it. */
+  /** Reports the outcomes of a result that was made otherwise, so that it may be cached. */
+void observe(List<PeerOutcome> outcomes);
+
+/** How long a cluster may make no progress with it. */
   Duration timeout();
 
   /** The rules and renames of this cluster that can change the result. */

@@ -206,7 +206,7 @@ public record GrpcServices(
               limiter,
               principals,
               guard,
-              new QuestionCall(contexts, results)::serve));
+              new QuestionCall(contexts)::serve));
     }
     return services;
   }

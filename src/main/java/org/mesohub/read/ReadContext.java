@@ -262,8 +262,10 @@ public final class ReadContext {
     return reach == null ? Scope.AUTO : reach.scope();
   }
 
-  public Reach reach() {
-    return reach == null ? Reach.LOCAL : reach;
+  /** It is anonymous if the caller is. */
+public Reach reach() {
+    Reach own = reach == null ? Reach.LOCAL : reach;
+return caller.scope().publicOnly() ? own.anonymously() : own;
   }
 
   /** Tests whether the caller may read a network that a peer has announced. */

@@ -181,7 +181,11 @@ record ReadSplitter(
     }
 
     @Override
-    public Duration timeout() {
+public void observe(List<PeerOutcome> outcomes) {
+validator.observe(() -> outcomes);
+}
+
+@Override public Duration timeout() {
       return request.timeout();
     }
 
@@ -213,7 +217,7 @@ record ReadSplitter(
 
     private Future<List<StatisticsPart>> checked(List<StatisticsPart> parts) {
       List<PeerOutcome> outcomes = parts.stream().flatMap(part -> part.peers().stream()).toList();
-      validator.observe(() -> outcomes);
+observe(outcomes);
       if (parts.stream().allMatch(part -> part.edits().isEmpty())) {
         return Future.succeededFuture(parts);
       }

@@ -1,5 +1,7 @@
 package org.mesohub.grpc.service;
 
+import java.nio.ByteBuffer;
+
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -12,7 +14,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.Answerer;
 import org.mesohub.analysis.Gathering;
 import org.mesohub.analysis.Owners;
-import org.mesohub.analysis.PreparedResults;
 import org.mesohub.analysis.Question;
 import org.mesohub.analysis.StationResults;
 import org.mesohub.api.ApiException;
@@ -35,11 +36,11 @@ import org.mesohub.routing.Ticket;
  * Serves {@code FederationService.Ask}: answers as for a token that is limited to the networks that
  * the asking cluster's client may read, and within that cluster's share of time and memory.
  */
-public record QuestionCall(CallContexts contexts, ResultCache results) {
+public record QuestionCall(CallContexts contexts) {
   private static final long HEARTBEAT_MS = 500;
 
-  /** So that a piece fits a page of the result cache. */
-  private static final int PIECE_BYTES = 128 << 10;
+  /** On a slow link, each piece must arrive before the caller takes the silence for a failure. */
+private static final int PIECE_BYTES = 16 << 10;
 
   /** The names of the networks that a question may read, here and at the client's cluster. */
   private static SortedMap<String, String> readable(RelayedQuestion message) {
@@ -71,17 +72,11 @@ public record QuestionCall(CallContexts contexts, ResultCache results) {
           call.vertx().cancelTimer(timer);
           done.complete(null);
         });
-    new Gathering(answerer, network -> names.getOrDefault(network, network), done)
-        .forPeer(question)
-        .compose(
-            prepared ->
-                StatsCall.cached(
-                    call,
-                    results,
-                    prepared.read(),
-                    "mesohub.v1.Ask " + message.getQuestionCase() + names,
-                    () -> new Pieces(call.vertx(), prepared)))
-        .onComplete(pages -> Outbound.pump(call, pages, call::fail), call::fail);
+    Gathering.forPeer(answerer, question, network -> names.getOrDefault(network, network))
+        .compose(divided -> divided.results(done))
+        .compose(results -> call.vertx().executeBlocking(() -> pack(results), false))
+        .andThen(ended -> done.complete(null))
+        .onComplete(packed -> write(call, ByteBuffer.wrap(packed)), call::fail);
   }
 
   private static void sendHeartbeat(Call call) {
@@ -90,51 +85,20 @@ public record QuestionCall(CallContexts contexts, ResultCache results) {
     }
   }
 
-  /** An empty page, then one for each piece. */
-  private static final class Pieces implements Pages {
-    private final Vertx vertx;
-    private final PreparedResults prepared;
-    private boolean begun;
-    private @Nullable Future<byte[]> packed;
-    private int sent;
-
-    Pieces(Vertx vertx, PreparedResults prepared) {
-      this.vertx = vertx;
-      this.prepared = prepared;
+  private static byte[] pack(StationResults all) {
+    if (!all.failures.isEmpty() || all.peers.stream().anyMatch(PeerOutcome::isIncomplete)) {
+      throw Owners.declined("some stations could not be read");
     }
+    return Packed.pack(ResultsCodec.write(all).toByteArray());
+  }
 
-    @Override
-    public Future<@Nullable Page> next() {
-      if (!begun) {
-        begun = true;
-        return Future.succeededFuture(new Page(List.of(), 0));
-      }
-      if (packed == null) {
-        packed =
-            Futures.attempt(prepared.compute())
-                .compose(all -> vertx.executeBlocking(() -> pack(all), false));
-      }
-      return packed.<@Nullable Page>map(this::piece);
-    }
-
-    private static byte[] pack(StationResults all) {
-      if (!all.failures.isEmpty() || all.peers.stream().anyMatch(PeerOutcome::isIncomplete)) {
-        throw Owners.declined("some stations could not be read");
-      }
-      return Packed.pack(ResultsCodec.write(all).toByteArray());
-    }
-
-    private @Nullable Page piece(byte[] all) {
-      int length = Math.min(PIECE_BYTES, all.length - sent);
-      if (length == 0) {
-        return null;
-      }
-      var piece = ResultPiece.newBuilder().setData(ByteString.copyFrom(all, sent, length)).build();
-      sent += length;
-      return new Page(List.of(Buffer.buffer(piece.toByteArray())), 0);
-    }
-
-    @Override
-    public void close() {}
+  private static void write(Call call, ByteBuffer packed) {
+    Outbound.pump(
+        call,
+        () -> {
+          ByteString data = ByteString.copyFrom(packed, Math.min(PIECE_BYTES, packed.remaining()));
+          return data.isEmpty() ? null : Buffer.buffer(ResultPiece.newBuilder().setData(data).build().toByteArray());
+        },
+        () -> null);
   }
 }

@@ -36,23 +36,21 @@ final class StatsPages implements Pages {
 
   private final StatisticsResult stream;
   private final Notices notices;
-  private final List<Statistic> columns;
-  private final List<IndexColumn> indices;
+  
   private final long asOfCommit;
   private final Deque<Page> ready = new ArrayDeque<>(List.of(new Page(List.of(), 0)));
 
-  /** The layout of Arrow's rows; null for {@code StatsRows}. */
-  private final @Nullable StatisticsTable table;
+  private final boolean asArrow;
+
+/** The layout of Arrow's rows, from the first rows on; null for {@code StatsRows}. */ private @Nullable StatisticsTable table;
 
   private boolean begun;
   private boolean ended;
 
-  StatsPages(StatisticsResult stream, Notices notices, StatisticsAnswer query, boolean asArrow) {
-    this.columns = query.columns();
-    this.indices = query.indexColumns();
-    this.table = asArrow ? StatisticsTable.of(columns, indices) : null;
-    this.asOfCommit = query.request().query().asOfCommit();
-    this.stream = stream;
+  StatsPages(StatisticsResult stream, Notices notices, long asOfCommit, boolean asArrow) {
+this.asArrow = asArrow;
+this.asOfCommit = asOfCommit;
+this.stream = stream;
     this.notices = notices;
   }
 
@@ -66,6 +64,7 @@ final class StatsPages implements Pages {
   private Page encode(List<StatisticsRow> rows) {
     if (!begun) {
       begun = true;
+table = asArrow ? StatisticsTable.of(stream.columns(), stream.indexColumns()) : null;
       addHeader();
     }
     StatisticsTable layout = table;
@@ -99,7 +98,7 @@ final class StatsPages implements Pages {
     for (Iterator<StatisticsRow> remaining = rows.iterator(); remaining.hasNext(); ) {
       var response = StatsResponse.newBuilder();
       for (int bytes = 0; remaining.hasNext() && bytes < MESSAGE_BYTES; ) {
-        var row = StatisticsCodec.write(remaining.next(), columns);
+        var row = StatisticsCodec.write(remaining.next(), stream.columns());
         response.getRowsBuilder().addRows(row);
         bytes += row.getSerializedSize();
       }
@@ -114,11 +113,11 @@ final class StatsPages implements Pages {
         .setRemovedValues(stream.removedValues())
         .addAllNotices(Notice.texts(stream.notices()))
         .setAsOfCommit(asOfCommit);
-    if (indices.isEmpty()) {
-      columns.forEach(
+    if (stream.indexColumns().isEmpty()) {
+      stream.columns().forEach(
           one -> header.addColumnsBuilder().setName(one.name()).setIsTime(one.measure().isTime()));
     } else {
-      indices.forEach(one -> header.addColumns(StatisticsCodec.column(one)));
+      stream.indexColumns().forEach(one -> header.addColumns(StatisticsCodec.column(one)));
     }
     add(response);
   }

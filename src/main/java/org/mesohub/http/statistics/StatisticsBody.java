@@ -1,5 +1,7 @@
 package org.mesohub.http.statistics;
 
+import java.util.function.Function;
+
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
@@ -21,24 +23,20 @@ final class StatisticsBody implements BodySource {
 
   private final StatisticsResult stream;
   private final Notices notices;
-  private final StatisticsTable table;
-  private final TableWriter writer;
+  private final Function<StatisticsTable, TableWriter> writers;
   private final BodyEncoder encoder;
   private final ByteBuilder text = new ByteBuilder(1_024);
   private Map<String, String> trailers = Map.of();
-  private boolean begun;
+  private @Nullable Output output;
   private boolean ended;
 
-  StatisticsBody(
-      StatisticsResult stream,
-      Notices notices,
-      StatisticsTable table,
-      TableWriter writer,
+  private record Output(StatisticsTable table, TableWriter writer) {}
+
+StatisticsBody(StatisticsResult stream, Notices notices, Function<StatisticsTable, TableWriter> writers,
       BodyEncoder encoder) {
     this.stream = stream;
     this.notices = notices;
-    this.table = table;
-    this.writer = writer;
+    this.writers = writers;
     this.encoder = encoder;
   }
 
@@ -49,12 +47,14 @@ final class StatisticsBody implements BodySource {
 
   private Buffer encode(List<StatisticsRow> rows) {
     text.clear();
-    if (!begun) {
-      begun = true;
-      writer.head(text);
+    if (output == null) {
+      var table = StatisticsTable.of(stream.columns(), stream.indexColumns());
+      output = new Output(table, writers.apply(table));
+      output.writer.head(text);
     }
+    TableWriter writer = output.writer;
     if (!rows.isEmpty()) {
-      writer.rows(table.rows(rows), text);
+      writer.rows(output.table.rows(rows), text);
       return encoder.encode(text);
     }
     ended = true;

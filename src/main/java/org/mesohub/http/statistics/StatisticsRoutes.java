@@ -64,13 +64,12 @@ public final class StatisticsRoutes {
 
   private static Future<Content> content(
       Exchange exchange, StatisticsAnswer query, String format, FormulaGuard guard) {
-    var table = StatisticsTable.of(query.columns(), query.indexColumns());
+    
     return Content.of(
         PreparedReads.of(query::prepare),
         (reads, encoder) -> {
           var stream = query.open(exchange.vertx(), reads.get(0), exchange::workspace);
-          TableWriter writer = StatisticsFormats.writer(format, table.columns(), guard);
-          return new StatisticsBody(stream, exchange.notices(), table, writer, encoder);
+          return new StatisticsBody(stream, exchange.notices(), table -> StatisticsFormats.writer(format, table.columns(), guard), encoder);
         });
   }
 }

@@ -176,7 +176,7 @@ class PeerCallFailuresIT {
         !reply.header("mesohub-warning").isEmpty() && !notices.contains("\"unknown_station\"");
     boolean marked = !reply.header("mesohub-incomplete").isEmpty() || warns;
     String body =
-        url.startsWith("/workbook") && reply.status() == 200 ? sheets(reply.bytes()) : reply.text();
+        url.startsWith("/workbook") && reply.status() == 200 ? Workbooks.sheets(reply.bytes(), scratch) : reply.text();
     return new Seen(notices + "\n" + withoutClock(body), marked);
   }
 
@@ -196,17 +196,5 @@ class PeerCallFailuresIT {
     return text.replaceAll("\"(\\w+_TIME|created|generated)\": ?\"[^\"]*\"", "");
   }
 
-  private static String sheets(byte[] workbook) {
-    var text = new StringBuilder();
-    try (FileSystem zip =
-            FileSystems.newFileSystem(Files.write(scratch.resolve("workbook.zip"), workbook));
-        Stream<Path> parts = Files.walk(zip.getPath("xl"))) {
-      for (Path part : parts.filter(Files::isRegularFile).sorted().toList()) {
-        text.append(Files.readString(part));
-      }
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-    return text.toString();
-  }
+
 }

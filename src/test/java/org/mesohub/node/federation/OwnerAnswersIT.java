@@ -1,0 +1,339 @@
+package org.mesohub.node.federation;
+
+import java.math.BigDecimal;
+
+import java.util.UUID;
+import org.junit.jupiter.api.AfterAll;
+import java.util.ArrayList;
+import org.junit.jupiter.api.BeforeAll;
+import com.google.protobuf.ByteString;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.proto.v1.FederationServiceGrpcClient;
+import org.junit.jupiter.params.provider.FieldSource;
+import java.nio.file.Files;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.util.List;
+import java.time.LocalDate;
+import java.util.Map;
+import org.mesohub.node.NodeFixture;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.function.Predicate;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
+import java.util.function.UnaryOperator;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mesohub.node.NodeFixture.eventually;
+import org.mesohub.node.HttpProbe;
+import org.mesohub.node.HttpProbe.Reply;
+import java.nio.file.Path;
+import org.mesohub.proto.v1.RelayedQuestion;
+import org.junit.jupiter.api.Tag;
+
+/**
+ * Every kind of question gives the same result at a partner, through a hub and from a copy as in
+ * one store that has just the shared rows. Lab shares demo with hub, which passes it on to farm, and
+ * keeps the neighbouring stations of secret to itself. The stations of uni are hub's.
+ */
+@Tag("long")
+class OwnerAnswersIT {
+  private static final String TOKEN = "0123456789abcdef0123456789abcdef";
+  private static final String ADMIN = " --token " + TOKEN;
+  private static final List<String> SECRET = List.of("MONT", "TORR");
+  private static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC);
+  private static final YearMonth MONTH = YearMonth.from(TODAY.minusDays(35));
+  private static final String DAYS = "from=%s&to=%s".formatted(MONTH.atDay(2), MONTH.atDay(9));
+  private static final String WEEK = "from=%s&to=%s".formatted(TODAY.minusDays(8), TODAY.minusDays(1));
+
+  static final List<String> OF_ONE_OWNER =
+      List.of(
+          "/stats.csv?network=demo&var=temp&" + DAYS,
+          "/stats.json?station=VALD,demo/ARRO&var=temp,precipitation&zone=station&" + DAYS,
+          "/stats.csv?station=OLD&var=temp&every=week&units=english&" + DAYS,
+          "/stats.csv?network=demo&var=precipitation&every=all&" + DAYS,
+          "/stats.csv?network=demo&var=wind&stat=rose&every=all&" + DAYS,
+          "/stats.csv?network=demo&var=temp&by=all&" + DAYS,
+          "/stats.csv?network=demo&var=wind_speed&where=temp%3E2&bbox=-4.5,41,-3,42&" + DAYS,
+          "/stats.csv?station=VALD&var=temp&raw=true&empty=true&every=6h&" + DAYS,
+          "/indices.csv?network=demo&index=TXx,FD,PRCPTOT,CDD&every=month&from=%s&to=%s".formatted(MONTH, MONTH.plusMonths(1)),
+          "/report.json?station=VALD&month=" + MONTH,
+          "/report.html?station=OLD&units=english&month=" + MONTH,
+          "/workbook.xlsx?network=demo&" + DAYS,
+          "/check.json?network=demo&" + WEEK,
+          "/check.csv?network=demo&by=span&units=english&" + WEEK,
+          "/check.json?station=VALD,ARRO&unchecked=true&" + DAYS);
+
+  static final List<String> OF_TWO_OWNERS =
+      List.of(
+          "/stats.csv?var=temp&" + DAYS,
+          "/stats.csv?station=ROOF,VALD&var=temp&zone=UTC&" + DAYS,
+          "/stats.csv?var=temp&by=network&" + DAYS,
+          "/indices.csv?index=TX,TN&every=day&" + DAYS,
+          "/workbook.xlsx?station=ROOF,VALD&" + DAYS,
+          "/check.csv?" + DAYS);
+
+  private static Organisations all;
+  private static Path scratch;
+
+  @BeforeAll
+  static void start(@TempDir Path folder) throws Exception {
+    scratch = folder;
+    all = new Organisations(folder);
+    for (String name : List.of("one", "lab", "hub", "farm", "store")) {
+      all.start(name);
+    }
+    all.start(
+        "site",
+        "security: {anonymous: [read], tokens: [{principal: ops, token: %s, rights: [read, admin]}]}".formatted(TOKEN));
+    all.run("lab", "generate -q --mesonet --stations 14 --days 70 --interval 60 -o " + folder.resolve("files"));
+    for (String file : List.of("stations.csv", "weather-60min.csv")) {
+      List<String> lines = Files.readAllLines(folder.resolve("files").resolve(file)).stream().map(OwnerAnswersIT::withFault).toList();
+      Predicate<String> isSecret = line -> SECRET.contains(line.split(",", 3)[1]);
+      all.put("one", lines.stream().filter(isSecret.negate()).toArray(String[]::new));
+      all.put(
+          "lab",
+          lines.stream().map(line -> isSecret.test(line) ? line.replaceFirst("demo", "secret") : line).toArray(String[]::new));
+    }
+    for (String at : List.of("one", "lab")) {
+      edit(at);
+    }
+    for (String at : List.of("one", "hub")) {
+      putOwnStation(at);
+    }
+    all.partners("hub", "", "lab", "--share demo --allow forward");
+    all.partners("store", "", "lab", "--share demo --allow copy");
+    all.run("store", "peer copy lab demo");
+    awaitShared("hub", "demo@lab");
+    all.partners("farm", "", "hub", "--share uni,demo@lab");
+    all.run("lab", "peer add site --dial in");
+    all.run("lab", "peer separate site --share demo --allow anonymous");
+    all.run("lab", "peer share site secret");
+    all.run("site", "peer add lab -e 127.0.0.1:" + all.node("lab").port() + ADMIN);
+    all.run("site", "peer separate lab" + ADMIN);
+    awaitShared("farm", "demo@lab");
+    awaitShared("farm", "uni@hub");
+    awaitShared("site", "demo@lab");
+    String rows = all.run("one", "get --network demo --count");
+    eventually("the copy", () -> assertThat(all.run("store", "get --count --scope local")).isEqualTo(rows));
+  }
+
+  /** For some days, the thermometer of QUIN, two of whose nearest neighbours are secret, is far off. */
+  private static String withFault(String line) {
+    String[] cells = line.split(",", -1);
+    if (cells[1].equals("QUIN") && cells[2].matches("[0-9].*Z") && cells[2].compareTo(TODAY.minusDays(6).toString()) > 0 && !cells[3].isEmpty()) {
+      cells[3] = new BigDecimal(cells[3]).add(BigDecimal.TEN).toString();
+    }
+    return String.join(",", cells);
+  }
+
+  private static void edit(String at) {
+    String period = " --from %s --to %s".formatted(MONTH.atDay(3), MONTH.atDay(5));
+    all.run(at, "flag -s demo/VALD -v air_temperature --as bad --reason unplugged" + period);
+    all.run(at, "flag -s demo/PENA -v air_temperature --as suspect --reason shade" + period);
+    all.run(at, "adjust -s demo/ARRO -v air_temperature --offset 0.5C --reason drift" + period);
+    all.run(at, "station rename demo/CAST OLD");
+    all.run(at, "station rename demo/OLD NEW");
+  }
+
+  private static void putOwnStation(String at) {
+    var lines = new ArrayList<>(List.of("network,station,time,latitude,longitude,air_temperature[Cel]"));
+    for (int hour = 0; hour < 240; hour++) {
+      lines.add("uni,ROOF,%s:00Z,-30,20,%d".formatted(MONTH.atDay(1).atStartOfDay().plusHours(hour), hour % 24 / 2));
+    }
+    all.put(at, lines.toArray(String[]::new));
+  }
+
+  private static void awaitShared(String at, String network) throws InterruptedException {
+    eventually(network + " at " + at, () -> assertThat(all.run(at, "stations")).contains(network));
+  }
+
+  @AfterAll
+  static void stop() {
+    all.close();
+  }
+
+  private static Reply get(String at, String url) {
+    return new HttpProbe(all.node(at).port()).get(url, "cache-control", "no-cache");
+  }
+
+  /** The body, without what says where the rows were put. */
+  private static String body(String at, String url) {
+    Reply reply = get(at, url).expect(200);
+    assertThat(reply.header("mesohub-incomplete")).isEmpty();
+    String text = url.startsWith("/workbook") ? Workbooks.sheets(reply.bytes(), scratch) : reply.text();
+    if (!at.equals("one")) {
+      assertThat(text).as("the owner's name for its network").doesNotContain("demo/");
+    }
+    return text.replace("demo@lab", "demo")
+        .replace("uni@hub", "uni")
+        .replaceAll("(?s)\"mesohub_sources.*?(,\\s*\"summary|$)|,\"peers\":.*", "")
+        .replaceAll("<row r=\"\\d+\"><c [^>]*><is><t>(Source|Licence of).*?</row>", "");
+  }
+
+  /** The calls for rows that a cluster has served. */
+  private static long queries(String at) {
+    return get(at, "/metrics")
+        .text()
+        .lines()
+        .filter(line -> line.startsWith("mesohub_grpc_calls_seconds_count") && line.contains("FederationService/Query"))
+        .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+        .sum();
+  }
+
+  /** A heartbeat that a busy machine delays makes the caller read rows, with the same result. */
+  private static void assertAnsweredByOwner(String at, String url, String expected) throws InterruptedException {
+    assertThat(body(at, url)).as(at).isEqualTo(expected);
+    eventually(
+        "no rows travel to " + at,
+        () -> {
+          long before = queries("lab");
+          assertThat(body(at, url)).as(at).isEqualTo(expected);
+          return assertThat(queries("lab")).isEqualTo(before);
+        });
+  }
+
+  @ParameterizedTest
+  @FieldSource("OF_ONE_OWNER")
+  void the_owner_answers_as_one_store_would(String url) throws InterruptedException {
+    String expected = body("one", url);
+    assertThat(expected.lines().count() > 1 || expected.length() > 500).as(expected).isTrue();
+    assertAnsweredByOwner("hub", url, expected);
+    assertAnsweredByOwner("farm", url, expected);
+  }
+
+  @ParameterizedTest
+  @FieldSource("OF_ONE_OWNER")
+  void a_copy_answers_as_one_store_would(String url) {
+    // The notes of a report name the cluster at which the rows of a copy were put.
+    UnaryOperator<String> figures = text -> text.split("\"notes\"|Symbols", 2)[0];
+    assertThat(figures.apply(body("store", url))).isEqualTo(figures.apply(body("one", url)));
+  }
+
+  @ParameterizedTest
+  @FieldSource("OF_TWO_OWNERS")
+  void the_results_of_two_owners_merge(String url) throws InterruptedException {
+    String expected = body("one", url);
+    assertThat(body("hub", url)).isEqualTo(expected);
+    assertAnsweredByOwner("farm", url, expected);
+  }
+
+  @Test
+  void stations_of_two_owners_are_pooled_from_their_statistics() {
+    String url = "/stats.csv?var=temp&by=all&" + DAYS;
+    assertThat(body("farm", url)).isEqualTo(body("one", url));
+  }
+
+  @Test
+  void a_report_has_the_owners_flags_and_reasons() {
+    assertThat(get("farm", "/report.json?station=VALD&month=" + MONTH).text()).contains("Station demo@lab/VALD", "unplugged");
+    assertThat(all.run("farm", "report -s ARRO --month " + MONTH + " -f json")).contains("drift");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"network=demo", "station=VALD,OLD&units=english&var=wind_speed", "network=demo&state=suspect,silent&sort=station"})
+  void an_overview_that_names_a_partners_stations_has_the_owners_rows(String query) throws InterruptedException {
+    String url = "/overview.json?wait=60&" + query;
+    for (String at : List.of("hub", "farm")) {
+      eventually(
+          "equal rows at " + at,
+          () -> {
+            long before = queries("lab");
+            List<Map<String, Object>> rows = rows(at, url);
+            assertThat(rows).isNotEmpty().allSatisfy(row -> assertThat(row.remove("cluster")).isEqualTo("lab"));
+            assertThat(queries("lab")).isEqualTo(before);
+            return assertThat(rows).isEqualTo(rows("lab", url));
+          });
+    }
+  }
+
+  /** Without the age, which follows the clock, and the findings, which may quote private values. */
+  private static List<Map<String, Object>> rows(String at, String url) {
+    var rows = new ArrayList<Map<String, Object>>();
+    for (Object row : new JsonObject(body(at, url)).getJsonArray("stations")) {
+      Map<String, Object> cells = ((JsonObject) row).getMap();
+      cells.keySet().removeAll(Set.of("age", "findings", "events"));
+      rows.add(cells);
+    }
+    return rows;
+  }
+
+  @Test
+  void a_search_finds_a_network_by_the_readers_name() {
+    assertThat(body("farm", "/overview.csv?scope=all&search=demo@lab/vald").lines()).hasSize(2);
+  }
+
+  @Test
+  void nothing_names_what_is_not_shared() {
+    String faulty = "/overview.csv?station=QUIN&wait=60";
+    String evidence = "too high\\)|expected about";
+    assertThat(get("lab", faulty).text()).contains("unlike nearby stations").containsPattern(evidence);
+    assertThat(body("farm", faulty)).contains("unlike nearby stations").doesNotContainPattern(evidence);
+    var urls = new ArrayList<>(OF_TWO_OWNERS);
+    urls.addAll(List.of("/overview.json?scope=all&wait=60", "/check.json?by=span&" + WEEK, "/report.json?station=MONT"));
+    for (String at : List.of("hub", "farm", "site")) {
+      for (String url : urls) {
+        Reply reply = get(at, url);
+        String text = reply.status() == 200 && url.startsWith("/workbook") ? Workbooks.sheets(reply.bytes(), scratch) : reply.text();
+        assertThat(text + reply.headers()).as(at + url).doesNotContain("secret", "TORR", "Montealbín");
+      }
+    }
+  }
+
+  @Test
+  void an_anonymous_reader_gets_what_the_owner_has_granted() throws InterruptedException {
+    String url = "/stats.csv?var=temp&" + DAYS;
+    assertAnsweredByOwner("site", url, body("one", url + "&network=demo"));
+    assertThat(body("site", "/report.json?station=VALD&month=" + MONTH)).contains("only readers with a token").doesNotContain("unplugged");
+    assertThat(body("site", url + "&token=" + TOKEN)).contains("secret@lab");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "secret, '', hub",
+    "demo, secret, hub",
+    "demo secret, '', hub",
+    "demo, '', (anonymous) hub",
+    "demo, '', farm store",
+    "'', '', hub"
+  })
+  void the_owner_refuses_what_a_path_may_not_read(String readable, String selected, String path) {
+    assertThat(ask("demo", "demo", "farm hub").succeeded()).isTrue();
+    Future<?> call = ask(readable, selected, path);
+    assertThat(call.failed()).isTrue();
+  }
+
+  private static Future<?> ask(String readable, String selected, String path) {
+    var question = RelayedQuestion.newBuilder();
+    List<String> clusters = List.of(path.split(" "));
+    question
+        .getTicketBuilder()
+        .setRequestId(ByteString.copyFromUtf8(UUID.randomUUID().toString().substring(0, 16)))
+        .setOrigin(clusters.get(0))
+        .addAllPath(clusters);
+    Stream.of(readable.split(" ")).filter(name -> !name.isEmpty()).forEach(name -> question.addReadableBuilder().setNetwork(name).setShownAs(name));
+    question.getStatisticsBuilder().addVariables("temp").getSelectionBuilder().addAllNetworks(selected.isEmpty() ? List.of() : List.of(selected));
+    Future<?> call = all.node("lab").call(FederationServiceGrpcClient.Ask, List.of(question.build()));
+    NodeFixture.await(call.otherwiseEmpty());
+    return call;
+  }
+
+  @Test
+  void a_partners_own_flag_applies_to_its_result() throws Exception {
+    all.start("critic");
+    all.partners("critic", "", "lab", "--share demo");
+    awaitShared("critic", "demo@lab");
+    String url = "/stats.csv?station=VILL&var=temp&every=all&stat=count&zone=UTC&" + DAYS;
+    assertThat(body("critic", url)).contains(",168.0,");
+    all.run(
+        "critic",
+        "flag -s demo@lab/VILL -v air_temperature --as bad --reason test --from %s --to %s".formatted(MONTH.atDay(3), MONTH.atDay(4)));
+    assertThat(body("critic", url)).contains(",144.0,");
+    assertThat(body("hub", url)).contains(",168.0,");
+  }
+}
