@@ -95,7 +95,7 @@ class ArchitectureTest {
       grpc: read heap retrieval settings concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report web;
       senders: settings hash observation format api admission access config grpc;
       forward: disk config feed settings heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
-          grpc;
+          grpc analysis report;
       recovery: disk concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
       host: concurrent placement tls store cluster config ingest recovery;
@@ -105,7 +105,7 @@ class ArchitectureTest {
           retrieval ingest upkeep grpc recovery host;
       node: heap disk settings station concurrent proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion
-          backup http grpc forward recovery host service coordination;
+          backup http grpc forward recovery host service coordination analysis;
       cli: disk forward http settings concurrent proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
           node report analysis backup feed;
       """;

@@ -1,7 +1,5 @@
 package org.mesohub.analysis;
 
-import org.mesohub.statistics.StatisticsOption;
-
 import io.vertx.core.Future;
 import java.time.ZoneId;
 import java.util.List;
@@ -27,6 +25,7 @@ import org.mesohub.read.ReadContext;
 import org.mesohub.read.Selected;
 import org.mesohub.routing.Scope;
 import org.mesohub.station.NetworkDescription;
+import org.mesohub.statistics.StatisticsOption;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.Workspace;
 
@@ -104,9 +103,14 @@ public record Answerer(
   }
 
   /** See {@link Gathering#answer}. */
-  private <T> Future<Optional<T>> gather(Question question, CompletableFuture<?> done, Function<StationResults, T> finish) {
+  private <T> Future<Optional<T>> gather(
+      Question question, CompletableFuture<?> done, Function<StationResults, T> finish) {
     return Gathering.forClient(this, question)
-        .compose(divided -> divided.isEmpty() ? Future.succeededFuture(Optional.empty()) : divided.get().answer(done, finish));
+        .compose(
+            divided ->
+                divided.isEmpty()
+                    ? Future.succeededFuture(Optional.empty())
+                    : divided.get().answer(done, finish));
   }
 
   /** Completes when the client is known to have gone. */
@@ -129,13 +133,17 @@ public record Answerer(
               StatisticsOptions options = StatisticsOption.copy(question.options());
               long now = question.nowMicros();
               Supplier<Future<StatisticsQuery>> fromRows =
-                  () -> StatisticsQuery.of(context, options, now).map(query -> query.asked(options, selected.stations(), now));
+                  () ->
+                      StatisticsQuery.of(context, options, now)
+                          .map(query -> query.asked(options, selected.stations(), now));
               return Gathering.forClient(this, question)
                   .compose(
                       divided ->
                           divided.isEmpty()
                               ? fromRows.get().map(query -> query)
-                              : Future.succeededFuture(new OwnersStatistics(question, divided.get(), context.notices(), fromRows)));
+                              : Future.succeededFuture(
+                                  new OwnersStatistics(
+                                      question, divided.get(), context.notices(), fromRows)));
             });
   }
 
@@ -148,7 +156,10 @@ public record Answerer(
                   () ->
                       context
                           .stations(selected.selection())
-                          .compose(listed -> ReportQuery.of(context, question.request(), listed, networks, workspaces));
+                          .compose(
+                              listed ->
+                                  ReportQuery.of(
+                                      context, question.request(), listed, networks, workspaces));
               // An owner would describe its network in its own words, and not in this cluster's.
               Future<Optional<Gathering>> planned =
                   selected.ownIds().isEmpty() && !networks.describesForeign()
@@ -159,7 +170,11 @@ public record Answerer(
                       divided.isEmpty()
                           ? fromRows.get().map(query -> query)
                           : Future.succeededFuture(
-                              new OwnersReport(divided.get(), List.of(question.request(), networks.key()), context.notices(), fromRows)));
+                              new OwnersReport(
+                                  divided.get(),
+                                  List.of(question.request(), networks.key()),
+                                  context.notices(),
+                                  fromRows)));
             });
   }
 
@@ -172,7 +187,11 @@ public record Answerer(
         .compose(
             question ->
                 orElse(
-                    gather(question, gone(), results -> new WorkbookQuery(context, question, results, workspaces, described)),
+                    gather(
+                        question,
+                        gone(),
+                        results ->
+                            new WorkbookQuery(context, question, results, workspaces, described)),
                     () ->
                         Future.succeededFuture(
                             new WorkbookQuery(context, question, null, workspaces, described))));

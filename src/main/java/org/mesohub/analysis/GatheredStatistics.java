@@ -1,25 +1,24 @@
 package org.mesohub.analysis;
 
-import org.mesohub.query.AnswerSources;
-import java.util.function.Function;
 import io.vertx.core.Future;
-import org.mesohub.statistics.index.IndexColumn;
-import org.mesohub.statistics.index.IndexRequest;
+import io.vertx.core.Vertx;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.mesohub.api.PeerOutcome;
 import org.mesohub.notice.Notice;
+import org.mesohub.query.AnswerSources;
 import org.mesohub.read.Notices;
 import org.mesohub.statistics.OverStations;
-import org.mesohub.api.PeerOutcome;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsOption;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
-import java.util.function.Supplier;
 import org.mesohub.statistics.Workspace;
-
-import io.vertx.core.Vertx;
+import org.mesohub.statistics.index.IndexColumn;
+import org.mesohub.statistics.index.IndexRequest;
 
 /** Statistics or indices that the owners of their stations have finished. */
 final class GatheredStatistics implements StatisticsResult {
@@ -37,7 +36,11 @@ final class GatheredStatistics implements StatisticsResult {
    * result is left to the read of rows, which confirms the digests of peers and explains it.
    */
   GatheredStatistics(
-      Vertx vertx, Question.Statistics question, StationResults results, Notices ofRequest, Supplier<Workspace> workspaces) {
+      Vertx vertx,
+      Question.Statistics question,
+      StationResults results,
+      Notices ofRequest,
+      Supplier<Workspace> workspaces) {
     StationResults.Layout layout = results.layout;
     if (layout == null || results.statistics.isEmpty()) {
       throw Owners.declined("the owners have no rows");
@@ -49,7 +52,10 @@ final class GatheredStatistics implements StatisticsResult {
     options.variables = layout.variables();
     if (options.indices.isEmpty()) {
       var request = new StatisticsRequest(options, question.nowMicros());
-      this.columns = OverStations.isRequested(options.by) ? new OverStations(request, options.by).columns() : request.columns();
+      this.columns =
+          OverStations.isRequested(options.by)
+              ? new OverStations(request, options.by).columns()
+              : request.columns();
       this.indexColumns = List.of();
     } else {
       var indices = new IndexRequest(options, question.nowMicros());
@@ -71,7 +77,8 @@ final class GatheredStatistics implements StatisticsResult {
    * @param options with resolved variables
    */
   static StationResults.Layout layout(StatisticsOptions options, StatisticsResult result) {
-    return new StationResults.Layout(List.copyOf(options.variables), names(result.columns(), result.indexColumns()));
+    return new StationResults.Layout(
+        List.copyOf(options.variables), names(result.columns(), result.indexColumns()));
   }
 
   private static List<String> names(List<Statistic> columns, List<IndexColumn> indices) {
@@ -90,38 +97,38 @@ final class GatheredStatistics implements StatisticsResult {
         false);
   }
 
-@Override
-public List<Statistic> columns() {
-return columns;
-}
+  @Override
+  public List<Statistic> columns() {
+    return columns;
+  }
 
-@Override
-public List<IndexColumn> indexColumns() {
-return indexColumns;
-}
+  @Override
+  public List<IndexColumn> indexColumns() {
+    return indexColumns;
+  }
 
-@Override
-public AnswerSources sources() {
-return results.sources;
-}
+  @Override
+  public AnswerSources sources() {
+    return results.sources;
+  }
 
-@Override
-public List<PeerOutcome> peers() {
-return ofRequest.with(results.peers);
-}
+  @Override
+  public List<PeerOutcome> peers() {
+    return ofRequest.with(results.peers);
+  }
 
-@Override
-public long removedValues() {
-return results.removedValues;
-}
+  @Override
+  public long removedValues() {
+    return results.removedValues;
+  }
 
-@Override
-public List<Notice> notices() {
-return results.removalNotices;
-}
+  @Override
+  public List<Notice> notices() {
+    return results.removalNotices;
+  }
 
-@Override
-public void close() {
-memory.close();
-}
+  @Override
+  public void close() {
+    memory.close();
+  }
 }

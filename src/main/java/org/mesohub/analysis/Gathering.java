@@ -1,34 +1,32 @@
 package org.mesohub.analysis;
 
+import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
-import io.vertx.core.Future;
 import java.util.HashSet;
-import org.mesohub.Internal;
 import java.util.List;
 import java.util.Optional;
-import org.mesohub.read.ReadContext;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.analysis.Owners.Owner;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.api.PreparedRead.AnswerName;
+import org.mesohub.api.SplitRead;
+import org.mesohub.concurrent.Futures;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import java.util.function.UnaryOperator;
-
-import org.mesohub.concurrent.Futures;
-import org.mesohub.api.PreparedRead;
-import org.mesohub.api.SplitRead;
-import java.util.stream.Stream;
-import java.util.function.Supplier;
-
-import org.mesohub.analysis.Owners.Owner;
-import org.mesohub.routing.Scope;
-import org.mesohub.api.PreparedRead.AnswerName;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import org.mesohub.quality.check.Unchecked;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.read.ReadContext;
+import org.mesohub.routing.Scope;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A question, divided among the owners of its networks and this cluster. It is the same step at the
@@ -46,7 +44,11 @@ public final class Gathering {
   private volatile Optional<SplitRead> route = Optional.empty();
 
   private Gathering(
-      Answerer answerer, Question question, List<Owner> owners, Optional<Selection> own, UnaryOperator<String> shownAs) {
+      Answerer answerer,
+      Question question,
+      List<Owner> owners,
+      Optional<Selection> own,
+      UnaryOperator<String> shownAs) {
     if (question.poolsNetworks() && owners.size() + own.stream().count() > 1) {
       throw Owners.declined("the stations of several clusters have to be pooled");
     }
@@ -74,7 +76,8 @@ public final class Gathering {
             .compose(
                 any ->
                     any
-                        ? divide(answerer, resolved.selecting(context.canonical(resolved.selection())))
+                        ? divide(
+                            answerer, resolved.selecting(context.canonical(resolved.selection())))
                         : Future.succeededFuture(Optional.empty())));
   }
 
@@ -90,7 +93,10 @@ public final class Gathering {
                   question instanceof Question.Overview
                       ? Future.succeededFuture(Optional.empty())
                       : ownSelection(answerer.context(), question.selection());
-              return own.map(rows -> Optional.of(new Gathering(answerer, question, owners, rows, network -> network)));
+              return own.map(
+                  rows ->
+                      Optional.of(
+                          new Gathering(answerer, question, owners, rows, network -> network)));
             });
   }
 
@@ -100,7 +106,8 @@ public final class Gathering {
    * @param question with the stored names of networks
    * @param shownAs the name of each network at the cluster that the client called
    */
-  public static Future<Gathering> forPeer(Answerer answerer, Question question, UnaryOperator<String> shownAs) {
+  public static Future<Gathering> forPeer(
+      Answerer answerer, Question question, UnaryOperator<String> shownAs) {
     return owners(answerer, question)
         .compose(
             owners ->
@@ -112,7 +119,8 @@ public final class Gathering {
     ReadContext context = answerer.context();
     return context
         .version()
-        .compose(current -> answerer.owners().of(rows(question), context.readable(), context.reach()));
+        .compose(
+            current -> answerer.owners().of(rows(question), context.readable(), context.reach()));
   }
 
   /** The selection with the times whose rows the result depends on, for the Bloom filters. */
@@ -121,7 +129,7 @@ public final class Gathering {
       return question.selection();
     }
     TimeRange range = statistics.requestAsWritten().query().selection().range();
-return question.selection().withRange(statistics.daily().empty ? TimeRange.ALL : range);
+    return question.selection().withRange(statistics.daily().empty ? TimeRange.ALL : range);
   }
 
   private static Selection within(Selection all, Set<String> networks) {
@@ -153,7 +161,6 @@ return question.selection().withRange(statistics.daily().empty ? TimeRange.ALL :
             });
   }
 
-
   /**
    * Computes, receives and merges the results.
    *
@@ -166,7 +173,10 @@ return question.selection().withRange(statistics.daily().empty ? TimeRange.ALL :
       parts.add(Futures.attempt(() -> owner.ask(question.selecting(rows), shownAs, done)));
     }
     own.ifPresent(
-        rows -> parts.add(Futures.attempt(() -> new OwnResults(answerer, shownAs, done).of(question.selecting(rows)))));
+        rows ->
+            parts.add(
+                Futures.attempt(
+                    () -> new OwnResults(answerer, shownAs, done).of(question.selecting(rows)))));
     return merged(parts);
   }
 
@@ -184,7 +194,6 @@ return question.selection().withRange(statistics.daily().empty ? TimeRange.ALL :
               return merged;
             });
   }
-
 
   /**
    * Makes a client's answer of the results, and records their notices. Empty if it has to be
@@ -231,14 +240,19 @@ return question.selection().withRange(statistics.daily().empty ? TimeRange.ALL :
         .map(
             planned -> {
               route = planned;
-              Supplier<Future<PreparedRead>> none = () -> Future.failedFuture("the owners send no rows");
+              Supplier<Future<PreparedRead>> none =
+                  () -> Future.failedFuture("the owners send no rows");
               if (planned.isEmpty()) {
                 return PreparedRead.unnamed(() -> none.get().compose(PreparedRead::begin));
               }
               AnswerName routed = planned.get().name();
               List<Set<String>> networks = owners.stream().map(Owner::networks).toList();
-              String text = DependentRead.hash(Stream.of("owners", routed.text(), networks, own, variant));
-              return new DeferredRead(planned.get().commit(), new AnswerName(text, false, routed.deadlineNanos(), routed.validator()), none);
+              String text =
+                  DependentRead.hash(Stream.of("owners", routed.text(), networks, own, variant));
+              return new DeferredRead(
+                  planned.get().commit(),
+                  new AnswerName(text, false, routed.deadlineNanos(), routed.validator()),
+                  none);
             });
   }
 }

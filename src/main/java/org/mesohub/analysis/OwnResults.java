@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PreparedRead;
@@ -37,14 +36,6 @@ final class OwnResults {
     this.local = context.local();
   }
 
-
-
-
-
-
-
-
-
   Future<StationResults> of(Question question) {
     return compute(question)
         .map(
@@ -75,16 +66,21 @@ final class OwnResults {
     Future<List<StationInfo>> named =
         rows.stations().isEmpty()
             ? Future.succeededFuture(List.of())
-            : local.ownStations(Selection.ALL.withStations(rows.stations()).withNetworks(rows.networks()));
+            : local.ownStations(
+                Selection.ALL.withStations(rows.stations()).withNetworks(rows.networks()));
     return named
-        .compose(stations -> StatisticsQuery.of(local, options, nowMicros).map(query -> query.asked(options, stations, nowMicros)))
+        .compose(
+            stations ->
+                StatisticsQuery.of(local, options, nowMicros)
+                    .map(query -> query.asked(options, stations, nowMicros)))
         .compose(query -> collect(query, options, new StationResults()));
   }
 
   /**
    * @param options as the query has resolved them
    */
-  private Future<StationResults> collect(StatisticsQuery query, StatisticsOptions options, StationResults results) {
+  private Future<StationResults> collect(
+      StatisticsQuery query, StatisticsOptions options, StationResults results) {
     Workspace memory = answerer.workspaces().get();
     whenDone(memory::close);
     return query
@@ -127,7 +123,8 @@ final class OwnResults {
             listed ->
                 listed.isEmpty()
                     ? Future.succeededFuture(new StationResults())
-                    : ReportQuery.of(local, request, listed, answerer.networks(), answerer.workspaces())
+                    : ReportQuery.of(
+                            local, request, listed, answerer.networks(), answerer.workspaces())
                         .compose(query -> query.prepare().compose(read -> report(query, read))));
   }
 

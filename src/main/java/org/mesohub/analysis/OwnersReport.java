@@ -1,19 +1,18 @@
 package org.mesohub.analysis;
 
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import io.vertx.core.Future;
-import java.util.List;
-import org.mesohub.notice.Notice;
-import org.mesohub.read.Notices;
+import java.util.function.Supplier;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
-import java.util.function.Supplier;
-import io.vertx.core.Vertx;
-import org.mesohub.statistics.Workspace;
-
+import org.mesohub.notice.Notice;
+import org.mesohub.read.Notices;
 import org.mesohub.report.Report;
+import org.mesohub.statistics.Workspace;
 
 /** A report that the owner of its station is to make. */
 final class OwnersReport implements ReportAnswer {
@@ -27,7 +26,11 @@ final class OwnersReport implements ReportAnswer {
    * @param variant as in {@link Gathering#read}
    * @param fromRows plans it without the owner, should that fail
    */
-  OwnersReport(Gathering gathering, List<?> variant, Notices notices, Supplier<Future<ReportQuery>> fromRows) {
+  OwnersReport(
+      Gathering gathering,
+      List<?> variant,
+      Notices notices,
+      Supplier<Future<ReportQuery>> fromRows) {
     this.gathering = gathering;
     this.variant = variant;
     this.notices = notices;
@@ -51,8 +54,13 @@ final class OwnersReport implements ReportAnswer {
             .compose(
                 report ->
                     report.isEmpty()
-                        ? readRows(vertx, workspaces, closed).compose(result -> result.encode(encoder))
-                        : vertx.executeBlocking(() -> encoder.apply(report.get().withNotices(Notice.texts(notices.all()))), false));
+                        ? readRows(vertx, workspaces, closed)
+                            .compose(result -> result.encode(encoder))
+                        : vertx.executeBlocking(
+                            () ->
+                                encoder.apply(
+                                    report.get().withNotices(Notice.texts(notices.all()))),
+                            false));
       }
 
       @Override
@@ -71,7 +79,8 @@ final class OwnersReport implements ReportAnswer {
     return results.reports.get(0);
   }
 
-  private Future<ReportAnswer.Result> readRows(Vertx vertx, Supplier<Workspace> workspaces, CompletableFuture<Void> closed) {
+  private Future<ReportAnswer.Result> readRows(
+      Vertx vertx, Supplier<Workspace> workspaces, CompletableFuture<Void> closed) {
     if (closed.isDone()) {
       return Future.failedFuture(ResultDrain.cancelled());
     }
@@ -79,14 +88,16 @@ final class OwnersReport implements ReportAnswer {
         .get()
         .compose(
             query ->
-                query.prepare().map(
-                    read -> {
-                      peers = query::peers;
-                      closed.thenRun(read::close);
-                      ReportAnswer.Result result = query.open(vertx, read, workspaces);
-                      closed.thenRun(result::close);
-                      return result;
-                    }));
+                query
+                    .prepare()
+                    .map(
+                        read -> {
+                          peers = query::peers;
+                          closed.thenRun(read::close);
+                          ReportAnswer.Result result = query.open(vertx, read, workspaces);
+                          closed.thenRun(result::close);
+                          return result;
+                        }));
   }
 
   @Override

@@ -1,27 +1,26 @@
 package org.mesohub.analysis;
 
-import org.mesohub.query.AnswerSources;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import io.vertx.core.Future;
-import org.mesohub.statistics.index.IndexColumn;
-import org.mesohub.statistics.index.IndexRequest;
-import java.util.List;
-import org.mesohub.notice.Notice;
-import org.mesohub.read.Notices;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import java.util.Objects;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
+import org.mesohub.notice.Notice;
+import org.mesohub.query.AnswerSources;
+import org.mesohub.read.Notices;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
-import java.util.function.Supplier;
-import io.vertx.core.Vertx;
 import org.mesohub.statistics.Workspace;
-
+import org.mesohub.statistics.index.IndexColumn;
+import org.mesohub.statistics.index.IndexRequest;
 
 /**
  * Statistics or indices that the owners of their stations are to compute.
@@ -29,7 +28,10 @@ import org.mesohub.statistics.Workspace;
  * @param fromRows plans them without the owners, should those fail
  */
 record OwnersStatistics(
-    Question.Statistics question, Gathering gathering, Notices notices, Supplier<Future<StatisticsQuery>> fromRows)
+    Question.Statistics question,
+    Gathering gathering,
+    Notices notices,
+    Supplier<Future<StatisticsQuery>> fromRows)
     implements StatisticsAnswer {
 
   @Override
@@ -40,7 +42,8 @@ record OwnersStatistics(
   @Override
   public Future<PreparedRead> prepare() {
     StatisticsOptions options = question.options();
-    String indices = options.indices.isEmpty() ? "" : new IndexRequest(options, question.nowMicros()).cacheKey();
+    String indices =
+        options.indices.isEmpty() ? "" : new IndexRequest(options, question.nowMicros()).cacheKey();
     return gathering.read(List.of(request().cacheKey(), options.variables, options.by, indices));
   }
 
@@ -76,7 +79,9 @@ record OwnersStatistics(
 
     private Future<StatisticsResult> begin() {
       return gathering
-          .<StatisticsResult>answer(closed, results -> new GatheredStatistics(vertx, question, results, notices, workspaces))
+          .<StatisticsResult>answer(
+              closed,
+              results -> new GatheredStatistics(vertx, question, results, notices, workspaces))
           .compose(gathered -> gathered.map(Future::succeededFuture).orElseGet(this::readRows));
     }
 
@@ -88,46 +93,48 @@ record OwnersStatistics(
           .get()
           .compose(
               query ->
-                  query.prepare().map(
-                      read -> {
-                        closed.thenRun(read::close);
-                        return query.open(vertx, read, workspaces);
-                      }));
+                  query
+                      .prepare()
+                      .map(
+                          read -> {
+                            closed.thenRun(read::close);
+                            return query.open(vertx, read, workspaces);
+                          }));
     }
 
     private StatisticsResult input() {
       return Objects.requireNonNull(input, "no rows were requested yet");
     }
 
-@Override
-public List<Statistic> columns() {
-return input().columns();
-}
+    @Override
+    public List<Statistic> columns() {
+      return input().columns();
+    }
 
-@Override
-public List<IndexColumn> indexColumns() {
-return input().indexColumns();
-}
+    @Override
+    public List<IndexColumn> indexColumns() {
+      return input().indexColumns();
+    }
 
-@Override
-public AnswerSources sources() {
-return input().sources();
-}
+    @Override
+    public AnswerSources sources() {
+      return input().sources();
+    }
 
-@Override
-public List<PeerOutcome> peers() {
-return input().peers();
-}
+    @Override
+    public List<PeerOutcome> peers() {
+      return input().peers();
+    }
 
-@Override
-public long removedValues() {
-return input().removedValues();
-}
+    @Override
+    public long removedValues() {
+      return input().removedValues();
+    }
 
-@Override
-public List<Notice> notices() {
-return input().notices();
-}
+    @Override
+    public List<Notice> notices() {
+      return input().notices();
+    }
 
     @Override
     public void close() {

@@ -1,8 +1,5 @@
 package org.mesohub.analysis;
 
-import org.mesohub.statistics.index.IndexRequest;
-import org.mesohub.statistics.StatisticsRequest;
-
 import java.util.List;
 import org.mesohub.Internal;
 import org.mesohub.overview.OverviewRequest;
@@ -12,6 +9,8 @@ import org.mesohub.query.derived.Derived;
 import org.mesohub.report.ReportRequest;
 import org.mesohub.statistics.StatisticsOption;
 import org.mesohub.statistics.StatisticsOptions;
+import org.mesohub.statistics.StatisticsRequest;
+import org.mesohub.statistics.index.IndexRequest;
 
 /**
  * What a client asks, whatever the protocol. The protocols translate to it, and an {@link Answerer}
@@ -115,10 +114,14 @@ public sealed interface Question {
     }
 
     StatisticsOptions daily() {
-      return options.indices.isEmpty() ? options : new IndexRequest(options, nowMicros).statistics();
+      return options.indices.isEmpty()
+          ? options
+          : new IndexRequest(options, nowMicros).statistics();
     }
 
-    @Override public boolean poolsNetworks() { return options.by.equals("all");
+    @Override
+    public boolean poolsNetworks() {
+      return options.by.equals("all");
     }
   }
 

@@ -2,24 +2,17 @@ package org.mesohub.analysis;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import java.util.List;
 import java.util.function.Supplier;
 import org.mesohub.Internal;
 import org.mesohub.api.PreparedRead;
-import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Workspace;
-import org.mesohub.statistics.index.IndexColumn;
 
 /** Statistics or indices, planned but not yet read. */
 @Internal(shared = true)
 public interface StatisticsAnswer {
   /** Of indices, the request for their daily statistics. */
   StatisticsRequest request();
-
-
-
-
 
   /** The read for {@link #open}. Its name is that of the statistics. */
   Future<PreparedRead> prepare();

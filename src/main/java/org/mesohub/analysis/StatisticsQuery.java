@@ -195,14 +195,11 @@ public final class StatisticsQuery implements StatisticsAnswer {
     plan.context()
         .notices()
         .addAll(
-            options.indices.isEmpty() ? Assumptions.of(options, request(), stations.toList())
+            options.indices.isEmpty()
+                ? Assumptions.of(options, request(), stations.toList())
                 : new IndexRequest(options, nowMicros).assumptions());
     return this;
   }
-
-
-
-
 
   @Override
   public Future<PreparedRead> prepare() {
@@ -347,17 +344,18 @@ public final class StatisticsQuery implements StatisticsAnswer {
       return begun == null ? null : begun.result();
     }
 
-      @Override
-  public List<Statistic> columns() {
-    return staged == null ? request().columns() : staged.columns;
-  }
+    @Override
+    public List<Statistic> columns() {
+      return staged == null ? request().columns() : staged.columns;
+    }
 
-  @Override
-  public List<IndexColumn> indexColumns() {
-    return staged == null ? List.of() : staged.indices;
-  }
+    @Override
+    public List<IndexColumn> indexColumns() {
+      return staged == null ? List.of() : staged.indices;
+    }
 
-@Override public AnswerSources sources() {
+    @Override
+    public AnswerSources sources() {
       StatisticsPart all = summary();
       return all == null ? fromRows.input().sources() : all.sources();
     }

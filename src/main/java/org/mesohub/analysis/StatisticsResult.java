@@ -1,8 +1,5 @@
 package org.mesohub.analysis;
 
-import org.mesohub.statistics.index.IndexColumn;
-import org.mesohub.statistics.Statistic;
-
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
@@ -10,7 +7,9 @@ import org.mesohub.Internal;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.notice.Notice;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.index.IndexColumn;
 
 /**
  * The rows of statistics. At most one {@link #next} is in flight; everything else is available from
@@ -21,13 +20,13 @@ public interface StatisticsResult {
   /** Encodes the next rows on a worker; at the end there are none. */
   <T> Future<T> next(Function<List<StatisticsRow>, T> encode);
 
-    /** The columns of the result's values. */
+  /** The columns of the result's values. */
   List<Statistic> columns();
 
   /** Empty unless the result has indices. */
   List<IndexColumn> indexColumns();
 
-AnswerSources sources();
+  AnswerSources sources();
 
   List<PeerOutcome> peers();
 

@@ -37,9 +37,9 @@ public interface SplitRead {
   AnswerName name();
 
   /** Reports the outcomes of a result that was made otherwise, so that it may be cached. */
-void observe(List<PeerOutcome> outcomes);
+  void observe(List<PeerOutcome> outcomes);
 
-/** How long a cluster may make no progress with it. */
+  /** How long a cluster may make no progress with it. */
   Duration timeout();
 
   /** The rules and renames of this cluster that can change the result. */

@@ -174,7 +174,10 @@ record FederatedNode(
     }
     return historical || reach.scope() == Scope.LOCAL
         ? local.query(query).map(warnings::result)
-        : federation.execute(local, query, Order.KEYS, reach, observer).map(warnings::result);
+        : federation
+            .reads()
+            .execute(local, query, Order.KEYS, reach, observer)
+            .map(warnings::result);
   }
 
   @Override
@@ -196,7 +199,10 @@ record FederatedNode(
     var counted = query.variables().equals(Query.KEYS_ONLY) ? RouteCounts.UNCOUNTED : observer;
     return reach.scope() == Scope.LOCAL
         ? local.latest(query).map(warnings::result)
-        : federation.execute(local, query, Order.STATIONS, reach, counted).map(warnings::result);
+        : federation
+            .reads()
+            .execute(local, query, Order.STATIONS, reach, counted)
+            .map(warnings::result);
   }
 
   @Override
@@ -216,6 +222,7 @@ record FederatedNode(
     return historical || reach.scope() == Scope.LOCAL
         ? local.prepare(query, latest).map(warnings::read)
         : federation
+            .reads()
             .prepare(local, query, latest ? Order.STATIONS : Order.KEYS, reach, observer)
             .map(warnings::read);
   }
@@ -255,6 +262,7 @@ record FederatedNode(
     }
     var query = Query.builder(selection).variables(Query.KEYS_ONLY).quality(quality).build();
     return federation
+        .reads()
         .execute(local, query, Order.KEYS, reach, observer)
         .compose(
             result -> {
@@ -279,7 +287,7 @@ record FederatedNode(
     PutSession put =
         local.put(
             federation.hasPeers()
-                ? (options.passedOn() ? federation.withinJoint(options) : options)
+                ? (options.passedOn() ? federation.replication().withinJoint(options) : options)
                     .toBuilder().ownerCheck(federation.owners()::requireWritable).build()
                 : options);
     return federation.trackers().size() > federation.contractPeers().size()
@@ -293,6 +301,7 @@ record FederatedNode(
    */
   Future<Boolean> mayHavePeerEdits(Selection rows) {
     return federation
+        .reads()
         .lister()
         .referrals(local, rows, Scope.AUTO)
         .map(
@@ -335,8 +344,11 @@ record FederatedNode(
   @Override
   public Future<String> peerVersions(boolean confirm) {
     return confirm
-        ? federation.confirmDigests(reach.deadlineNanos()).map(passed -> federation.peerVersions())
-        : Future.succeededFuture(federation.peerVersions());
+        ? federation
+            .reads()
+            .confirmDigests(reach.deadlineNanos())
+            .map(passed -> federation.reads().peerVersions())
+        : Future.succeededFuture(federation.reads().peerVersions());
   }
 
   @Override
@@ -348,32 +360,37 @@ record FederatedNode(
                 meant ->
                     warnings(meant.selection()).needRows()
                         ? Future.succeededFuture(Optional.empty())
-                        : federation.split(local, meant, reach, observer));
+                        : federation.reads().split(local, meant, reach, observer));
   }
 
   @Override
   public Future<Boolean> asksPeers(Selection selection) {
     return resolved(selection)
-        .compose(meant -> federation.lister().referrals(local, meant, reach.scope()))
+        .compose(meant -> federation.reads().lister().referrals(local, meant, reach.scope()))
         .map(referrals -> !referrals.isEmpty());
   }
 
   @Override
   public Future<String> confirmPeers(Selection selection) {
-    return resolved(selection).map(federation::mayInvolvePeers).compose(this::peerVersions);
+    return resolved(selection)
+        .map(meant -> federation.reads().mayInvolvePeers(meant))
+        .compose(this::peerVersions);
   }
 
   @Override
   public Future<Set<String>> unaffectedPeers(Selection selection) {
     return resolved(selection)
-        .compose(meant -> federation.lister().unaffected(local, meant, reach.scope()));
+        .compose(meant -> federation.reads().lister().unaffected(local, meant, reach.scope()));
   }
 
   /** Confirms the digests first, for results that may become empty when the caller filters them. */
   private Future<ListFanOut> confirmedLister(Selection selection) {
-    return reach.scope() == Scope.LOCAL || !federation.mayInvolvePeers(selection)
-        ? Future.succeededFuture(federation.lister())
-        : federation.confirmDigests(reach.deadlineNanos()).map(passed -> federation.lister());
+    return reach.scope() == Scope.LOCAL || !federation.reads().mayInvolvePeers(selection)
+        ? Future.succeededFuture(federation.reads().lister())
+        : federation
+            .reads()
+            .confirmDigests(reach.deadlineNanos())
+            .map(passed -> federation.reads().lister());
   }
 
   @Override
@@ -608,7 +625,8 @@ record FederatedNode(
     // In place of a withdrawal, the outcome has the edits that it undoes.
     boolean withdraws =
         request.edits().stream().allMatch(edit -> edit.change() instanceof Change.Withdraw);
-    Stream<String> older = federation.olderCopyHolders(withdraws ? List.of() : done.edits());
+    Stream<String> older =
+        federation.replication().olderCopyHolders(withdraws ? List.of() : done.edits());
     return new StationEdits.Outcome(
         done.commit(),
         done.edits(),
@@ -620,7 +638,7 @@ record FederatedNode(
   public ObjectApi objects() {
     return reach.scope() == Scope.LOCAL
         ? local.objects()
-        : federation.objects(local.objects(), reach);
+        : federation.reads().objects(local.objects(), reach);
   }
 
   @Override

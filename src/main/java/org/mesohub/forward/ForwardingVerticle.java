@@ -10,11 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -23,14 +19,12 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.analysis.Owners;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.CopyHolder;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.FoundObject;
@@ -42,13 +36,10 @@ import org.mesohub.api.FederationApi.Told;
 import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.LinkEnd;
 import org.mesohub.api.Listed;
-import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.Overflow;
 import org.mesohub.api.PeerDeletions;
-import org.mesohub.api.PreparedRead;
-import org.mesohub.api.PutOptions;
 import org.mesohub.api.Reach;
 import org.mesohub.api.RelayedList;
 import org.mesohub.api.RelayedObject;
@@ -67,7 +58,6 @@ import org.mesohub.forward.listing.HoldingsRefresh;
 import org.mesohub.forward.listing.ListCorrections;
 import org.mesohub.forward.listing.ListFanOut;
 import org.mesohub.forward.listing.StationListing;
-import org.mesohub.forward.objects.FederatedObjects;
 import org.mesohub.forward.objects.ForwardedObjectHandler;
 import org.mesohub.forward.objects.ObjectLocator;
 import org.mesohub.forward.overflow.OverflowTargets;
@@ -76,15 +66,11 @@ import org.mesohub.forward.peer.FederationWarnings;
 import org.mesohub.forward.peer.InboundPeerGuard;
 import org.mesohub.forward.peer.NetworkOwners;
 import org.mesohub.forward.peer.OverflowLocations;
-import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerListClient;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.ReplicatedDays;
-import org.mesohub.forward.peer.RequestIds;
 import org.mesohub.forward.peer.SharingPolicies;
 import org.mesohub.forward.query.ConfirmedReads;
-import org.mesohub.forward.query.FanOut.Request;
-import org.mesohub.forward.query.FanOutPlan;
 import org.mesohub.forward.query.ForwardedQueryHandler;
 import org.mesohub.forward.query.Forwarder;
 import org.mesohub.forward.query.RouteCounts;
@@ -94,28 +80,19 @@ import org.mesohub.forward.sync.DeletionExchange;
 import org.mesohub.forward.sync.EditExchange;
 import org.mesohub.forward.sync.PartnerCopies;
 import org.mesohub.forward.sync.ReplicationSink;
-import org.mesohub.forward.sync.ReplicationSource;
-import org.mesohub.forward.sync.ReplicationSource.Curation;
 import org.mesohub.forward.sync.SentAheadTracker;
-import org.mesohub.forward.sync.WithheldRows;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.PassedPolicies;
-import org.mesohub.query.AnswerMerge.Order;
-import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.About;
 import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Choice;
-import org.mesohub.routing.Grant;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.PassCursor;
-import org.mesohub.routing.PeerView;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Sharing;
-import org.mesohub.routing.Ticket;
 import org.mesohub.segment.VersionBatch;
-import org.mesohub.settings.Partner;
 import org.mesohub.station.Edit;
 import org.mesohub.station.NetworkDescription;
 
@@ -155,9 +132,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   private final ForwardedQueryHandler queryHandler;
   private final ForwardedObjectHandler objectHandler;
   private final AtomicReference<@Nullable DigestPublisher> publisher = new AtomicReference<>();
-  private final AtomicReference<@Nullable Forwarder> forwarder = new AtomicReference<>();
-  private final AtomicReference<@Nullable ListFanOut> lister = new AtomicReference<>();
-  private final AtomicReference<@Nullable ObjectLocator> objects = new AtomicReference<>();
+  private final AtomicReference<@Nullable OutboundReads> reads = new AtomicReference<>();
   private final AtomicReference<@Nullable Context> loop = new AtomicReference<>();
   private final LocalCommits commits;
   private final DeletionExchange deletions;
@@ -165,8 +140,8 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   private final ResultWarnings resultWarnings;
   private final AtomicReference<@Nullable DigestBarrier> barrier = new AtomicReference<>();
   private final AtomicReference<@Nullable ConfirmedReads> confirmed = new AtomicReference<>();
-  private final SentAheadTracker sentAhead = new SentAheadTracker();
-  private final AtomicReference<@Nullable ReplicationSink> sink = new AtomicReference<>();
+
+  private final AtomicReference<@Nullable InboundReplication> replication = new AtomicReference<>();
 
   /**
    * Access to this cluster's catalogue.
@@ -261,7 +236,17 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     var replicationSink =
         new ReplicationSink(
             vertx, settings::cluster, commits, replicatedDays, policies, clockMicros);
-    sink.set(replicationSink);
+    replication.set(
+        new InboundReplication(
+            settings,
+            commits,
+            catalogue.confirmed(),
+            this::trackers,
+            policies,
+            edits,
+            replicationSink,
+            new SentAheadTracker(),
+            workers));
     var connections =
         new PeerConnections(
             vertx,
@@ -305,22 +290,12 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   /** Whether a day has rows that are not yet pushed to a peer; true until the peers are known. */
   public boolean owes(Day day, DayEntry rows) {
-    return forwarder.get() == null
+    return reads.get() == null
         || trackers().stream().anyMatch(tracker -> tracker.hasUnpushedRows(day, rows));
   }
 
-  /** Limits a put that has overflowed from a partner to the joint networks. */
-  PutOptions withinJoint(PutOptions put) {
-    Partner partner = settings.partners().get().get(put.principal());
-    if (partner == null) {
-      return put;
-    }
-    Set<String> joint =
-        partner.granted(Grant.JOINT).stream()
-            .filter(put.scope()::permits)
-            .collect(Collectors.toSet());
-    PartnerCopies.requireJoint(settings, put.principal(), joint);
-    return put.toBuilder().scope(NetworkScope.of(joint)).build();
+  InboundReplication replication() {
+    return started(replication);
   }
 
   /** The peers that store puts while this cluster is full. */
@@ -351,31 +326,27 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
                       workers,
                       () -> resultWarnings.outdated(Scope.AUTO));
               var lists = new PeerListClient(vertx, settings.cluster(), connections.clients());
-              lister.set(
-                  new ListFanOut(
-                      vertx,
-                      settings,
-                      workers,
-                      guard,
-                      planner,
-                      policies,
-                      connections.trackers(),
-                      lists));
-              objects.set(
-                  new ObjectLocator(vertx, settings, workers, connections.trackers(), lists));
-              forwarder.set(
-                  new Forwarder(
-                      vertx,
-                      settings,
-                      workers,
-                      planner,
-                      connections.trackers(),
-                      connections.clients()));
+              List<PeerTracker> current = connections.trackers();
+              reads.set(
+                  new OutboundReads(
+                      local,
+                      new Forwarder(
+                          vertx, settings, workers, planner, current, connections.clients()),
+                      new ListFanOut(
+                          vertx, settings, workers, guard, planner, policies, current, lists),
+                      new ObjectLocator(vertx, settings, workers, current, lists),
+                      Map.copyOf(connections.clients()),
+                      started(publisher),
+                      started(barrier),
+                      started(confirmed),
+                      resultWarnings));
               return updated;
             })
         .compose(
             updated ->
-                holdings == null ? Future.succeededFuture() : holdings.update(lister()).mapEmpty());
+                holdings == null
+                    ? Future.succeededFuture()
+                    : holdings.update(reads().lister()).mapEmpty());
   }
 
   @Override
@@ -387,36 +358,12 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public Future<Taken> take(
       String from, VersionBatch rows, Sharing sharing, @Nullable String caller) {
-    PartnerCopies.requireJoint(
-        settings, from, rows.rows().stations().stream().map(StationKey::network).toList());
-    return started(sink).take(from, rows, sharing, caller);
+    return started(replication).take(from, rows, sharing, caller);
   }
 
   @Override
   public boolean takeEdits(String from, List<Edit> passed, Sharing sharing) {
-    passed.forEach(
-        edit -> PartnerCopies.requireJoint(settings, from, List.of(edit.station().network())));
-    return edits.take(from, passed, sharing);
-  }
-
-  /**
-   * A warning for each cluster that has copies of rows which some edits change, and cannot store
-   * edits.
-   */
-  Stream<String> olderCopyHolders(List<Edit> changes) {
-    SortedMap<String, Choice> older = edits.olderPullers();
-    for (PeerTracker peer : trackers()) {
-      Choice pushed = peer.peer().push();
-      if (pushed != null && peer.lacksEdits()) {
-        older.put(peer.cluster(), policies.replicable(peer.cluster(), pushed));
-      }
-    }
-    return older.entrySet().stream()
-        .filter(
-            holder ->
-                changes.stream()
-                    .anyMatch(edit -> EditExchange.changesCopies(edit, holder.getValue())))
-        .map(holder -> EditExchange.tooOld(holder.getKey()));
+    return started(replication).takeEdits(from, passed, sharing);
   }
 
   @Override
@@ -455,88 +402,15 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
                     }));
   }
 
-  /** Passes the {@link DigestBarrier}. */
-  Future<Void> confirmDigests(long deadlineNanos) {
-    return hasPeers() ? started(barrier).await(deadlineNanos) : Future.succeededFuture();
-  }
-
-  /** See {@link NodeApi#peerVersions}. */
-  String peerVersions() {
-    long now = System.nanoTime();
-    return trackers().stream()
-            .map(PeerTracker::view)
-            .flatMap(
-                view ->
-                    Stream.concat(
-                        Stream.of(view), view.behind().stream().map(PeerView.Behind::view)))
-            .map(view -> view.peer() + "=" + view.version() + (view.isCurrent(now) ? "" : "?"))
-            .collect(Collectors.joining(" "))
-        + policies.receivedVersion();
-  }
-
   @Override
   public Future<Given> give(String to, PassCursor cursor, Choice choice, @Nullable String caller) {
-    return give(to, cursor, choice, caller, OptionalLong.empty());
+    return started(replication).give(to, cursor, choice, caller, OptionalLong.empty());
   }
 
   @Override
   public Future<Given> give(
       String to, PassCursor cursor, Choice choice, @Nullable String caller, long editsAfter) {
-    return give(to, cursor, choice, caller, OptionalLong.of(editsAfter));
-  }
-
-  private Future<Given> give(
-      String to,
-      PassCursor cursor,
-      Choice choice,
-      @Nullable String caller,
-      OptionalLong editsAfter) {
-    if (caller != null && !caller.equals(to)) {
-      return Future.failedFuture(
-          new ApiException(Reason.FORBIDDEN, caller + " cannot pull rows on behalf of " + to));
-    }
-
-    return catalogue
-        .confirmed()
-        .get()
-        .compose(
-            state ->
-                workers.executeBlocking(
-                    () ->
-                        openPullRound(
-                            to, cursor, policies.pullable(to, choice), state.commit(), editsAfter),
-                    false));
-  }
-
-  /** Opens the round that a pulling cluster has requested. Blocks. */
-  private Given openPullRound(
-      String to, PassCursor cursor, Choice allowed, long commit, OptionalLong editsAfter) {
-    edits.pulledBy(to, editsAfter.isPresent());
-    var withheld = WithheldRows.ofPull(commits, to);
-    if (!cursor.isBegun()) {
-      withheld.clear();
-    }
-    boolean valid =
-        policies.isCursorValid(to, cursor, allowed)
-            && !withheld.areDue(allowed, editsAfter.isPresent());
-    var curation =
-        editsAfter.isPresent()
-            ? new Curation(
-                valid ? edits.outgoing(to, allowed, editsAfter.getAsLong()) : List.of(),
-                List.of(),
-                null)
-            : new Curation(List.of(), edits.gaps(allowed), withheld);
-    // A round below its cursor makes the caller start over.
-    return new ReplicationSource(
-        commits,
-        workers,
-        settings.cluster(),
-        to,
-        allowed,
-        cursor,
-        valid ? commit : 0,
-        sentAhead,
-        curation);
+    return started(replication).give(to, cursor, choice, caller, OptionalLong.of(editsAfter));
   }
 
   @Override
@@ -575,29 +449,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   /** The peers that answer questions about their networks. */
   @Internal(shared = true)
   public Owners answeringOwners() {
-    return new PeerOwners(
-        new PeerOwners.Links() {
-          @Override
-          public ListFanOut lister() {
-            return ForwardingVerticle.this.lister();
-          }
-
-          @Override
-          public PeerClient client(String cluster) {
-            return Objects.requireNonNull(started(peers).clients().get(cluster), cluster);
-          }
-
-          @Override
-          public NodeApi local() {
-            return local;
-          }
-
-          @Override
-          public boolean hasWarnings(Selection rows, Reach reach) {
-            return resultWarnings.of(rows, reach, commits.now()).needRows();
-          }
-        },
-        null);
+    return new PeerOwners(this::reads, null);
   }
 
   /** Whether any cluster subscribes to this cluster's digests. */
@@ -614,12 +466,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         .toList();
   }
 
-  /** False if a selection has only own networks and all peers are partners. */
-  boolean mayInvolvePeers(Selection selection) {
-    Selection stored = local.canonical(selection);
-    return trackers().stream().anyMatch(peer -> peer.mayContribute(stored));
-  }
-
   @Override
   @Internal(shared = true)
   public List<KnownHoldings> holdings() {
@@ -628,53 +474,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   boolean hasPeers() {
     return !trackers().isEmpty();
-  }
-
-  Future<AnswerStream> execute(
-      NodeApi from, Query query, Order order, Reach reach, Consumer<FanOutPlan> observer) {
-    return plan(from, query, order, reach, observer)
-        .compose(read -> read.begin().onComplete(begun -> read.close()));
-  }
-
-  /** Plans a client's query. Its client cannot cancel it, because others may share the result. */
-  Future<PreparedRead> prepare(
-      NodeApi from, Query query, Order order, Reach reach, Consumer<FanOutPlan> observer) {
-    return plan(from, query, order, reach.cancelledBy(action -> {}), observer);
-  }
-
-  /** See {@link NodeApi#split}. */
-  Future<Optional<SplitRead>> split(
-      NodeApi from, Query query, Reach reach, Consumer<FanOutPlan> observer) {
-    return started(forwarder)
-        .split(newRequest(from, query, Order.KEYS, reach), started(publisher)::filter, observer)
-        .map(split -> split.filter(one -> !one.peerNetworks().isEmpty()));
-  }
-
-  private Future<PreparedRead> plan(
-      NodeApi from, Query query, Order order, Reach reach, Consumer<FanOutPlan> observer) {
-    Forwarder.OwnFilter filter = started(publisher)::filter;
-    Supplier<Future<PreparedRead>> replan =
-        () -> started(forwarder).replan(newRequest(from, query, order, reach), filter, observer);
-    return started(forwarder)
-        .prepare(newRequest(from, query, order, reach), filter, observer)
-        .compose(
-            read ->
-                mayInvolvePeers(query.selection())
-                    ? started(confirmed).of(read, reach.deadlineNanos(), replan)
-                    : Future.succeededFuture(read));
-  }
-
-  private Request newRequest(NodeApi from, Query query, Order order, Reach reach) {
-    Ticket ticket =
-        Ticket.issue(RequestIds.random(), settings.cluster(), settings.hops(), reach.anonymous());
-
-    return new Request(
-        from, canonical(from, query), order, reach.scope(), ticket, settings.patience(), reach);
-  }
-
-  /** Resolves network aliases to the stored names, which filters and peers use. */
-  private static Query canonical(NodeApi from, Query query) {
-    return query.of(from.canonical(query.selection()), query.limit()).hinting(query.hint());
   }
 
   @Override
@@ -751,21 +550,21 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public Future<AnswerStream> answer(RelayedQuery relayed, @Nullable String caller, Reach reach) {
     return queryHandler.serve(
-        relayed, caller, reach, started(forwarder), started(publisher)::filter);
+        relayed, caller, reach, reads().forwarder(), started(publisher)::filter);
   }
 
   @Override
   @Internal(shared = true)
   public Future<SplitRead> split(RelayedQuery relayed, @Nullable String caller, Reach reach) {
     return queryHandler.split(
-        relayed, caller, reach, started(forwarder), started(publisher)::filter);
+        relayed, caller, reach, reads().forwarder(), started(publisher)::filter);
   }
 
   @Override
   @Internal(shared = true)
   public Future<String> state(RelayedList relayed, @Nullable String caller, Reach reach) {
     return queryHandler
-        .state(relayed, caller, reach, started(forwarder), started(publisher)::filter)
+        .state(relayed, caller, reach, reads().forwarder(), started(publisher)::filter)
         .map(state -> state + " " + commits.now().commit());
   }
 
@@ -779,37 +578,29 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         () -> commits.now().edits().ledger().renames(), new EditAuthority(settings)::owns, remote);
   }
 
-  /** The scatter-gather of station and day lists for the current peers. */
-  ListFanOut lister() {
-    return started(lister);
-  }
-
-  /** A view of the local objects that falls back to other clusters. */
-  ObjectApi objects(ObjectApi own, Reach reach) {
-    ObjectLocator locator = started(objects);
-    return new FederatedObjects(
-        own,
-        locator,
-        () -> confirmDigests(reach.deadlineNanos()).map(passed -> locator.newRequester(reach)));
+  /** For the current peers. */
+  OutboundReads reads() {
+    return started(reads);
   }
 
   @Override
   public Future<FoundObject> object(
       RelayedObject request, @Nullable String caller, long deadlineNanos) {
-    return objectHandler.object(request, caller, deadlineNanos, started(objects));
+    return objectHandler.object(request, caller, deadlineNanos, reads().locator());
   }
 
   @Override
   public Future<ObjectApi.Listing> objects(
       RelayedObjects request, @Nullable String caller, long deadlineNanos) {
-    return objectHandler.list(request, caller, deadlineNanos, started(objects));
+    return objectHandler.list(request, caller, deadlineNanos, reads().locator());
   }
 
   @Override
   public Future<Listed<NodeApi.StationInfo>> stations(
       RelayedList relayed, @Nullable String caller, Reach reach) {
     // A hub's records of a partner's stations count for its own users only.
-    return lister()
+    return reads()
+        .lister()
         .serve(
             stationListing(station -> owners().isForeign(station.network())),
             local.relayed(relayed.ticket().clusters()),
@@ -821,7 +612,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public Future<Listed<Map.Entry<Day, DayEntry>>> days(
       RelayedList relayed, @Nullable String caller, Reach reach) {
-    return lister().serve(new DayListing(), local, relayed, caller, reach);
+    return reads().lister().serve(new DayListing(), local, relayed, caller, reach);
   }
 
   @Override

@@ -263,9 +263,9 @@ public final class ReadContext {
   }
 
   /** It is anonymous if the caller is. */
-public Reach reach() {
+  public Reach reach() {
     Reach own = reach == null ? Reach.LOCAL : reach;
-return caller.scope().publicOnly() ? own.anonymously() : own;
+    return caller.scope().publicOnly() ? own.anonymously() : own;
   }
 
   /** Tests whether the caller may read a network that a peer has announced. */

@@ -181,11 +181,12 @@ record ReadSplitter(
     }
 
     @Override
-public void observe(List<PeerOutcome> outcomes) {
-validator.observe(() -> outcomes);
-}
+    public void observe(List<PeerOutcome> outcomes) {
+      validator.observe(() -> outcomes);
+    }
 
-@Override public Duration timeout() {
+    @Override
+    public Duration timeout() {
       return request.timeout();
     }
 
@@ -217,7 +218,7 @@ validator.observe(() -> outcomes);
 
     private Future<List<StatisticsPart>> checked(List<StatisticsPart> parts) {
       List<PeerOutcome> outcomes = parts.stream().flatMap(part -> part.peers().stream()).toList();
-observe(outcomes);
+      observe(outcomes);
       if (parts.stream().allMatch(part -> part.edits().isEmpty())) {
         return Future.succeededFuture(parts);
       }

@@ -10,6 +10,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.Owners;
@@ -34,15 +35,18 @@ import org.mesohub.routing.Ticket;
  * by one link, so that owner's result is the whole result, unless this cluster has a copy or edits
  * of the network. Thread-safe.
  *
+ * @param current supplies the links to the current peers
  * @param relayed the routing header of a peer's question; null for a client's
  */
-public record PeerOwners(Links links, @Nullable Ticket relayed) implements Owners {
+public record PeerOwners(Supplier<? extends Links> current, @Nullable Ticket relayed)
+    implements Owners {
   /** What it uses of the federation. */
   public interface Links {
-    /** For the current peers. */
+
     ListFanOut lister();
 
-    PeerClient client(String cluster);
+    /** By cluster. */
+    Map<String, PeerClient> clients();
 
     /** This cluster alone. */
     NodeApi local();
@@ -54,7 +58,7 @@ public record PeerOwners(Links links, @Nullable Ticket relayed) implements Owner
   @Override
   public Owners passingOn(
       Ticket received, @Nullable String caller, Set<String> readable, long deadlineNanos) {
-    ListFanOut lister = links.lister();
+    ListFanOut lister = current.get().lister();
     Ticket ticket = lister.guard().admit(received, caller);
     lister.guard().deduplicate(ticket, List.of(), deadlineNanos);
     NetworkAccess access = lister.policies().now().along(ticket.path());
@@ -62,11 +66,12 @@ public record PeerOwners(Links links, @Nullable Ticket relayed) implements Owner
         || !lister.policies().undecided(ticket, readable).isEmpty()) {
       throw Owners.declined("it names a network that its path may not read");
     }
-    return new PeerOwners(links, ticket);
+    return new PeerOwners(current, ticket);
   }
 
   @Override
   public Future<List<Owner>> of(Selection rows, Predicate<String> readable, Reach reach) {
+    Links links = current.get();
     ListFanOut lister = links.lister();
     FederationSettings settings = lister.settings();
     Ticket ticket =
@@ -100,8 +105,9 @@ public record PeerOwners(Links links, @Nullable Ticket relayed) implements Owner
                                 lister
                                     .workers()
                                     .executeBlocking(
-                                        () -> networks(peers, readable, selected, stored), false))
-                        .map(networks -> owners(networks, ticket, reach)));
+                                        () -> networks(lister, peers, readable, selected, stored),
+                                        false))
+                        .map(networks -> owners(links, networks, ticket, reach)));
   }
 
   /**
@@ -110,11 +116,11 @@ public record PeerOwners(Links links, @Nullable Ticket relayed) implements Owner
    * @param stored the networks with rows in this cluster
    */
   private Map<PeerTracker, Set<String>> networks(
+      ListFanOut lister,
       List<PeerTracker> peers,
       Predicate<String> readable,
       Predicate<String> selected,
       Set<String> stored) {
-    ListFanOut lister = links.lister();
     var taken = new HashSet<>(stored);
     lister
         .planner()
@@ -169,7 +175,8 @@ public record PeerOwners(Links links, @Nullable Ticket relayed) implements Owner
         && !network.contains("/");
   }
 
-  private List<Owner> owners(Map<PeerTracker, Set<String>> networks, Ticket ticket, Reach reach) {
+  private static List<Owner> owners(
+      Links links, Map<PeerTracker, Set<String>> networks, Ticket ticket, Reach reach) {
     if (networks.isEmpty()) {
       return List.of();
     }
@@ -189,7 +196,7 @@ public record PeerOwners(Links links, @Nullable Ticket relayed) implements Owner
                     lister.vertx(),
                     lister.workers(),
                     peer,
-                    links.client(peer.cluster()),
+                    Objects.requireNonNull(links.clients().get(peer.cluster())),
                     readable,
                     passed,
                     reach.deadlineNanos())));

@@ -1,16 +1,11 @@
 package org.mesohub.grpc.service;
 
-import java.nio.ByteBuffer;
-
 import com.google.protobuf.ByteString;
-import io.vertx.core.Future;
-import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import java.util.List;
+import java.nio.ByteBuffer;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.Answerer;
 import org.mesohub.analysis.Gathering;
 import org.mesohub.analysis.Owners;
@@ -19,10 +14,6 @@ import org.mesohub.analysis.StationResults;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Packed;
 import org.mesohub.api.PeerOutcome;
-import org.mesohub.cache.Page;
-import org.mesohub.cache.Pages;
-import org.mesohub.cache.ResultCache;
-import org.mesohub.concurrent.Futures;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.grpc.ResultsCodec;
@@ -40,7 +31,7 @@ public record QuestionCall(CallContexts contexts) {
   private static final long HEARTBEAT_MS = 500;
 
   /** On a slow link, each piece must arrive before the caller takes the silence for a failure. */
-private static final int PIECE_BYTES = 16 << 10;
+  private static final int PIECE_BYTES = 16 << 10;
 
   /** The names of the networks that a question may read, here and at the client's cluster. */
   private static SortedMap<String, String> readable(RelayedQuestion message) {
@@ -97,7 +88,9 @@ private static final int PIECE_BYTES = 16 << 10;
         call,
         () -> {
           ByteString data = ByteString.copyFrom(packed, Math.min(PIECE_BYTES, packed.remaining()));
-          return data.isEmpty() ? null : Buffer.buffer(ResultPiece.newBuilder().setData(data).build().toByteArray());
+          return data.isEmpty()
+              ? null
+              : Buffer.buffer(ResultPiece.newBuilder().setData(data).build().toByteArray());
         },
         () -> null);
   }

@@ -60,7 +60,9 @@ record StatsCall(CallContexts contexts, ResultCache results) {
         () ->
             new StatsPages(
                 query.open(call.vertx(), read, answerer.workspaces()),
-                answerer.context().notices(), query.request().query().asOfCommit(), asArrow);
+                answerer.context().notices(),
+                query.request().query().asOfCommit(),
+                asArrow);
     return cached(
         call, results, read, asArrow ? "mesohub.v1.Stats.arrow" : "mesohub.v1.Stats", make);
   }

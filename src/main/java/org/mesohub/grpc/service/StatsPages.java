@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.StatisticsAnswer;
 import org.mesohub.analysis.StatisticsResult;
 import org.mesohub.cache.Page;
 import org.mesohub.cache.Pages;
@@ -20,9 +19,7 @@ import org.mesohub.grpc.call.PeerFailures;
 import org.mesohub.notice.Notice;
 import org.mesohub.proto.v1.StatsResponse;
 import org.mesohub.read.Notices;
-import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsRow;
-import org.mesohub.statistics.index.IndexColumn;
 import org.mesohub.web.statistics.StatisticsTable;
 import org.mesohub.web.table.ArrowWriter;
 
@@ -36,21 +33,22 @@ final class StatsPages implements Pages {
 
   private final StatisticsResult stream;
   private final Notices notices;
-  
+
   private final long asOfCommit;
   private final Deque<Page> ready = new ArrayDeque<>(List.of(new Page(List.of(), 0)));
 
   private final boolean asArrow;
 
-/** The layout of Arrow's rows, from the first rows on; null for {@code StatsRows}. */ private @Nullable StatisticsTable table;
+  /** The layout of Arrow's rows, from the first rows on; null for {@code StatsRows}. */
+  private @Nullable StatisticsTable table;
 
   private boolean begun;
   private boolean ended;
 
   StatsPages(StatisticsResult stream, Notices notices, long asOfCommit, boolean asArrow) {
-this.asArrow = asArrow;
-this.asOfCommit = asOfCommit;
-this.stream = stream;
+    this.asArrow = asArrow;
+    this.asOfCommit = asOfCommit;
+    this.stream = stream;
     this.notices = notices;
   }
 
@@ -64,7 +62,7 @@ this.stream = stream;
   private Page encode(List<StatisticsRow> rows) {
     if (!begun) {
       begun = true;
-table = asArrow ? StatisticsTable.of(stream.columns(), stream.indexColumns()) : null;
+      table = asArrow ? StatisticsTable.of(stream.columns(), stream.indexColumns()) : null;
       addHeader();
     }
     StatisticsTable layout = table;
@@ -114,8 +112,11 @@ table = asArrow ? StatisticsTable.of(stream.columns(), stream.indexColumns()) : 
         .addAllNotices(Notice.texts(stream.notices()))
         .setAsOfCommit(asOfCommit);
     if (stream.indexColumns().isEmpty()) {
-      stream.columns().forEach(
-          one -> header.addColumnsBuilder().setName(one.name()).setIsTime(one.measure().isTime()));
+      stream
+          .columns()
+          .forEach(
+              one ->
+                  header.addColumnsBuilder().setName(one.name()).setIsTime(one.measure().isTime()));
     } else {
       stream.indexColumns().forEach(one -> header.addColumns(StatisticsCodec.column(one)));
     }

@@ -239,13 +239,7 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
   /** Selects the stations of a request for observations, and reserves memory for so many. */
   private void select(Exchange exchange, Kind kind) {
     MesonetRequest request = MesonetRequest.parse(kind, exchange.params(), exchange.nowMicros());
-    if (kind == Kind.LATENCY) { // clusters do not share the history of their rows
-      if (exchange.isFederated()) {
-        throw new InvalidQueryException(
-            "scope: arrival times are known only for the rows of this cluster; add scope=local");
-      }
-      exchange.overrideScope(Scope.LOCAL);
-    }
+
     exchange.then(
         caches.stationsInAnyCase(
             exchange,
@@ -253,8 +247,29 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
             cache -> new MesonetStations(web, cache, exchange, request).sites()),
         sites ->
             exchange.then(
-                select(exchange, request, sites.all()),
+                select(exchange, request, sites.all())
+                    .compose(
+                        selected ->
+                            kind == Kind.LATENCY
+                                ? requireOwn(exchange, selected)
+                                : Future.succeededFuture(selected)),
                 selected -> reserve(exchange, request, sites, selected)));
+  }
+
+  /** Clusters do not share the history of their rows. */
+  private static Future<Selected> requireOwn(Exchange exchange, Selected selected) {
+    return exchange
+        .context()
+        .asksPeers(selected.selection())
+        .map(
+            remote -> {
+              if (remote) {
+                throw new InvalidQueryException(
+                    "scope: arrival times are known only for the rows of this cluster; add scope=local");
+              }
+              exchange.overrideScope(Scope.LOCAL);
+              return selected;
+            });
   }
 
   private static void reserve(

@@ -1,11 +1,10 @@
 package org.mesohub.http.statistics;
 
-import java.util.function.Function;
-
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.StatisticsResult;
 import org.mesohub.format.ByteBuilder;
@@ -32,7 +31,10 @@ final class StatisticsBody implements BodySource {
 
   private record Output(StatisticsTable table, TableWriter writer) {}
 
-StatisticsBody(StatisticsResult stream, Notices notices, Function<StatisticsTable, TableWriter> writers,
+  StatisticsBody(
+      StatisticsResult stream,
+      Notices notices,
+      Function<StatisticsTable, TableWriter> writers,
       BodyEncoder encoder) {
     this.stream = stream;
     this.notices = notices;

@@ -17,7 +17,6 @@ import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.web.statistics.StatisticsFormats;
 import org.mesohub.web.statistics.StatisticsParams;
 import org.mesohub.web.statistics.StatisticsTable;
-import org.mesohub.web.table.TableWriter;
 
 /** Serves {@code /stats.FORMAT} and {@code /indices.FORMAT}. */
 public final class StatisticsRoutes {
@@ -64,12 +63,16 @@ public final class StatisticsRoutes {
 
   private static Future<Content> content(
       Exchange exchange, StatisticsAnswer query, String format, FormulaGuard guard) {
-    
+
     return Content.of(
         PreparedReads.of(query::prepare),
         (reads, encoder) -> {
           var stream = query.open(exchange.vertx(), reads.get(0), exchange::workspace);
-          return new StatisticsBody(stream, exchange.notices(), table -> StatisticsFormats.writer(format, table.columns(), guard), encoder);
+          return new StatisticsBody(
+              stream,
+              exchange.notices(),
+              table -> StatisticsFormats.writer(format, table.columns(), guard),
+              encoder);
         });
   }
 }

@@ -1,45 +1,44 @@
 package org.mesohub.node.federation;
 
-import java.math.BigDecimal;
-
-import java.util.UUID;
-import org.junit.jupiter.api.AfterAll;
-import java.util.ArrayList;
-import org.junit.jupiter.api.BeforeAll;
-import com.google.protobuf.ByteString;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.mesohub.proto.v1.FederationServiceGrpcClient;
-import org.junit.jupiter.params.provider.FieldSource;
-import java.nio.file.Files;
-import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
-import java.util.List;
-import java.time.LocalDate;
-import java.util.Map;
-import org.mesohub.node.NodeFixture;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.function.Predicate;
-import java.util.Set;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Test;
-import java.util.function.UnaryOperator;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.time.YearMonth;
-import java.time.ZoneOffset;
-
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.node.NodeFixture.eventually;
+
+import com.google.protobuf.ByteString;
+import io.vertx.core.Future;
+import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.LocalDate;
+import java.time.YearMonth;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.HttpProbe.Reply;
-import java.nio.file.Path;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.RelayedQuestion;
-import org.junit.jupiter.api.Tag;
 
 /**
  * Every kind of question gives the same result at a partner, through a hub and from a copy as in
- * one store that has just the shared rows. Lab shares demo with hub, which passes it on to farm, and
- * keeps the neighbouring stations of secret to itself. The stations of uni are hub's.
+ * one store that has just the shared rows. Lab shares demo with hub, which passes it on to farm,
+ * and keeps the neighbouring stations of secret to itself. The stations of uni are hub's.
  */
 @Tag("long")
 class OwnerAnswersIT {
@@ -49,7 +48,8 @@ class OwnerAnswersIT {
   private static final LocalDate TODAY = LocalDate.now(ZoneOffset.UTC);
   private static final YearMonth MONTH = YearMonth.from(TODAY.minusDays(35));
   private static final String DAYS = "from=%s&to=%s".formatted(MONTH.atDay(2), MONTH.atDay(9));
-  private static final String WEEK = "from=%s&to=%s".formatted(TODAY.minusDays(8), TODAY.minusDays(1));
+  private static final String WEEK =
+      "from=%s&to=%s".formatted(TODAY.minusDays(8), TODAY.minusDays(1));
 
   static final List<String> OF_ONE_OWNER =
       List.of(
@@ -61,7 +61,8 @@ class OwnerAnswersIT {
           "/stats.csv?network=demo&var=temp&by=all&" + DAYS,
           "/stats.csv?network=demo&var=wind_speed&where=temp%3E2&bbox=-4.5,41,-3,42&" + DAYS,
           "/stats.csv?station=VALD&var=temp&raw=true&empty=true&every=6h&" + DAYS,
-          "/indices.csv?network=demo&index=TXx,FD,PRCPTOT,CDD&every=month&from=%s&to=%s".formatted(MONTH, MONTH.plusMonths(1)),
+          "/indices.csv?network=demo&index=TXx,FD,PRCPTOT,CDD&every=month&from=%s&to=%s"
+              .formatted(MONTH, MONTH.plusMonths(1)),
           "/report.json?station=VALD&month=" + MONTH,
           "/report.html?station=OLD&units=english&month=" + MONTH,
           "/workbook.xlsx?network=demo&" + DAYS,
@@ -90,15 +91,24 @@ class OwnerAnswersIT {
     }
     all.start(
         "site",
-        "security: {anonymous: [read], tokens: [{principal: ops, token: %s, rights: [read, admin]}]}".formatted(TOKEN));
-    all.run("lab", "generate -q --mesonet --stations 14 --days 70 --interval 60 -o " + folder.resolve("files"));
+        "security: {anonymous: [read], tokens: [{principal: ops, token: %s, rights: [read, admin]}]}"
+            .formatted(TOKEN));
+    all.run(
+        "lab",
+        "generate -q --mesonet --stations 14 --days 70 --interval 60 -o "
+            + folder.resolve("files"));
     for (String file : List.of("stations.csv", "weather-60min.csv")) {
-      List<String> lines = Files.readAllLines(folder.resolve("files").resolve(file)).stream().map(OwnerAnswersIT::withFault).toList();
+      List<String> lines =
+          Files.readAllLines(folder.resolve("files").resolve(file)).stream()
+              .map(OwnerAnswersIT::withFault)
+              .toList();
       Predicate<String> isSecret = line -> SECRET.contains(line.split(",", 3)[1]);
       all.put("one", lines.stream().filter(isSecret.negate()).toArray(String[]::new));
       all.put(
           "lab",
-          lines.stream().map(line -> isSecret.test(line) ? line.replaceFirst("demo", "secret") : line).toArray(String[]::new));
+          lines.stream()
+              .map(line -> isSecret.test(line) ? line.replaceFirst("demo", "secret") : line)
+              .toArray(String[]::new));
     }
     for (String at : List.of("one", "lab")) {
       edit(at);
@@ -120,13 +130,20 @@ class OwnerAnswersIT {
     awaitShared("farm", "uni@hub");
     awaitShared("site", "demo@lab");
     String rows = all.run("one", "get --network demo --count");
-    eventually("the copy", () -> assertThat(all.run("store", "get --count --scope local")).isEqualTo(rows));
+    eventually(
+        "the copy",
+        () -> assertThat(all.run("store", "get --count --scope local")).isEqualTo(rows));
   }
 
-  /** For some days, the thermometer of QUIN, two of whose nearest neighbours are secret, is far off. */
+  /**
+   * For some days, the thermometer of QUIN, two of whose nearest neighbours are secret, is far off.
+   */
   private static String withFault(String line) {
     String[] cells = line.split(",", -1);
-    if (cells[1].equals("QUIN") && cells[2].matches("[0-9].*Z") && cells[2].compareTo(TODAY.minusDays(6).toString()) > 0 && !cells[3].isEmpty()) {
+    if (cells[1].equals("QUIN")
+        && cells[2].matches("[0-9].*Z")
+        && cells[2].compareTo(TODAY.minusDays(6).toString()) > 0
+        && !cells[3].isEmpty()) {
       cells[3] = new BigDecimal(cells[3]).add(BigDecimal.TEN).toString();
     }
     return String.join(",", cells);
@@ -142,9 +159,12 @@ class OwnerAnswersIT {
   }
 
   private static void putOwnStation(String at) {
-    var lines = new ArrayList<>(List.of("network,station,time,latitude,longitude,air_temperature[Cel]"));
+    var lines =
+        new ArrayList<>(List.of("network,station,time,latitude,longitude,air_temperature[Cel]"));
     for (int hour = 0; hour < 240; hour++) {
-      lines.add("uni,ROOF,%s:00Z,-30,20,%d".formatted(MONTH.atDay(1).atStartOfDay().plusHours(hour), hour % 24 / 2));
+      lines.add(
+          "uni,ROOF,%s:00Z,-30,20,%d"
+              .formatted(MONTH.atDay(1).atStartOfDay().plusHours(hour), hour % 24 / 2));
     }
     all.put(at, lines.toArray(String[]::new));
   }
@@ -166,7 +186,8 @@ class OwnerAnswersIT {
   private static String body(String at, String url) {
     Reply reply = get(at, url).expect(200);
     assertThat(reply.header("mesohub-incomplete")).isEmpty();
-    String text = url.startsWith("/workbook") ? Workbooks.sheets(reply.bytes(), scratch) : reply.text();
+    String text =
+        url.startsWith("/workbook") ? Workbooks.sheets(reply.bytes(), scratch) : reply.text();
     if (!at.equals("one")) {
       assertThat(text).as("the owner's name for its network").doesNotContain("demo/");
     }
@@ -181,13 +202,17 @@ class OwnerAnswersIT {
     return get(at, "/metrics")
         .text()
         .lines()
-        .filter(line -> line.startsWith("mesohub_grpc_calls_seconds_count") && line.contains("FederationService/Query"))
+        .filter(
+            line ->
+                line.startsWith("mesohub_grpc_calls_seconds_count")
+                    && line.contains("FederationService/Query"))
         .mapToLong(line -> (long) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
         .sum();
   }
 
   /** A heartbeat that a busy machine delays makes the caller read rows, with the same result. */
-  private static void assertAnsweredByOwner(String at, String url, String expected) throws InterruptedException {
+  private static void assertAnsweredByOwner(String at, String url, String expected)
+      throws InterruptedException {
     assertThat(body(at, url)).as(at).isEqualTo(expected);
     eventually(
         "no rows travel to " + at,
@@ -231,13 +256,20 @@ class OwnerAnswersIT {
 
   @Test
   void a_report_has_the_owners_flags_and_reasons() {
-    assertThat(get("farm", "/report.json?station=VALD&month=" + MONTH).text()).contains("Station demo@lab/VALD", "unplugged");
+    assertThat(get("farm", "/report.json?station=VALD&month=" + MONTH).text())
+        .contains("Station demo@lab/VALD", "unplugged");
     assertThat(all.run("farm", "report -s ARRO --month " + MONTH + " -f json")).contains("drift");
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"network=demo", "station=VALD,OLD&units=english&var=wind_speed", "network=demo&state=suspect,silent&sort=station"})
-  void an_overview_that_names_a_partners_stations_has_the_owners_rows(String query) throws InterruptedException {
+  @ValueSource(
+      strings = {
+        "network=demo",
+        "station=VALD,OLD&units=english&var=wind_speed",
+        "network=demo&state=suspect,silent&sort=station"
+      })
+  void an_overview_that_names_a_partners_stations_has_the_owners_rows(String query)
+      throws InterruptedException {
     String url = "/overview.json?wait=60&" + query;
     for (String at : List.of("hub", "farm")) {
       eventually(
@@ -245,7 +277,9 @@ class OwnerAnswersIT {
           () -> {
             long before = queries("lab");
             List<Map<String, Object>> rows = rows(at, url);
-            assertThat(rows).isNotEmpty().allSatisfy(row -> assertThat(row.remove("cluster")).isEqualTo("lab"));
+            assertThat(rows)
+                .isNotEmpty()
+                .allSatisfy(row -> assertThat(row.remove("cluster")).isEqualTo("lab"));
             assertThat(queries("lab")).isEqualTo(before);
             return assertThat(rows).isEqualTo(rows("lab", url));
           });
@@ -264,6 +298,15 @@ class OwnerAnswersIT {
   }
 
   @Test
+  void the_latency_of_an_own_station_needs_no_scope() {
+    String url =
+        "/v2/stations/latency?start=%1$s0000&end=%1$s0600&stid="
+            .formatted(MONTH.atDay(2).toString().replace("-", ""));
+    assertThat(body("hub", url + "ROOF")).contains("LATENCY", "T05:00:00Z");
+    assertThat(get("hub", url + "ROOF,VALD").expect(400).text()).contains("add scope=local");
+  }
+
+  @Test
   void a_search_finds_a_network_by_the_readers_name() {
     assertThat(body("farm", "/overview.csv?scope=all&search=demo@lab/vald").lines()).hasSize(2);
   }
@@ -272,15 +315,28 @@ class OwnerAnswersIT {
   void nothing_names_what_is_not_shared() {
     String faulty = "/overview.csv?station=QUIN&wait=60";
     String evidence = "too high\\)|expected about";
-    assertThat(get("lab", faulty).text()).contains("unlike nearby stations").containsPattern(evidence);
-    assertThat(body("farm", faulty)).contains("unlike nearby stations").doesNotContainPattern(evidence);
+    assertThat(get("lab", faulty).text())
+        .contains("unlike nearby stations")
+        .containsPattern(evidence);
+    assertThat(body("farm", faulty))
+        .contains("unlike nearby stations")
+        .doesNotContainPattern(evidence);
     var urls = new ArrayList<>(OF_TWO_OWNERS);
-    urls.addAll(List.of("/overview.json?scope=all&wait=60", "/check.json?by=span&" + WEEK, "/report.json?station=MONT"));
+    urls.addAll(
+        List.of(
+            "/overview.json?scope=all&wait=60",
+            "/check.json?by=span&" + WEEK,
+            "/report.json?station=MONT"));
     for (String at : List.of("hub", "farm", "site")) {
       for (String url : urls) {
         Reply reply = get(at, url);
-        String text = reply.status() == 200 && url.startsWith("/workbook") ? Workbooks.sheets(reply.bytes(), scratch) : reply.text();
-        assertThat(text + reply.headers()).as(at + url).doesNotContain("secret", "TORR", "Montealbín");
+        String text =
+            reply.status() == 200 && url.startsWith("/workbook")
+                ? Workbooks.sheets(reply.bytes(), scratch)
+                : reply.text();
+        assertThat(text + reply.headers())
+            .as(at + url)
+            .doesNotContain("secret", "TORR", "Montealbín");
       }
     }
   }
@@ -289,7 +345,9 @@ class OwnerAnswersIT {
   void an_anonymous_reader_gets_what_the_owner_has_granted() throws InterruptedException {
     String url = "/stats.csv?var=temp&" + DAYS;
     assertAnsweredByOwner("site", url, body("one", url + "&network=demo"));
-    assertThat(body("site", "/report.json?station=VALD&month=" + MONTH)).contains("only readers with a token").doesNotContain("unplugged");
+    assertThat(body("site", "/report.json?station=VALD&month=" + MONTH))
+        .contains("only readers with a token")
+        .doesNotContain("unplugged");
     assertThat(body("site", url + "&token=" + TOKEN)).contains("secret@lab");
   }
 
@@ -316,9 +374,16 @@ class OwnerAnswersIT {
         .setRequestId(ByteString.copyFromUtf8(UUID.randomUUID().toString().substring(0, 16)))
         .setOrigin(clusters.get(0))
         .addAllPath(clusters);
-    Stream.of(readable.split(" ")).filter(name -> !name.isEmpty()).forEach(name -> question.addReadableBuilder().setNetwork(name).setShownAs(name));
-    question.getStatisticsBuilder().addVariables("temp").getSelectionBuilder().addAllNetworks(selected.isEmpty() ? List.of() : List.of(selected));
-    Future<?> call = all.node("lab").call(FederationServiceGrpcClient.Ask, List.of(question.build()));
+    Stream.of(readable.split(" "))
+        .filter(name -> !name.isEmpty())
+        .forEach(name -> question.addReadableBuilder().setNetwork(name).setShownAs(name));
+    question
+        .getStatisticsBuilder()
+        .addVariables("temp")
+        .getSelectionBuilder()
+        .addAllNetworks(selected.isEmpty() ? List.of() : List.of(selected));
+    Future<?> call =
+        all.node("lab").call(FederationServiceGrpcClient.Ask, List.of(question.build()));
     NodeFixture.await(call.otherwiseEmpty());
     return call;
   }
@@ -332,7 +397,8 @@ class OwnerAnswersIT {
     assertThat(body("critic", url)).contains(",168.0,");
     all.run(
         "critic",
-        "flag -s demo@lab/VILL -v air_temperature --as bad --reason test --from %s --to %s".formatted(MONTH.atDay(3), MONTH.atDay(4)));
+        "flag -s demo@lab/VILL -v air_temperature --as bad --reason test --from %s --to %s"
+            .formatted(MONTH.atDay(3), MONTH.atDay(4)));
     assertThat(body("critic", url)).contains(",144.0,");
     assertThat(body("hub", url)).contains(",168.0,");
   }

@@ -3,17 +3,11 @@ package org.mesohub.node.federation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.FileSystem;
-import java.nio.file.FileSystems;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
@@ -176,7 +170,9 @@ class PeerCallFailuresIT {
         !reply.header("mesohub-warning").isEmpty() && !notices.contains("\"unknown_station\"");
     boolean marked = !reply.header("mesohub-incomplete").isEmpty() || warns;
     String body =
-        url.startsWith("/workbook") && reply.status() == 200 ? Workbooks.sheets(reply.bytes(), scratch) : reply.text();
+        url.startsWith("/workbook") && reply.status() == 200
+            ? Workbooks.sheets(reply.bytes(), scratch)
+            : reply.text();
     return new Seen(notices + "\n" + withoutClock(body), marked);
   }
 
@@ -195,6 +191,4 @@ class PeerCallFailuresIT {
   private static String withoutClock(String text) {
     return text.replaceAll("\"(\\w+_TIME|created|generated)\": ?\"[^\"]*\"", "");
   }
-
-
 }

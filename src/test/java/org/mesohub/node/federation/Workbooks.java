@@ -1,19 +1,18 @@
 package org.mesohub.node.federation;
 
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
-import java.io.IOException;
-import java.util.stream.Stream;
-import java.io.UncheckedIOException;
-
 import java.nio.file.Path;
-import java.nio.file.FileSystem;
+import java.util.stream.Stream;
 
 /** Reads Excel files for comparison. */
 final class Workbooks {
-private Workbooks() {}
+  private Workbooks() {}
 
-/** The XML of all sheets and styles. */
+  /** The XML of all sheets and styles. */
   static String sheets(byte[] workbook, Path scratch) {
     var text = new StringBuilder();
     try (FileSystem zip =
@@ -27,5 +26,4 @@ private Workbooks() {}
     }
     return text.toString();
   }
-
 }

@@ -1,0 +1,155 @@
+package org.mesohub.forward;
+
+import io.vertx.core.Future;
+import io.vertx.core.WorkerExecutor;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.api.FederationApi.Given;
+import org.mesohub.api.FederationApi.Taken;
+import org.mesohub.api.NetworkScope;
+import org.mesohub.api.PutOptions;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.forward.peer.PeerTracker;
+import org.mesohub.forward.peer.SharingPolicies;
+import org.mesohub.forward.sync.EditExchange;
+import org.mesohub.forward.sync.PartnerCopies;
+import org.mesohub.forward.sync.ReplicationSink;
+import org.mesohub.forward.sync.ReplicationSource;
+import org.mesohub.forward.sync.ReplicationSource.Curation;
+import org.mesohub.forward.sync.SentAheadTracker;
+import org.mesohub.forward.sync.WithheldRows;
+import org.mesohub.observation.StationKey;
+import org.mesohub.routing.Choice;
+import org.mesohub.routing.Grant;
+import org.mesohub.routing.PassCursor;
+import org.mesohub.routing.Sharing;
+import org.mesohub.segment.VersionBatch;
+import org.mesohub.settings.Partner;
+import org.mesohub.station.Edit;
+
+/**
+ * Serves the pushes, pulls and overflowed puts of other clusters. Thread-safe.
+ *
+ * @param confirmed a linearizable read of the catalogue
+ */
+record InboundReplication(
+    FederationSettings settings,
+    LocalCommits commits,
+    Supplier<Future<CatalogueState>> confirmed,
+    Supplier<List<PeerTracker>> trackers,
+    SharingPolicies policies,
+    EditExchange edits,
+    ReplicationSink sink,
+    SentAheadTracker sentAhead,
+    WorkerExecutor workers) {
+
+  Future<Taken> take(String from, VersionBatch rows, Sharing sharing, @Nullable String caller) {
+    PartnerCopies.requireJoint(
+        settings, from, rows.rows().stations().stream().map(StationKey::network).toList());
+    return sink.take(from, rows, sharing, caller);
+  }
+
+  boolean takeEdits(String from, List<Edit> passed, Sharing sharing) {
+    passed.forEach(
+        edit -> PartnerCopies.requireJoint(settings, from, List.of(edit.station().network())));
+    return edits.take(from, passed, sharing);
+  }
+
+  /** Limits a put that has overflowed from a partner to the joint networks. */
+  PutOptions withinJoint(PutOptions put) {
+    Partner partner = settings.partners().get().get(put.principal());
+    if (partner == null) {
+      return put;
+    }
+    Set<String> joint =
+        partner.granted(Grant.JOINT).stream()
+            .filter(put.scope()::permits)
+            .collect(Collectors.toSet());
+    PartnerCopies.requireJoint(settings, put.principal(), joint);
+    return put.toBuilder().scope(NetworkScope.of(joint)).build();
+  }
+
+  /**
+   * A warning for each cluster that has copies of rows which some edits change, and cannot store
+   * edits.
+   */
+  Stream<String> olderCopyHolders(List<Edit> changes) {
+    SortedMap<String, Choice> older = edits.olderPullers();
+    for (PeerTracker peer : trackers.get()) {
+      Choice pushed = peer.peer().push();
+      if (pushed != null && peer.lacksEdits()) {
+        older.put(peer.cluster(), policies.replicable(peer.cluster(), pushed));
+      }
+    }
+    return older.entrySet().stream()
+        .filter(
+            holder ->
+                changes.stream()
+                    .anyMatch(edit -> EditExchange.changesCopies(edit, holder.getValue())))
+        .map(holder -> EditExchange.tooOld(holder.getKey()));
+  }
+
+  /**
+   * @param editsAfter empty if the caller cannot store edits
+   */
+  Future<Given> give(
+      String to,
+      PassCursor cursor,
+      Choice choice,
+      @Nullable String caller,
+      OptionalLong editsAfter) {
+    if (caller != null && !caller.equals(to)) {
+      return Future.failedFuture(
+          new ApiException(Reason.FORBIDDEN, caller + " cannot pull rows on behalf of " + to));
+    }
+
+    return confirmed
+        .get()
+        .compose(
+            state ->
+                workers.executeBlocking(
+                    () ->
+                        openPullRound(
+                            to, cursor, policies.pullable(to, choice), state.commit(), editsAfter),
+                    false));
+  }
+
+  /** Opens the round that a pulling cluster has requested. Blocks. */
+  private Given openPullRound(
+      String to, PassCursor cursor, Choice allowed, long commit, OptionalLong editsAfter) {
+    edits.pulledBy(to, editsAfter.isPresent());
+    var withheld = WithheldRows.ofPull(commits, to);
+    if (!cursor.isBegun()) {
+      withheld.clear();
+    }
+    boolean valid =
+        policies.isCursorValid(to, cursor, allowed)
+            && !withheld.areDue(allowed, editsAfter.isPresent());
+    var curation =
+        editsAfter.isPresent()
+            ? new Curation(
+                valid ? edits.outgoing(to, allowed, editsAfter.getAsLong()) : List.of(),
+                List.of(),
+                null)
+            : new Curation(List.of(), edits.gaps(allowed), withheld);
+    // A round below its cursor makes the caller start over.
+    return new ReplicationSource(
+        commits,
+        workers,
+        settings.cluster(),
+        to,
+        allowed,
+        cursor,
+        valid ? commit : 0,
+        sentAhead,
+        curation);
+  }
+}

@@ -1,0 +1,142 @@
+package org.mesohub.forward;
+
+import io.vertx.core.Future;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.api.AnswerStream;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.ObjectApi;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.api.Reach;
+import org.mesohub.api.SplitRead;
+import org.mesohub.forward.digest.DigestBarrier;
+import org.mesohub.forward.digest.DigestPublisher;
+import org.mesohub.forward.listing.ListFanOut;
+import org.mesohub.forward.objects.FederatedObjects;
+import org.mesohub.forward.objects.ObjectLocator;
+import org.mesohub.forward.peer.PeerClient;
+import org.mesohub.forward.peer.PeerTracker;
+import org.mesohub.forward.peer.RequestIds;
+import org.mesohub.forward.query.ConfirmedReads;
+import org.mesohub.forward.query.FanOut.Request;
+import org.mesohub.forward.query.FanOutPlan;
+import org.mesohub.forward.query.Forwarder;
+import org.mesohub.forward.question.PeerOwners;
+import org.mesohub.query.AnswerMerge.Order;
+import org.mesohub.query.Query;
+import org.mesohub.query.Selection;
+import org.mesohub.routing.PeerView;
+import org.mesohub.routing.Ticket;
+
+/** Routes the reads of this cluster's clients to one set of peers. Thread-safe. */
+record OutboundReads(
+    NodeApi local,
+    Forwarder forwarder,
+    ListFanOut lister,
+    ObjectLocator locator,
+    Map<String, PeerClient> clients,
+    DigestPublisher publisher,
+    DigestBarrier barrier,
+    ConfirmedReads confirmed,
+    ResultWarnings warnings)
+    implements PeerOwners.Links {
+
+  /** Passes the {@link DigestBarrier}. */
+  Future<Void> confirmDigests(long deadlineNanos) {
+    return lister.trackers().isEmpty() ? Future.succeededFuture() : barrier.await(deadlineNanos);
+  }
+
+  /** See {@link NodeApi#peerVersions}. */
+  String peerVersions() {
+    long now = System.nanoTime();
+    return lister.trackers().stream()
+            .map(PeerTracker::view)
+            .flatMap(
+                view ->
+                    Stream.concat(
+                        Stream.of(view), view.behind().stream().map(PeerView.Behind::view)))
+            .map(view -> view.peer() + "=" + view.version() + (view.isCurrent(now) ? "" : "?"))
+            .collect(Collectors.joining(" "))
+        + lister.policies().receivedVersion();
+  }
+
+  /** False if a selection has only own networks and all peers are partners. */
+  boolean mayInvolvePeers(Selection selection) {
+    Selection stored = local.canonical(selection);
+    return lister.trackers().stream().anyMatch(peer -> peer.mayContribute(stored));
+  }
+
+  Future<AnswerStream> execute(
+      NodeApi from, Query query, Order order, Reach reach, Consumer<FanOutPlan> observer) {
+    return plan(from, query, order, reach, observer)
+        .compose(read -> read.begin().onComplete(begun -> read.close()));
+  }
+
+  /** Plans a client's query. Its client cannot cancel it, because others may share the result. */
+  Future<PreparedRead> prepare(
+      NodeApi from, Query query, Order order, Reach reach, Consumer<FanOutPlan> observer) {
+    return plan(from, query, order, reach.cancelledBy(action -> {}), observer);
+  }
+
+  /** See {@link NodeApi#split}. */
+  Future<Optional<SplitRead>> split(
+      NodeApi from, Query query, Reach reach, Consumer<FanOutPlan> observer) {
+    return forwarder
+        .split(newRequest(from, query, Order.KEYS, reach), publisher::filter, observer)
+        .map(split -> split.filter(one -> !one.peerNetworks().isEmpty()));
+  }
+
+  private Future<PreparedRead> plan(
+      NodeApi from, Query query, Order order, Reach reach, Consumer<FanOutPlan> observer) {
+    Forwarder.OwnFilter filter = publisher::filter;
+    Supplier<Future<PreparedRead>> replan =
+        () -> forwarder.replan(newRequest(from, query, order, reach), filter, observer);
+    return forwarder
+        .prepare(newRequest(from, query, order, reach), filter, observer)
+        .compose(
+            read ->
+                mayInvolvePeers(query.selection())
+                    ? confirmed.of(read, reach.deadlineNanos(), replan)
+                    : Future.succeededFuture(read));
+  }
+
+  private Request newRequest(NodeApi from, Query query, Order order, Reach reach) {
+    Ticket ticket =
+        Ticket.issue(
+            RequestIds.random(),
+            lister.settings().cluster(),
+            lister.settings().hops(),
+            reach.anonymous());
+
+    return new Request(
+        from,
+        canonical(from, query),
+        order,
+        reach.scope(),
+        ticket,
+        lister.settings().patience(),
+        reach);
+  }
+
+  /** Resolves network aliases to the stored names, which filters and peers use. */
+  private static Query canonical(NodeApi from, Query query) {
+    return query.of(from.canonical(query.selection()), query.limit()).hinting(query.hint());
+  }
+
+  /** A view of the local objects that falls back to other clusters. */
+  ObjectApi objects(ObjectApi own, Reach reach) {
+    return new FederatedObjects(
+        own,
+        locator,
+        () -> confirmDigests(reach.deadlineNanos()).map(passed -> locator.newRequester(reach)));
+  }
+
+  @Override
+  public boolean hasWarnings(Selection rows, Reach reach) {
+    return warnings.of(rows, reach, warnings.state()).needRows();
+  }
+}
