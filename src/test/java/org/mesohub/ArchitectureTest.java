@@ -73,7 +73,7 @@ class ArchitectureTest {
       admission: heap api;
       access: hash observation station segment catalog query overview routing store api;
       read: store concurrent observation station catalog query overview routing api access;
-      analysis: read routing heap concurrent admission overview hash observation station quality format query statistics api report access;
+      analysis: proto read routing heap concurrent admission overview hash observation station quality format query statistics api report access;
       monitor: read heap segment routing concurrent observation station quality catalog query statistics overview api analysis;
       config: heap proto hash disk catalog cluster observation station format query statistics placement tls api;
       retrieval: concurrent heap observation station quality segment catalog query statistics store cluster api admission;

@@ -27,7 +27,8 @@ final class CheckSummary {
   private static final int NAMED_MAX = 3;
 
   /** What a check had to do without. */
-  private static final Set<Code> WARNINGS = Set.of(ReadCode.NO_NEIGHBOURS, ReadCode.UNADJUSTABLE);
+  private static final Set<Code> WARNINGS =
+      Set.of(ReadCode.NO_NEIGHBOURS, ReadCode.OWNER_DID_NOT_ANSWER, ReadCode.UNADJUSTABLE);
 
   /** The notices of results that are part of the summary. */
   private static final Set<Code> NOTES =

@@ -1,5 +1,6 @@
 package org.mesohub.analysis;
 
+import io.vertx.core.AsyncResult;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,10 +15,12 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.analysis.Owners.Owner;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.SplitRead;
 import org.mesohub.concurrent.Futures;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.check.Unchecked;
@@ -207,6 +210,7 @@ public final class Gathering {
     closed.thenRun(() -> done.complete(null));
     Future<Optional<T>> answer =
         results(done)
+            .andThen(this::warnOfFailure)
             .map(
                 results -> {
                   T finished = finish.apply(results);
@@ -216,6 +220,19 @@ public final class Gathering {
                   return Optional.of(finished);
                 });
     return orFromRows(answer).andThen(answered -> done.complete(null));
+  }
+
+  /** Rows give the same statistics as their owner does, but not the same findings. */
+  private void warnOfFailure(AsyncResult<StationResults> results) {
+    // What an owner has not found, the read of rows does not find either, and explains.
+    boolean isNotFound =
+        results.cause() instanceof ApiException e && e.reason() == ApiException.Reason.NOT_FOUND;
+    if (results.failed() && !isNotFound && !(question instanceof Question.Statistics)) {
+      answerer
+          .context()
+          .notices()
+          .add(ReadCode.OWNER_DID_NOT_ANSWER.of(owners.stream().map(Owner::cluster).toList()));
+    }
   }
 
   private static <T> Future<Optional<T>> orFromRows(Future<Optional<T>> attempt) {

@@ -56,11 +56,13 @@ public interface Owners {
   /** A peer, for one question. */
   @Internal(shared = true)
   interface Owner {
+    String cluster();
+
     /** Those that it answers for and that the reader may read; at least one is selected. */
     Set<String> networks();
 
     /**
-     * Returns its validated results, in this cluster's names.
+     * Returns its validated results, in this cluster's names. Fails as NOT_FOUND if it does.
      *
      * @param shownAs the name of each network at the cluster that the client called
      * @param done cancels the call when it completes

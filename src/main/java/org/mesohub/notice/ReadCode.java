@@ -77,6 +77,10 @@ public enum ReadCode implements Code {
       WARNING,
       "cluster {cluster} did not respond, so its stations were not used as neighbours",
       Remedy.NONE),
+  OWNER_DID_NOT_ANSWER(
+      WARNING,
+      "cluster {cluster} did not answer the question itself, so its stations were judged here, without its reviews and its list of rules",
+      Remedy.NONE),
   NAME_UNRESOLVED(
       ERROR,
       "cluster {cluster} did not list its stations, so the meaning of '{name}' there is unknown",

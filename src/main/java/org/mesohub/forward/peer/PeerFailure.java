@@ -95,6 +95,10 @@ public final class PeerFailure extends RuntimeException {
         status);
   }
 
+  public boolean isNotFound() {
+    return status == GrpcStatus.NOT_FOUND;
+  }
+
   /** Whether the peer does not implement the RPC. */
   public boolean isOfOlderRelease() {
     return status == GrpcStatus.UNIMPLEMENTED;

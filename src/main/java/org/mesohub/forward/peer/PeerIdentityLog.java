@@ -57,7 +57,7 @@ public final class PeerIdentityLog {
     skewed = skew > SKEW_MICROS_MAX || (skewed && skew > SKEW_MICROS_MAX / 2);
   }
 
-  synchronized long clockAheadMicros() {
+  public synchronized long clockAheadMicros() {
     return clockAheadMicros;
   }
 

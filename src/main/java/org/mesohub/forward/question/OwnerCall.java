@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.analysis.Owners;
 import org.mesohub.analysis.Question;
 import org.mesohub.analysis.StationResults;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.Packed;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.forward.peer.LinkMessages;
@@ -56,6 +57,11 @@ record OwnerCall(
   private static final int HEAP_PER_BYTE = 8;
 
   @Override
+  public String cluster() {
+    return peer.cluster();
+  }
+
+  @Override
   public Future<StationResults> ask(
       Question question, UnaryOperator<String> shownAs, CompletableFuture<?> done) {
     RelayedQuestion.Builder request =
@@ -79,6 +85,14 @@ record OwnerCall(
     return new WaitBudget(vertx, DURATION_MAX, deadlineNanos)
         .await(received.future(), "no result arrived")
         .andThen(ended -> stream.close())
+        .recover(
+            e ->
+                Future.failedFuture(
+                    PeerClient.failure(e).isNotFound()
+                        ? new ApiException(
+                            ApiException.Reason.NOT_FOUND,
+                            "cluster " + cluster() + " has found nothing")
+                        : e))
         .compose(
             packed ->
                 workers.executeBlocking(

@@ -40,6 +40,8 @@ import org.mesohub.routing.Ticket;
  */
 public record PeerOwners(Supplier<? extends Links> current, @Nullable Ticket relayed)
     implements Owners {
+  private static final long CLOCK_OFFSET_MICROS_MAX = 60_000_000;
+
   /** What it uses of the federation. */
   public interface Links {
 
@@ -153,6 +155,10 @@ public record PeerOwners(Supplier<? extends Links> current, @Nullable Ticket rel
   private static void requireAvailable(PeerTracker peer) {
     if (!peer.names().isPartner() || !peer.answersQuestions()) {
       throw Owners.declined("cluster " + peer.cluster() + " answers no questions");
+    }
+    // An owner judges the present by its own clock.
+    if (Math.abs(peer.identityLog().clockAheadMicros()) > CLOCK_OFFSET_MICROS_MAX) {
+      throw Owners.declined("the clock of cluster " + peer.cluster() + " differs");
     }
     // The networks of a cluster that a hub cannot reach may be missing from its announcement.
     if (!peer.isStreaming()

@@ -30,6 +30,7 @@ class LinkMessagesTest {
           "StationFields.network_name",
           "StationEdit.station",
           "QueryRequest.explain",
+          "StatsRequest.explain",
           "RelayedStatistics.request",
           "PeersResponse.peers");
 

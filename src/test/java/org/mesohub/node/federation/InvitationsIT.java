@@ -30,6 +30,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
@@ -228,14 +229,17 @@ class InvitationsIT {
       assertThat(targets).containsOnly("localhost:" + port);
       assertOtherCallsAreNotPublished(port);
 
-      // More than nginx's default limit of a request body.
+      // More than nginx's default limit of a request body, also when compressed.
+      var random = new Random(1);
       var rows = new StringBuilder("network,station,time,TMPF\n");
       for (int i = 0; i < 200_000; i++) {
         rows.append("valley,BIG,")
             .append(Instant.ofEpochSecond(1_500_000_000L + i))
             .append(',')
             .append(i % 97)
-            .append(".12345\n");
+            .append('.')
+            .append(random.nextLong(100_000_000_000_000L))
+            .append('\n');
       }
       lab.put(rows.toString().getBytes(UTF_8));
       proxiedBytes.set(0);

@@ -307,6 +307,12 @@ class OwnerAnswersIT {
   }
 
   @Test
+  void a_month_without_rows_is_not_found_and_no_failure_of_the_owner() {
+    Reply reply = get("farm", "/report.json?station=VALD&month=2001-01").expect(404);
+    assertThat(reply.text() + reply.headers()).contains("2001-01").doesNotContain("did not answer");
+  }
+
+  @Test
   void a_search_finds_a_network_by_the_readers_name() {
     assertThat(body("farm", "/overview.csv?scope=all&search=demo@lab/vald").lines()).hasSize(2);
   }

@@ -168,7 +168,10 @@ class PeerCallFailuresIT {
     String notices = reply.header("mesohub-notices");
     boolean warns =
         !reply.header("mesohub-warning").isEmpty() && !notices.contains("\"unknown_station\"");
-    boolean marked = !reply.header("mesohub-incomplete").isEmpty() || warns;
+    boolean marked =
+        !reply.header("mesohub-incomplete").isEmpty()
+            || warns
+            || notices.contains("\"owner_did_not_answer\"");
     String body =
         url.startsWith("/workbook") && reply.status() == 200
             ? Workbooks.sheets(reply.bytes(), scratch)
