@@ -15,7 +15,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.analysis.Owners.Owner;
-import org.mesohub.api.ApiException;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.SplitRead;
@@ -222,12 +221,14 @@ public final class Gathering {
     return orFromRows(answer).andThen(answered -> done.complete(null));
   }
 
-  /** Rows give the same statistics as their owner does, but not the same findings. */
+  /**
+   * Rows give the same statistics as their owner does, but not the same findings. A question that
+   * is declined is always answered from rows, and needs no warning.
+   */
   private void warnOfFailure(AsyncResult<StationResults> results) {
-    // What an owner has not found, the read of rows does not find either, and explains.
-    boolean isNotFound =
-        results.cause() instanceof ApiException e && e.reason() == ApiException.Reason.NOT_FOUND;
-    if (results.failed() && !isNotFound && !(question instanceof Question.Statistics)) {
+    if (results.failed()
+        && !StoredNames.isInvalid(results.cause())
+        && !(question instanceof Question.Statistics)) {
       answerer
           .context()
           .notices()

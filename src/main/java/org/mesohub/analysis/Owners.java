@@ -62,7 +62,8 @@ public interface Owners {
     Set<String> networks();
 
     /**
-     * Returns its validated results, in this cluster's names. Fails as NOT_FOUND if it does.
+     * Returns its validated results, in this cluster's names. Fails as INVALID if it has declined,
+     * and otherwise as UNAVAILABLE.
      *
      * @param shownAs the name of each network at the cluster that the client called
      * @param done cancels the call when it completes

@@ -95,8 +95,9 @@ public final class PeerFailure extends RuntimeException {
         status);
   }
 
-  public boolean isNotFound() {
-    return status == GrpcStatus.NOT_FOUND;
+  /** Whether the peer has rejected the request as such, and so would reject it again. */
+  public boolean isRejection() {
+    return status == GrpcStatus.INVALID_ARGUMENT || status == GrpcStatus.NOT_FOUND;
   }
 
   /** Whether the peer does not implement the RPC. */

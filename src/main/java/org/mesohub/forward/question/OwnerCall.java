@@ -20,6 +20,7 @@ import org.mesohub.api.Packed;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.forward.peer.LinkMessages;
 import org.mesohub.forward.peer.PeerClient;
+import org.mesohub.forward.peer.PeerFailure;
 import org.mesohub.forward.peer.PeerStream;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.WaitBudget;
@@ -73,7 +74,7 @@ record OwnerCall(
     var budget = new WaitBudget(vertx, SILENCE_MAX, deadlineNanos);
     if (message == null || budget.isExhausted() || !peer.tryAcquireQuery()) {
       return Future.failedFuture(
-          Owners.declined("cluster " + peer.cluster() + " cannot be asked now"));
+          ApiException.unavailable("cluster " + cluster() + " cannot be asked now"));
     }
     var stream = new PeerStream<>(client, FederationServiceGrpcClient.Ask, message, budget);
     HeapPool.Reservation heap = HeapPool.PROCESS.reservation();
@@ -85,14 +86,6 @@ record OwnerCall(
     return new WaitBudget(vertx, DURATION_MAX, deadlineNanos)
         .await(received.future(), "no result arrived")
         .andThen(ended -> stream.close())
-        .recover(
-            e ->
-                Future.failedFuture(
-                    PeerClient.failure(e).isNotFound()
-                        ? new ApiException(
-                            ApiException.Reason.NOT_FOUND,
-                            "cluster " + cluster() + " has found nothing")
-                        : e))
         .compose(
             packed ->
                 workers.executeBlocking(
@@ -101,7 +94,13 @@ record OwnerCall(
             read -> {
               heap.close();
               count(read.result());
-            });
+            })
+        .recover(e -> Future.failedFuture(failure(PeerClient.failure(e))));
+  }
+
+  private ApiException failure(PeerFailure cause) {
+    String text = "cluster " + cluster() + ": " + cause.getMessage();
+    return cause.isRejection() ? Owners.declined(text) : ApiException.unavailable(text);
   }
 
   private static OwnerResults unpack(byte[] packed, HeapPool.Reservation heap)

@@ -107,9 +107,27 @@ public record PeerOwners(Supplier<? extends Links> current, @Nullable Ticket rel
                                 lister
                                     .workers()
                                     .executeBlocking(
-                                        () -> networks(lister, peers, readable, selected, stored),
+                                        () -> {
+                                          requireSoleHolder(stored, selected, candidates);
+                                          return networks(
+                                              lister, peers, readable, selected, stored);
+                                        },
                                         false))
                         .map(networks -> owners(links, networks, ticket, reach)));
+  }
+
+  /**
+   * This cluster answers alone for the networks that it stores. A peer that has only other days of
+   * one may still have its records, or the earlier level of a rain gauge.
+   */
+  private static void requireSoleHolder(
+      Set<String> stored, Predicate<String> selected, List<PeerTracker> peers) {
+    for (PeerTracker peer : peers) {
+      if (peer.remembered().networks().stream().anyMatch(selected.and(stored::contains))) {
+        throw Owners.declined(
+            "cluster " + peer.cluster() + " has rows of a network that is stored here");
+      }
+    }
   }
 
   /**

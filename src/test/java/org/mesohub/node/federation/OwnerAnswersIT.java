@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -310,6 +311,24 @@ class OwnerAnswersIT {
   void a_month_without_rows_is_not_found_and_no_failure_of_the_owner() {
     Reply reply = get("farm", "/report.json?station=VALD&month=2001-01").expect(404);
     assertThat(reply.text() + reply.headers()).contains("2001-01").doesNotContain("did not answer");
+  }
+
+  @Test
+  void records_count_at_a_peer_that_has_only_other_days_of_an_own_network() throws Exception {
+    all.start("desk");
+    all.start("archive");
+    String heading = "network,station,time,air_temperature[Cel]";
+    all.put("archive", heading, "town,MAST,2001-01-01T00:00:00Z,1");
+    all.run("archive", "station set town/MAST --time-zone America/Denver");
+    all.put("desk", heading, "town,MAST,%sT12:00:00Z,1".formatted(MONTH.atDay(4)));
+    all.add("desk", "archive");
+    all.awaitCurrent("desk", "archive");
+    all.partners("desk", "", "lab", "--share demo");
+    awaitShared("desk", "demo@lab");
+    assertThat(body("desk", "/stats.csv?var=temp&zone=station,UTC&" + DAYS).lines())
+        .filteredOn(line -> line.startsWith("town,MAST"))
+        .singleElement(InstanceOfAssertFactories.STRING)
+        .endsWith("America/Denver");
   }
 
   @Test
