@@ -42,7 +42,7 @@ import org.mesohub.proto.v1.Scope;
  * next, and its messages have fields that nobody here knows.
  */
 class LaterPeerIT {
-  private static final int LATEST = 5;
+  private static final int LATEST = 6;
 
   /** What later releases add. */
   private static final UnknownFieldSet NEWS =
@@ -154,7 +154,7 @@ class LaterPeerIT {
     var talk = here.talk(FederationServiceGrpcClient.Digests);
     talk.send(asking);
     talk.end();
-    assertThat(talk.next().getProtocol()).isEqualTo(4);
+    assertThat(talk.next().getProtocol()).isEqualTo(5);
     talk.cancel();
   }
 
@@ -176,6 +176,6 @@ class LaterPeerIT {
     assertThatThrownBy(
             () ->
                 NodeFixture.await(here.call(FederationServiceGrpcClient.Digests, List.of(asking))))
-        .hasMessageContaining("supports protocols 1 to 4, not 5 to 5");
+        .hasMessageContaining("supports protocols 1 to 5, not 6 to 6");
   }
 }

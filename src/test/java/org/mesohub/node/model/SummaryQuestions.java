@@ -99,8 +99,11 @@ final class SummaryQuestions {
     }
   }
 
+  /**
+   * Of the stored stations. By default, a request that names a partner's would reach the partner.
+   */
   static void overview(Inquiry inquiry) {
-    overview(inquiry, "wait=0");
+    overview(inquiry, inquiry.client().local() ? "wait=0" : "wait=0&scope=local");
   }
 
   static void federatedOverview(Inquiry inquiry) {
