@@ -18,6 +18,9 @@ import java.util.zip.GZIPOutputStream;
 
 /** An HTTP client of one port on loopback. */
 public record HttpProbe(int port, HttpClient client) {
+  /** Long enough for the put of the largest input on a busy machine. */
+  private static final Duration HANG_GUARD = Duration.ofMinutes(5);
+
   public HttpProbe(int port) {
     this(port, HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build());
   }
@@ -64,7 +67,7 @@ public record HttpProbe(int port, HttpClient client) {
   }
 
   public HttpRequest.Builder request(String path, String... headers) {
-    var request = HttpRequest.newBuilder(URI.create(url(path))).timeout(Duration.ofMinutes(1));
+    var request = HttpRequest.newBuilder(URI.create(url(path))).timeout(HANG_GUARD);
     return headers.length == 0 ? request : request.headers(headers);
   }
 
@@ -85,7 +88,7 @@ public record HttpProbe(int port, HttpClient client) {
     HttpResponse<byte[]> response =
         client
             .sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray())
-            .orTimeout(5, TimeUnit.MINUTES)
+            .orTimeout(HANG_GUARD.toSeconds(), TimeUnit.SECONDS)
             .join();
     return new Reply(response.statusCode(), response.headers(), response.body());
   }
