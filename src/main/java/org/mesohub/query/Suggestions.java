@@ -1,11 +1,11 @@
 package org.mesohub.query;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
@@ -22,6 +22,14 @@ public final class Suggestions {
 
   /** Characters of a text that are compared, so that a long one costs nothing. */
   private static final int COMPARED_CHARS = 64;
+
+  private static final Comparator<Candidate> NEAREST_FIRST =
+      Comparator.comparingInt(Candidate::rank)
+          .thenComparing(candidate -> !candidate.isAbbreviated())
+          .thenComparingInt(Candidate::edits);
+
+  /** A name with its measures, which cost too much to compute in each comparison of a sort. */
+  private record Candidate(String name, int rank, boolean isAbbreviated, int edits) {}
 
   private Suggestions() {}
 
@@ -44,11 +52,16 @@ public final class Suggestions {
     var meant = new ArrayList<>(CommonNames.variables(text));
     VariableDictionary.named(text).ifPresent(named -> meant.add(named.variable().id()));
     return known.stream()
-        .sorted(
-            Comparator.<String>comparingInt(k -> rank(k, meant))
-                .thenComparing(k -> folded.length() < 4 || !fold(k).startsWith(folded))
-                .thenComparingInt(k -> editDistance(folded, k.toLowerCase(Locale.ROOT))))
+        .map(
+            name ->
+                new Candidate(
+                    name,
+                    rank(name, meant),
+                    folded.length() >= 4 && fold(name).startsWith(folded),
+                    editDistance(folded, name.toLowerCase(Locale.ROOT))))
+        .sorted(NEAREST_FIRST)
         .limit(SUGGESTIONS)
+        .map(Candidate::name)
         .toList();
   }
 
@@ -79,7 +92,8 @@ public final class Suggestions {
   /** Levenshtein distance, one row of the matrix at a time. */
   @Internal(shared = true)
   public static int editDistance(String a, String b) {
-    int[] row = IntStream.rangeClosed(0, b.length()).toArray();
+    int[] row = new int[b.length() + 1];
+    Arrays.setAll(row, j -> j);
     for (int i = 1; i <= a.length(); i++) {
       int diagonal = row[0];
       row[0] = i;

@@ -83,6 +83,7 @@ class LoadIT {
   /** What is said of a history amid which something happens. */
   private Verdict judged(Happening happening) throws Exception {
     Path file = folder.resolve("history.ndjson");
+    boolean isRead;
     var node = new NodeConnection("127.0.0.1:" + port, null, Duration.ofSeconds(10));
     try (node;
         var history = new HistoryFile(file)) {
@@ -92,9 +93,13 @@ class LoadIT {
       happening.run();
       await(load, load.acknowledged() + PUTS);
       load.stop();
-      assertThat(load.readAll(PATIENCE_MILLIS)).as("all keys can be read").isTrue();
+      isRead = load.readAll(PATIENCE_MILLIS);
     }
-    return HistoryChecker.check(HistoryFile.read(file));
+    List<Op> operations = HistoryFile.read(file);
+    assertThat(isRead)
+        .as("all keys can be read; the last operation: %s", operations.get(operations.size() - 1))
+        .isTrue();
+    return HistoryChecker.check(operations);
   }
 
   private static void await(Load load, long puts) {
