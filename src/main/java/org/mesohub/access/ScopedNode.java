@@ -38,6 +38,7 @@ import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
+import org.mesohub.station.Edit;
 import org.mesohub.store.RejectStore.Rejected;
 
 /**
@@ -118,6 +119,12 @@ public final class ScopedNode implements NodeApi {
   @Internal(shared = true)
   public Future<NodeApi> snapshot(CompletionStage<?> done) {
     return node.snapshot(done).map(this::over);
+  }
+
+  @Override
+  @Internal(shared = true)
+  public NodeApi withRules(List<Edit> rules) {
+    return over(node.withRules(rules));
   }
 
   @Override

@@ -50,7 +50,15 @@ final class Evaluator {
   record Round(
       NodeApi.Version version, List<Health> stations, Set<String> untracked, Renames renames) {}
 
-  private record Read(List<?> key, ValueReader values) {}
+  private record Read(List<?> key, long timeMicros, ValueReader values) {
+    /** Reads at peers are repeated only for a reason, so that an idle link stays quiet. */
+    boolean isOutdated(List<Health> covered, boolean own, long now) {
+      return now / REREAD_MICROS != timeMicros / REREAD_MICROS
+          && (own
+              || !values.failures.isEmpty()
+              || covered.stream().anyMatch(one -> one.lastRowMicros() > timeMicros));
+    }
+  }
 
   private final NodeCalls calls;
 
@@ -296,13 +304,13 @@ final class Evaluator {
     String versions = own ? "" : calls.await(() -> local.peerVersions(false));
 
     List<?> key =
-        List.of(rule, version, versions, covered, starts, position.firing(), now / REREAD_MICROS);
+        List.of(rule, version, versions, covered, starts, position.firing());
     Read read = reads.get(rule.name());
-    if (read == null || !read.key().equals(key)) {
+    if (read == null || !read.key().equals(key) || read.isOutdated(covered, own, now)) {
       var values = new ValueReader(calls, parts.node(), position, covered, down);
       values.readLatest(read == null ? null : read.values());
       values.findWithdrawn(starts);
-      read = new Read(key, values);
+      read = new Read(key, now, values);
       reads.put(rule.name(), read);
     }
     return read.values();

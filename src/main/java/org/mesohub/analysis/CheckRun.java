@@ -155,9 +155,16 @@ final class CheckRun {
     var all =
         new StationEdits.Filter(
             Selection.ALL, Set.of("flag"), false, query.asOfCommit(), any -> true);
-    return source.await(() -> source.reads.edits(all)).stream()
-        .map(StationEdits.Entry::edit)
-        .toList();
+    var flags = new ArrayList<Edit>();
+    source.await(() -> source.reads.edits(all)).forEach(entry -> flags.add(entry.edit()));
+    if (query.asOfCommit() == 0) {
+      Set<String> stored = flags.stream().map(Edit::id).collect(Collectors.toSet());
+      Selection rows = query.selection().filteredBy(null, List.of());
+      source.await(() -> source.reads.peerFlags(rows)).stream()
+          .filter(flag -> !stored.contains(flag.id()))
+          .forEach(flags::add);
+    }
+    return flags;
   }
 
   /** Starts again without the stations whose rows cannot be read. */

@@ -12,6 +12,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.Reach;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Ticket;
+import org.mesohub.station.Edit;
 
 /** The clusters that answer questions about their own networks. Call it on a Vert.x context. */
 @Internal(shared = true)
@@ -26,7 +27,11 @@ public interface Owners {
 
         @Override
         public Owners passingOn(
-            Ticket ticket, @Nullable String caller, Set<String> readable, long deadlineNanos) {
+            Ticket ticket,
+            @Nullable String caller,
+            Set<String> readable,
+            List<Edit> rules,
+            long deadlineNanos) {
           throw declined("this node answers no questions of peers");
         }
       };
@@ -37,8 +42,8 @@ public interface Owners {
   }
 
   /**
-   * The peers that may hold selected rows. Fails unless each of them alone has the rows, rules and
-   * records of its networks, and can be asked now.
+   * The peers that may hold selected rows. Fails unless each of them alone has the rows and records
+   * of its networks, and can be asked now.
    *
    * @param rows with the stored names of networks
    */
@@ -49,9 +54,14 @@ public interface Owners {
    * its path may not read all of some networks.
    *
    * @param caller the authenticated principal; null if authentication is not required
+   * @param rules those that came with the question
    */
   Owners passingOn(
-      Ticket ticket, @Nullable String caller, Set<String> readable, long deadlineNanos);
+      Ticket ticket,
+      @Nullable String caller,
+      Set<String> readable,
+      List<Edit> rules,
+      long deadlineNanos);
 
   /** A peer, for one question. */
   @Internal(shared = true)

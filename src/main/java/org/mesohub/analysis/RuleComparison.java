@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.PeerAdjustments;
+import org.mesohub.api.PeerRules;
 import org.mesohub.notice.Argument;
 import org.mesohub.notice.ChangeCode;
 import org.mesohub.notice.Notice;
@@ -243,7 +243,7 @@ record RuleComparison(
                         one -> one.change() instanceof Change.Adjust && Overlaps.exist(edit, one))
                     .map(one -> Overlaps.warning(edit, one))
                     .toList())
-        .otherwise(failure -> List.of(PeerAdjustments.notCompared(failure)))
+        .otherwise(failure -> List.of(PeerRules.notCompared(failure)))
         .map(texts -> warnings.addAll(texts.stream().map(Notice::warning).toList()));
   }
 

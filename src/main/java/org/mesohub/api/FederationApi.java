@@ -1,5 +1,7 @@
 package org.mesohub.api;
 
+import java.util.Set;
+
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.List;
@@ -262,6 +264,13 @@ public interface FederationApi {
    */
   Subscription digests(String subscriber, Consumer<Told> listener, Consumer<Throwable> end);
 
+  /** As {@link #digests}, but with few updates while the subscriber sends no requests. */
+  @Internal(shared = true)
+  default Subscription quietDigests(
+      String subscriber, Consumer<Told> listener, Consumer<Throwable> end) {
+    return digests(subscriber, listener, end);
+  }
+
   /**
    * A digest update.
    *
@@ -273,6 +282,7 @@ public interface FederationApi {
    * @param reachable the clusters to which this one forwards queries, except the subscriber
    * @param copied the rows replicated to the subscriber; null for none
    * @param networks the networks to announce to the subscriber
+   * @param quiet the clusters, this one included, whose digests arrive by a quiet stream
    */
   record Told(
       long version,
@@ -281,7 +291,8 @@ public interface FederationApi {
       @Nullable Digest beyond,
       List<Reachable> reachable,
       @Nullable Copied copied,
-      @Internal(shared = true) List<AnnouncedNetwork> networks) {
+      @Internal(shared = true) List<AnnouncedNetwork> networks,
+      @Internal(shared = true) Set<String> quiet) {
     @Internal(shared = true)
     public Told {}
 
@@ -293,7 +304,7 @@ public interface FederationApi {
         @Nullable Digest beyond,
         List<Reachable> reachable,
         @Nullable Copied copied) {
-      this(version, ageMillis, digest, beyond, reachable, copied, List.of());
+      this(version, ageMillis, digest, beyond, reachable, copied, List.of(), Set.of());
     }
   }
 
@@ -385,7 +396,13 @@ public interface FederationApi {
       Seen seen,
       @Nullable Passed push,
       @Nullable Passed pull,
-      @Nullable Overflowing overflow) {}
+      @Nullable Overflowing overflow) {
+    /** Whether operators see it as current: a quiet stream is no fault. */
+    @Internal(shared = true)
+    public boolean isInOrder() {
+      return current || seen.inOrder();
+    }
+  }
 
   /**
    * The health of a peer.
@@ -394,9 +411,25 @@ public interface FederationApi {
    * @param confirmedMillis time since it confirmed its digest; -1 for never
    * @param clockAheadMillis its clock minus this node's
    * @param behind the clusters to which it forwards queries
+   * @param quiet those of it and the clusters behind it that are up, and have a quiet stream
+   * @param inOrder whether the digest of each of them is fresh, or is stale only for that reason
    */
   record Seen(
-      boolean paused, long confirmedMillis, long clockAheadMillis, List<Reachable> behind) {}
+      boolean paused,
+      long confirmedMillis,
+      long clockAheadMillis,
+      List<Reachable> behind,
+      @Internal(shared = true) Set<String> quiet,
+      @Internal(shared = true) boolean inOrder) {
+    @Internal(shared = true)
+    public Seen {}
+
+    /** Without quiet streams. */
+    public Seen(
+        boolean paused, long confirmedMillis, long clockAheadMillis, List<Reachable> behind) {
+      this(paused, confirmedMillis, clockAheadMillis, behind, Set.of(), false);
+    }
+  }
 
   /**
    * The progress of a push or pull.

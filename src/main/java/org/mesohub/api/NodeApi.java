@@ -22,6 +22,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StationPlace;
 import org.mesohub.station.Description;
+import org.mesohub.station.Edit;
 import org.mesohub.station.Located;
 import org.mesohub.station.RecordHistory;
 import org.mesohub.station.StoredId;
@@ -270,6 +271,15 @@ public interface NodeApi {
    */
   default NodeApi reaching(Reach reach) {
     return this;
+  }
+
+  /**
+   * Returns a view whose reads of this cluster also apply some flags and adjustments that are not
+   * stored. Their ids must differ whenever their contents do. The overview ignores them.
+   */
+  @Internal(shared = true)
+  default NodeApi withRules(List<Edit> rules) {
+    throw ApiException.invalid("rules: this node applies only those that it stores");
   }
 
   /**

@@ -23,6 +23,7 @@ import org.mesohub.placement.Roster;
 import org.mesohub.proto.internal.v1.EditsDelta;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.station.Edit;
 import org.pcollections.HashTreePSet;
 import org.pcollections.MapPSet;
 import org.pcollections.PVector;
@@ -322,6 +323,12 @@ public record CatalogueState(
     CatalogueState next =
         pages.equals(Set.copyOf(stationPages)) ? this : withStationPages(List.copyOf(pages));
     return next.withEdits(changed);
+  }
+
+  /** See {@link Edits#withGuests}. Only for reads. */
+  @Internal(shared = true)
+  public CatalogueState withGuests(List<Edit> rules) {
+    return with(next -> next.edits = edits.withGuests(rules));
   }
 
   CatalogueState withEdits(Edits newEdits) {

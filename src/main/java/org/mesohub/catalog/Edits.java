@@ -12,6 +12,7 @@ import org.mesohub.proto.internal.v1.EditsDelta;
 import org.mesohub.proto.internal.v1.StoredEdits;
 import org.mesohub.quality.Rules;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
 import org.mesohub.station.Stamp;
 
@@ -21,7 +22,7 @@ import org.mesohub.station.Stamp;
  */
 @Internal(shared = true)
 public final class Edits {
-  public static final Edits NONE = new Edits(List.of(), 0, 0);
+  public static final Edits NONE = new Edits(List.of(), 0, 0, List.of());
 
   /** Of {@link #bytes}. Withdrawals are accepted beyond it. */
   public static final int BYTES_MAX = 32 << 20;
@@ -31,10 +32,12 @@ public final class Edits {
   private final List<EditBatch> batches;
   private final long bytes;
   private final long listBytes;
+  private final List<Edit> guests;
   private volatile @Nullable Index index;
   private volatile Map.@Nullable Entry<Long, Index> past;
 
-  private Edits(List<EditBatch> batches, long bytes, long listBytes) {
+  private Edits(List<EditBatch> batches, long bytes, long listBytes, List<Edit> guests) {
+    this.guests = guests;
     this.batches = batches;
     this.bytes = bytes;
     this.listBytes = listBytes;
@@ -82,6 +85,19 @@ public final class Edits {
     return index().rules;
   }
 
+  /**
+   * A view for one question of a partner, in which that partner's rules apply too. They are only in
+   * {@link #rules} and {@link #guests}, so that nothing which is shared between reads has them.
+   */
+  Edits withGuests(List<Edit> rules) {
+    return new Edits(batches, bytes, listBytes, List.copyOf(rules));
+  }
+
+  /** The rules of a partner that apply beside those of the {@link #ledger}. */
+  public List<Edit> guests() {
+    return guests;
+  }
+
   /** The rules in force after a commit. */
   public Rules rulesAsOf(long asOf) {
     return indexAsOf(asOf).rules;
@@ -107,14 +123,14 @@ public final class Edits {
 
   /** Whether {@link #ledger} and {@link #rules} take no time. */
   public boolean isIndexed() {
-    return batches.isEmpty() || index != null;
+    return (batches.isEmpty() && guests.isEmpty()) || index != null;
   }
 
   private Index index() {
     Index known = index;
     if (known == null) {
       var ledger = new Ledger(batches.stream().flatMap(one -> one.inline().stream()).toList());
-      index = known = new Index(ledger, Rules.of(ledger));
+      index = known = new Index(ledger, Rules.of(ledger.with(guests)));
     }
     return known;
   }
@@ -171,7 +187,8 @@ public final class Edits {
     return new Edits(
         List.copyOf(next),
         bytes + bytes(added, false) - bytes(removed, false),
-        listBytes + bytes(added, true) - bytes(removed, true));
+        listBytes + bytes(added, true) - bytes(removed, true),
+        List.of());
   }
 
   private static long bytes(List<EditBatch> batches, boolean onlyLists) {

@@ -58,6 +58,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Ticket;
 import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
 import org.mesohub.store.RejectStore.Rejected;
 
@@ -104,6 +105,12 @@ record FederatedNode(
         .map(
             fixed ->
                 new FederatedNode(fixed, federation, reach, redirects, reader, observer, before));
+  }
+
+  @Override
+  public NodeApi withRules(List<Edit> rules) {
+    return new FederatedNode(
+        local.withRules(rules), federation, reach, redirects, reader, observer, beforeSnapshot);
   }
 
   @Override

@@ -51,6 +51,7 @@ import org.mesohub.catalog.DayEntry;
 import org.mesohub.forward.FederationSettings.Peer;
 import org.mesohub.forward.digest.DigestBarrier;
 import org.mesohub.forward.digest.DigestPublisher;
+import org.mesohub.forward.digest.RouteKeeper;
 import org.mesohub.forward.digest.TransitRoutes;
 import org.mesohub.forward.legacy.LegacyDays;
 import org.mesohub.forward.listing.DayListing;
@@ -88,6 +89,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.routing.About;
 import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Choice;
+import org.mesohub.routing.HeartbeatPace;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.Scope;
@@ -107,10 +109,12 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   public static final Duration DIGEST_TIMEOUT = Duration.ofSeconds(1);
 
   private Duration digestTimeout = DIGEST_TIMEOUT;
+  private Duration quietAfter = HeartbeatPace.QUIET_AFTER;
   private @Nullable Path holdingsFolder;
   private @Nullable HoldingsRefresh holdings;
 
   private static final long WARNINGS_INTERVAL_MS = 1_000;
+  private static final long LEADERSHIP_INTERVAL_MS = 500;
 
   /** Interval between checks of whether peers still hold this cluster's overflow rows. */
   private static final long PRUNE_INTERVAL_MS = 60_000;
@@ -139,6 +143,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   private final EditExchange edits;
   private final ResultWarnings resultWarnings;
   private final AtomicReference<@Nullable DigestBarrier> barrier = new AtomicReference<>();
+  private final AtomicReference<@Nullable RouteKeeper> keeper = new AtomicReference<>();
   private final AtomicReference<@Nullable ConfirmedReads> confirmed = new AtomicReference<>();
 
   private final AtomicReference<@Nullable InboundReplication> replication = new AtomicReference<>();
@@ -171,7 +176,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     this.settings = settings;
     this.about = () -> new About(settings.cluster(), identity.get(), settings.claimed());
     this.policies = new SharingPolicies(settings, this::trackers, commits);
-    this.guard = new InboundPeerGuard(settings);
+    this.guard = new InboundPeerGuard(settings, this::onRequest);
     this.queryHandler = new ForwardedQueryHandler(settings, local, guard, policies);
     this.objectHandler = new ForwardedObjectHandler(settings, local, guard, policies);
     this.catalogue = catalogue;
@@ -185,10 +190,8 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
             settings,
             this::trackers,
             policies,
-            peer ->
-                deletions.pullers().stream()
-                    .anyMatch(
-                        one -> one.cluster().equals(peer) && one.choice().networks().isEmpty()));
+            deletions::pullers,
+            sources -> started(keeper).keepFresh(sources));
     this.overflowLocations = new OverflowLocations(commits, System.nanoTime());
     this.replicatedDays = new ReplicatedDays(commits);
     this.resultWarnings = new ResultWarnings(this, new PartnerCopies(settings, commits));
@@ -199,6 +202,12 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Internal(shared = true)
   public void setDigestTimeout(Duration timeout) {
     digestTimeout = timeout;
+  }
+
+  /** Replaces {@link HeartbeatPace#QUIET_AFTER}; call it before deployment. */
+  @Internal(shared = true)
+  public void setQuietAfter(Duration idle) {
+    quietAfter = idle;
   }
 
   /** Remembers the stations of peers, and stores their holdings; call it before deployment. */
@@ -261,11 +270,19 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
             deletions,
             edits);
     peers.set(connections);
+    keeper.set(new RouteKeeper(vertx, settings, connections, quietAfter));
     vertx.setPeriodic(
         1, NetworkOwners.REFRESH_MS, timer -> vertx.executeBlocking(owners()::refresh));
     barrier.set(new DigestBarrier(vertx, context, settings, connections, digestTimeout));
     confirmed.set(new ConfirmedReads(vertx, workers, started(barrier)));
     vertx.setPeriodic(WARNINGS_INTERVAL_MS, timer -> updateWarnings());
+    vertx.setPeriodic(
+        LEADERSHIP_INTERVAL_MS,
+        timer -> {
+          if (digestPublisher.hasListeners() && !commits.leads()) {
+            digestPublisher.flushAll();
+          }
+        });
     vertx.setPeriodic(
         PRUNE_INTERVAL_MS, timer -> workers.executeBlocking(this::pruneOverflowLocations));
     return applyPeers(connections, settings.peers())
@@ -385,6 +402,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   @Override
   public Future<Map<String, Long>> confirm(RelayedList request) {
+    onRequest(request.ticket().caller());
     Future<CatalogueState> own = catalogue.confirmed().get();
     return started(barrier)
         .relay(request, policies.sources(request.ticket().path()))
@@ -449,7 +467,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   /** The peers that answer questions about their networks. */
   @Internal(shared = true)
   public Owners answeringOwners() {
-    return new PeerOwners(this::reads, null);
+    return new PeerOwners(this::reads, null, List.of());
   }
 
   /** Whether any cluster subscribes to this cluster's digests. */
@@ -618,7 +636,26 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public Subscription digests(String subscriber, Consumer<Told> listener, Consumer<Throwable> end) {
     return started(publisher)
-        .listenFrom(vertx.getOrCreateContext(), started(loop), subscriber, listener, end);
+        .listenFrom(vertx.getOrCreateContext(), started(loop), subscriber, null, listener, end);
+  }
+
+  @Internal(shared = true)
+  @Override
+  public Subscription quietDigests(
+      String subscriber, Consumer<Told> listener, Consumer<Throwable> end) {
+    return started(publisher)
+        .listenFrom(
+            vertx.getOrCreateContext(), started(loop), subscriber, quietAfter, listener, end);
+  }
+
+  /** Treats every subscriber as if it had just sent a request. */
+  @Internal(shared = true)
+  public void endQuiet() {
+    started(loop).runOnContext(v -> started(publisher).endQuiet());
+  }
+
+  private void onRequest(String cluster) {
+    started(loop).runOnContext(v -> started(publisher).onRequest(cluster));
   }
 
   @Override

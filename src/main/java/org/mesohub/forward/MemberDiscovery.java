@@ -30,6 +30,7 @@ import org.mesohub.settings.Settings;
  */
 final class MemberDiscovery {
   private static final long POLL_MS = 1_000;
+  private static final long QUIET_POLL_NANOS = Duration.ofMinutes(10).toNanos();
   private static final Duration TIMEOUT = Duration.ofSeconds(3);
 
   /** Limits the connections that an inviter can cause; no cluster has as many. */
@@ -41,6 +42,7 @@ final class MemberDiscovery {
   private final PeerClient client;
   private final Backoff probeBackoff = new Backoff(1, 10);
   private long pollsUntilProbe;
+  private long polledNanos = System.nanoTime();
   private Future<?> poll = Future.succeededFuture();
 
   MemberDiscovery(Vertx vertx, Peer peer, PeerClient client) {
@@ -50,12 +52,18 @@ final class MemberDiscovery {
     this.client = client;
   }
 
-  /** Updates the stored link while {@code due}, and repeats failed polls. Returns the timer. */
-  long start(BooleanSupplier due) {
+  /**
+   * Updates the stored link while {@code due}, rarely while {@code quiet}, and repeats failed polls.
+   * Returns the timer.
+   */
+  long start(BooleanSupplier due, BooleanSupplier quiet) {
     return vertx.setPeriodic(
         POLL_MS,
         timer -> {
-          if (poll.isComplete() && due.getAsBoolean()) {
+          long now = System.nanoTime();
+          boolean isPaused = quiet.getAsBoolean() && now - polledNanos < QUIET_POLL_NANOS;
+          if (poll.isComplete() && due.getAsBoolean() && !isPaused) {
+            polledNanos = now;
             poll = discover().compose(this::store);
           }
         });

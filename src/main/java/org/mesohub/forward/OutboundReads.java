@@ -1,5 +1,8 @@
 package org.mesohub.forward;
 
+import java.util.List;
+import java.util.StringJoiner;
+
 import io.vertx.core.Future;
 import java.util.Map;
 import java.util.Optional;
@@ -53,21 +56,36 @@ record OutboundReads(
   /** See {@link NodeApi#peerVersions}. */
   String peerVersions() {
     long now = System.nanoTime();
-    return lister.trackers().stream()
-            .map(PeerTracker::view)
-            .flatMap(
-                view ->
-                    Stream.concat(
-                        Stream.of(view), view.behind().stream().map(PeerView.Behind::view)))
-            .map(view -> view.peer() + "=" + view.version() + (view.isCurrent(now) ? "" : "?"))
-            .collect(Collectors.joining(" "))
-        + lister.policies().receivedVersion();
+    var versions = new StringJoiner(" ");
+    for (PeerTracker peer : lister.trackers()) {
+      PeerView view = peer.view();
+      Stream.concat(Stream.of(view), view.behind().stream().map(PeerView.Behind::view))
+          .forEach(
+              one -> versions.add(one.peer() + "=" + one.version() + (peer.isInOrder(one, now) ? "" : "?")));
+    }
+    return versions.toString() + lister.policies().receivedVersion();
+  }
+
+  /**
+   * Refreshes the digests of quiet streams that concern a selection. That costs a round trip, but a
+   * plan by stale digests would ignore copies and cached results.
+   */
+  private Future<Void> endQuiet(Selection selection, Reach reach) {
+    List<PeerTracker> quiet =
+        lister.trackers().stream().filter(peer -> !peer.quiet().isEmpty()).toList();
+    return !quiet.isEmpty() && mayContribute(quiet, selection)
+        ? barrier.await(reach.deadlineNanos())
+        : Future.succeededFuture();
   }
 
   /** False if a selection has only own networks and all peers are partners. */
   boolean mayInvolvePeers(Selection selection) {
+    return mayContribute(lister.trackers(), selection);
+  }
+
+  private boolean mayContribute(List<PeerTracker> peers, Selection selection) {
     Selection stored = local.canonical(selection);
-    return lister.trackers().stream().anyMatch(peer -> peer.mayContribute(stored));
+    return peers.stream().anyMatch(peer -> peer.mayContribute(stored));
   }
 
   Future<AnswerStream> execute(
@@ -85,8 +103,7 @@ record OutboundReads(
   /** See {@link NodeApi#split}. */
   Future<Optional<SplitRead>> split(
       NodeApi from, Query query, Reach reach, Consumer<FanOutPlan> observer) {
-    return forwarder
-        .split(newRequest(from, query, Order.KEYS, reach), publisher::filter, observer)
+    return endQuiet(query.selection(), reach).compose(fresh -> forwarder.split(newRequest(from, query, Order.KEYS, reach), publisher::filter, observer))
         .map(split -> split.filter(one -> !one.peerNetworks().isEmpty()));
   }
 
@@ -95,8 +112,7 @@ record OutboundReads(
     Forwarder.OwnFilter filter = publisher::filter;
     Supplier<Future<PreparedRead>> replan =
         () -> forwarder.replan(newRequest(from, query, order, reach), filter, observer);
-    return forwarder
-        .prepare(newRequest(from, query, order, reach), filter, observer)
+    return endQuiet(query.selection(), reach).compose(fresh -> forwarder.prepare(newRequest(from, query, order, reach), filter, observer))
         .compose(
             read ->
                 mayInvolvePeers(query.selection())

@@ -8,7 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
-import org.mesohub.api.PeerAdjustments;
+import org.mesohub.api.PeerRules;
 import org.mesohub.api.PutExtent;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOutcome;
@@ -111,7 +111,7 @@ record PeerCheckedPut(
         .compose(
             needsPeers ->
                 needsPeers
-                    ? PeerAdjustments.of(federated, extent.rows())
+                    ? PeerRules.adjustments(federated, extent.rows())
                     : Future.succeededFuture(List.<Edit>of()))
         .map(
             edits ->
@@ -126,7 +126,7 @@ record PeerCheckedPut(
                     .findFirst()
                     .map(Overlaps::putWarning))
         .timeout(TIMEOUT_NANOS, TimeUnit.NANOSECONDS)
-        .otherwise(failure -> Optional.of(PeerAdjustments.notCompared(failure)))
+        .otherwise(failure -> Optional.of(PeerRules.notCompared(failure)))
         .map(
             warning ->
                 warning.map(outcome.findings()::withWarning).map(outcome::with).orElse(outcome));

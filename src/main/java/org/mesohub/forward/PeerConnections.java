@@ -224,7 +224,7 @@ final class PeerConnections implements PeerDirectory {
             peer.link() == null
                 ? -1
                 : new MemberDiscovery(vertx, peer, subscribed.client())
-                    .start(() -> commits.leads() && subscribed.tracker().isStreaming());
+                    .start(() -> commits.leads() && subscribed.tracker().isStreaming(), subscribed.tracker()::isQuiet);
         Runnable stop =
             () -> {
               vertx.cancelTimer(discovery);

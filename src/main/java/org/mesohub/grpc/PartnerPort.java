@@ -47,8 +47,7 @@ import org.mesohub.tls.PinnedKey;
 public final class PartnerPort implements Function<ServiceContext, Service> {
   public static final String HOST = "127.0.0.1";
 
-  /** Interval of the empty messages that keep an idle link open at proxies and NAT routers. */
-  public static final long HEARTBEAT_MS = 5_000;
+
 
   /** Links from one address, for each invitation or invited partner: all may share a proxy. */
   private static final int LINKS_PER_PARTNER = 64;

@@ -30,7 +30,7 @@ import org.mesohub.station.Edit;
 final class PeerMonitor implements AutoCloseable {
   private static final long STATION_BYTES = 4_096;
 
-  /** All stations are read again at this interval, since a change need not alter a listing. */
+  /** A change need not alter a listing, so all stations are read again within this time of one. */
   private static final long REREAD_NANOS = TimeUnit.MINUTES.toNanos(15);
 
   /** An update that takes longer is reused for {@link #REUSE_FACTOR} times its duration. */
@@ -59,6 +59,8 @@ final class PeerMonitor implements AutoCloseable {
   private volatile long tookNanos;
   private volatile @Nullable Throwable failure;
   private long version;
+  private long rereadNanos = System.nanoTime();
+  private boolean queuedConfirms;
 
   PeerMonitor(
       PeerReads reads,
@@ -75,8 +77,7 @@ final class PeerMonitor implements AutoCloseable {
 
   /** The result of an update that begins after this call; if that is late, {@link #recent}. */
   CompletableFuture<Peers> current() {
-    return enqueue()
-        .thenApply(Optional::of)
+    return enqueue(true).thenApply(Optional::of)
         .completeOnTimeout(Optional.empty(), WAIT_SECONDS, TimeUnit.SECONDS)
         .thenApply(updated -> updated.orElseGet(this::recent));
   }
@@ -87,8 +88,7 @@ final class PeerMonitor implements AutoCloseable {
    */
   Peers recent() {
     if (!isUsable(reuseNanos())) {
-      var unused =
-          enqueue().whenComplete((updated, e) -> failure = e == null ? null : e.getCause());
+      var unused = enqueue(false).whenComplete((updated, e) -> failure = e == null ? null : e.getCause());
     }
     if (isUsable(CURRENT_NANOS)) {
       return last;
@@ -108,7 +108,8 @@ final class PeerMonitor implements AutoCloseable {
         && reads.routes().networks(any -> true).containsAll(last.survey.networks(any -> true));
   }
 
-  private synchronized CompletableFuture<Peers> enqueue() {
+  private synchronized CompletableFuture<Peers> enqueue(boolean confirm) {
+ queuedConfirms |= confirm;
     if (queued == null) {
       queued = CompletableFuture.supplyAsync(this::update, thread);
     }
@@ -116,9 +117,8 @@ final class PeerMonitor implements AutoCloseable {
   }
 
   private Peers update() {
-    synchronized (this) {
-      queued = null;
-    }
+    boolean confirm;
+ synchronized (this) { confirm = queuedConfirms; queuedConfirms = false; queued = null; }
     if (tookNanos > SLOW_NANOS
         && isUsable(reuseNanos())
         && reads.routes().down().equals(last.survey.down())) {
@@ -126,11 +126,12 @@ final class PeerMonitor implements AutoCloseable {
     }
     long begun = System.nanoTime();
     long now = clockMicros.getAsLong();
-    if (begun / REREAD_NANOS != endedNanos / REREAD_NANOS) {
+    if (begun - rereadNanos >= REREAD_NANOS && reads.listedNanos() - rereadNanos > 0) {
+ rereadNanos = begun;
       tracks.values().forEach(track -> track.touch(version + 1));
     }
     try (PinnedReads own = store.pin()) {
-      last = read(own, reads.survey(own, now), now);
+      last = read(own, reads.survey(own, now, confirm), now);
     }
     checker.follow(new Board(List.copyOf(last.read.values()), now, List.of()));
     endedNanos = System.nanoTime();

@@ -32,11 +32,11 @@ import org.mesohub.api.Reach;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.monitor.Survey.Entry;
 import org.mesohub.monitor.Survey.Route;
-import org.mesohub.observation.Day;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.overview.Listing;
+import org.mesohub.overview.OverviewRequest;
 import org.mesohub.quality.Rules;
 import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
@@ -63,16 +63,13 @@ final class PeerReads {
   private static final long POLL_MS = 250;
   private static final Caller CALLER = new Caller("(overview)", Long.MAX_VALUE);
 
-  /** A survey is repeated after this time even if no version has changed. */
+  /** A confirmed survey is repeated after this time even if no version has changed. */
   private static final long SURVEY_NANOS = TimeUnit.SECONDS.toNanos(10);
 
   /** Checks reuse a survey of more stations than this for {@link #LARGE_SURVEY_NANOS}. */
   private static final int LARGE_STATIONS = 1_000;
 
   private static final long LARGE_SURVEY_NANOS = TimeUnit.MINUTES.toNanos(15);
-
-  /** Older rules concern neither current values nor the recent history of the checks. */
-  private static final long RULES_MICROS = 125 * Day.MICROS;
 
   /** Some clusters have failed that were not known to be down. */
   static final class Incomplete extends RuntimeException {
@@ -119,6 +116,11 @@ final class PeerReads {
     return new Survey(routes, Map.of(), List.of(), Set.of());
   }
 
+  /** When the stations were last listed, by {@link System#nanoTime}. */
+  long listedNanos() {
+    return listedNanos;
+  }
+
   /** The clusters that the last survey lacked. */
   Set<String> unlisted() {
     return last.down();
@@ -161,11 +163,14 @@ final class PeerReads {
             && listedEdits == own.state().edits().commit()
             && legacyPeers().containsAll(known.failed())
             && known.routes().equals(routes().routes());
-    return reusable ? known : survey(own, nowMicros);
+    return reusable ? known : survey(own, nowMicros, true);
   }
 
-  /** Includes every write that a reachable cluster has acknowledged. */
-  synchronized Survey survey(PinnedReads own, long nowMicros) {
+  /**
+   * @param confirm whether to include every write that a reachable cluster has acknowledged;
+   *     otherwise no request is sent until a heartbeat reports a change
+   */
+  synchronized Survey survey(PinnedReads own, long nowMicros, boolean confirm) {
     if (routes().routes().isEmpty()) {
       lastKey = List.of();
       last = Survey.NONE;
@@ -175,12 +180,18 @@ final class PeerReads {
     while (true) {
       try {
         String versions =
-            await(routes().failing(failed), reads -> reads.peerVersions(failed.isEmpty()));
+            await(
+                routes().failing(failed), reads -> reads.peerVersions(confirm && failed.isEmpty()));
         Survey known = routes().failing(failed);
         boolean joint = last.stations().values().stream().anyMatch(one -> one.cluster().isEmpty());
         long commit = joint ? own.state().commit() : own.state().edits().commit();
-        List<?> key = List.of(versions, known, commit, System.nanoTime() / SURVEY_NANOS);
-        if (!key.equals(lastKey)) {
+        List<?> key = List.of(versions, known, commit);
+        // Without heartbeats, a change would go unnoticed.
+        boolean expires =
+            confirm
+                || !store.federation().peers().stream()
+                    .allMatch(FederationApi.PeerState::isInOrder);
+        if (!key.equals(lastKey) || (expires && System.nanoTime() - listedNanos >= SURVEY_NANOS)) {
           last = list(known, own, nowMicros);
           lastKey = key;
           listedNanos = System.nanoTime();
@@ -236,7 +247,7 @@ final class PeerReads {
 
   private List<Edit> rules(Survey known, Selection held, PinnedReads own, long nowMicros) {
     // Only a result of versions has the edits of all clusters, in its header.
-    var recent = held.withRange(new TimeRange(nowMicros - RULES_MICROS, Horizon.at(nowMicros)));
+    var recent = held.withRange(OverviewRequest.ruledTimes(nowMicros));
     Query versions = TrackReads.values(recent).asVersions(VersionRead.UNFILTERED);
     var edits = new ArrayList<>(QueryEdits.of(own.state().edits().ledger(), versions));
     try (Answer result = open(known, reads -> reads.query(versions))) {

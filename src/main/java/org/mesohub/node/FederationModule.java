@@ -39,6 +39,7 @@ import org.mesohub.grpc.PartnerPort;
 import org.mesohub.grpc.Principals;
 import org.mesohub.observation.Day;
 import org.mesohub.proto.v1.CopyRequest;
+import org.mesohub.proto.v1.LinkMembers;
 import org.mesohub.proto.v1.NameClusterRequest;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.routing.Choice;
@@ -100,6 +101,7 @@ final class FederationModule {
   private volatile boolean dirty;
   private volatile List<NodeConfig.Peer> configuredPeers;
   private long identifiedNanos;
+  private LinkMembers members = LinkMembers.getDefaultInstance();
 
   /** On a single node, {@code cluster} is null. */
   FederationModule(
@@ -164,6 +166,7 @@ final class FederationModule {
             commits,
             commits.workers());
     verticle.setDigestTimeout(environment.timeouts().digest());
+    verticle.setQuietAfter(environment.timeouts().quiet());
     verticle.setHoldingsFolder(config.data().resolve("peers"));
     this.shares = new PeerShares(settings, registry, local, verticle);
     verticle.describeNetworks(this::descriptions);
@@ -260,6 +263,7 @@ final class FederationModule {
       }
     }
     identify();
+    announceMembers();
     SortedMap<String, Registers.Value> entries = registry.entries();
     Map<String, Partner> current = partners.get();
     Names named = names.get();
@@ -282,6 +286,15 @@ final class FederationModule {
                 LOG.error("the peer list could not be applied; retrying", e);
                 dirty = true;
               });
+    }
+  }
+
+  /** Partners rarely ask for the members while their links are quiet. */
+  private void announceMembers() {
+    LinkMembers current = links.members();
+    if (!current.equals(members)) {
+      members = current;
+      verticle.endQuiet();
     }
   }
 

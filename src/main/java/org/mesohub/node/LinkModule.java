@@ -38,6 +38,7 @@ import org.mesohub.tls.ClusterTrust;
 /** The components of a node for invitations, and for the links to invited partners. */
 final class LinkModule {
   private final PartnerPort port;
+  private final Supplier<LinkMembers> members;
   private final Supplier<Map<String, LinkRoute>> routes;
   private volatile @Nullable Inviter inviter;
   private final @Nullable ClusterModule cluster;
@@ -51,8 +52,8 @@ final class LinkModule {
       @Nullable ClusterModule cluster,
       LongSupplier clockMicros) {
     this.cluster = cluster;
-    this.port =
-        new PartnerPort(vertx, settings, clockMicros, () -> members(cluster, config), this::redeem);
+    this.members = () -> members(cluster, config);
+    this.port = new PartnerPort(vertx, settings, clockMicros, members, this::redeem);
     var keys = new ClusterKeys(settings);
     Supplier<Future<Integer>> listener = port::port; // one instance, so that routes stay equal
     this.routes =
@@ -122,6 +123,11 @@ final class LinkModule {
       throw ApiException.unavailable("the node is starting; try again");
     }
     return component;
+  }
+
+  /** The members as invited partners learn them. */
+  LinkMembers members() {
+    return members.get();
   }
 
   PartnerPort port() {

@@ -1,5 +1,7 @@
 package org.mesohub.node;
 
+import org.mesohub.routing.HeartbeatPace;
+
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -43,16 +45,16 @@ record NodeEnvironment(
     Timeouts timeouts) {
   /**
    * @param digest of a peer's confirmation of its digest
+   * @param quiet without a request of a peer, after which its digest stream is quiet
    * @param store of an operation of the embedded store
    * @param startReport time between the log lines about a step of the start that has not finished
    */
   record Timeouts(
-      RaftConfig.Election election, Duration digest, Duration store, Duration startReport) {
+      RaftConfig.Election election, Duration digest, Duration quiet, Duration store, Duration startReport) {
     static final Timeouts DEFAULT =
-        new Timeouts(RaftConfig.Election.DEFAULT, ForwardingVerticle.DIGEST_TIMEOUT);
+        new Timeouts(RaftConfig.Election.DEFAULT, ForwardingVerticle.DIGEST_TIMEOUT, HeartbeatPace.QUIET_AFTER);
 
-    Timeouts(RaftConfig.Election election, Duration digest) {
-      this(election, digest, Duration.ofMillis(MongoOptions.DEADLINE_MS), Startup.REPORT_PERIOD);
+    Timeouts(RaftConfig.Election election, Duration digest, Duration quiet) { this(election, digest, quiet, Duration.ofMillis(MongoOptions.DEADLINE_MS), Startup.REPORT_PERIOD);
     }
   }
 

@@ -278,7 +278,7 @@ final class NodeMetrics {
 
   private record PeerMeters(MeterRegistry registry, FederationApi federation, String cluster) {
     void register() {
-      gauge(PEERS + "current", state -> state, state -> state.current() ? 1 : 0);
+      gauge(PEERS + "current", state -> state, state -> state.isInOrder() ? 1 : 0);
       counter("asked", Counts::asked);
       counter("avoided", Counts::avoided);
       counter("in.vain", Counts::inVain);

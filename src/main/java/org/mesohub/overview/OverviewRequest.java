@@ -9,6 +9,8 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.Horizon;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
 import org.mesohub.query.InvalidQueryException;
@@ -146,5 +148,10 @@ public record OverviewRequest(
                     shownAs.apply(station.key().network()) + "/" + station.key().station(),
                     station.listing(),
                     station.listing().history()));
+  }
+
+  /** Rules of other times concern neither current values nor the recent history of the checks. */
+  public static TimeRange ruledTimes(long nowMicros) {
+    return new TimeRange(nowMicros - 125 * Day.MICROS, Horizon.at(nowMicros));
   }
 }

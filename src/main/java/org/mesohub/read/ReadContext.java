@@ -29,8 +29,8 @@ import org.mesohub.api.NodeApi.Counted;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.Overviews;
-import org.mesohub.api.PeerAdjustments;
 import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.PeerRules;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.Reach;
@@ -380,9 +380,19 @@ public final class ReadContext {
     return read(node -> node.split(query));
   }
 
-  /** See {@link PeerAdjustments#of}, which fails for a missing peer. */
+  /** See {@link PeerRules#adjustments}, which fails for a missing peer. */
   public Future<List<Edit>> peerAdjustments(Selection rows) {
-    return read(node -> PeerAdjustments.of(node, rows));
+    return read(node -> PeerRules.adjustments(node, rows));
+  }
+
+  /** See {@link PeerRules#flags}. Records no outcome: a read of the same rows does. */
+  public Future<List<Edit>> peerFlags(Selection rows) {
+    return asksPeers(rows)
+        .compose(
+            asks ->
+                asks
+                    ? read(node -> PeerRules.flags(node, rows))
+                    : Future.succeededFuture(List.of()));
   }
 
   // Reads of this cluster alone.

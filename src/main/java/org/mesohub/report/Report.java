@@ -2,6 +2,7 @@ package org.mesohub.report;
 
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -168,6 +169,12 @@ public record Report(
         summaries,
         details,
         ReportText.withNotices(notes, notices));
+  }
+
+  public Report withNoteTexts(UnaryOperator<String> change) {
+    List<Note> changed =
+        notes.stream().map(note -> new Note(note.topic, change.apply(note.text))).toList();
+    return new Report(station, heading, warnings, period, parts, summaries, details, changed);
   }
 
   public List<Table> tables() {

@@ -28,6 +28,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.ReadProfile;
 import org.mesohub.query.Selection;
+import org.mesohub.station.Edit;
 
 /**
  * Reads: takes a catalogue version, linearizable but for {@link #asItIs}, pins it, and runs the
@@ -116,6 +117,12 @@ public final class Retrieval {
   /** The same for queries that came through so many other clusters, which have their own turns. */
   public Retrieval relayed(int through) {
     return new Retrieval(this, all.of(through), freshness, caller);
+  }
+
+  /** See {@link NodeApi#withRules}. */
+  @Internal(shared = true)
+  public Retrieval withRules(List<Edit> rules) {
+    return new Retrieval(this, turns, freshness, caller, () -> states.get().withGuests(rules));
   }
 
   /** A view whose reads all see the present state, which stays pinned until {@code done}. */

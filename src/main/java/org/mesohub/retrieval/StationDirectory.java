@@ -139,7 +139,8 @@ public final class StationDirectory {
   /** What a list is made of, compared by identity: a new state shares what did not change. */
   record Origin(Object days, Object tombstones, Object pages, Object edits) {
     static Origin of(CatalogueState state) {
-      return new Origin(state.days(), state.tombstones(), state.stationPages(), state.edits());
+      return new Origin(
+          state.days(), state.tombstones(), state.stationPages(), state.edits().batches());
     }
 
     @Override

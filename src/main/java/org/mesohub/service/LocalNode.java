@@ -55,6 +55,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.replication.Scrub;
 import org.mesohub.retrieval.Retrieval;
 import org.mesohub.retrieval.StationDirectory;
+import org.mesohub.station.Edit;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.RejectStore;
 import org.mesohub.store.RejectStore.Rejected;
@@ -360,12 +361,13 @@ public final class LocalNode implements NodeApi {
 
   /** An empty list without any. */
   private static List<?> lists(CatalogueState state) {
-    return state.edits().isEmpty()
+    return state.edits().isEmpty() && state.edits().guests().isEmpty()
         ? state.stationPages()
         : List.of(
             state.stationPages(),
             state.edits().commit(),
-            NameRegisters.lastRename(state.registers()));
+            NameRegisters.lastRename(state.registers()),
+            state.edits().guests());
   }
 
   @Override
@@ -487,6 +489,12 @@ public final class LocalNode implements NodeApi {
               .<NodeApi>map(fixed -> with(parts.reading(fixed, parts.objects, names)));
         },
         outdated -> {});
+  }
+
+  @Override
+  @Internal(shared = true)
+  public NodeApi withRules(List<Edit> rules) {
+    return with(parts.reading(parts.retrieval.withRules(rules)));
   }
 
   @Override

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.QualifiedName;
@@ -89,6 +90,12 @@ public final class Ledger {
     String network = edit.station().network();
     Edit ofBatch = withdrawals.get(new StationKey(network, edit.stamp().batch()));
     return ofBatch != null ? ofBatch : withdrawals.get(new StationKey(network, edit.id()));
+  }
+
+  public Ledger with(List<Edit> others) {
+    return others.isEmpty()
+        ? this
+        : new Ledger(Stream.concat(all.stream(), others.stream()).toList());
   }
 
   /** The edits that this cluster had after a commit. */

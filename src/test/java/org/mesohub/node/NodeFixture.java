@@ -83,11 +83,15 @@ public final class NodeFixture implements AutoCloseable {
   private static final NodeConfig.Limits LIMITS =
       new NodeConfig.Limits(1L << 40, 256, 256, 64L << 20, 64L << 20);
 
-  /** A leader and a confirmed digest outlast a pause of the machine. */
+  /**
+   * A leader, a confirmed digest and a link in use outlast a pause of the machine. A small value of
+   * the property runs a test on links that are quiet before nearly every request.
+   */
   private static final NodeEnvironment.Timeouts PATIENT =
       new NodeEnvironment.Timeouts(
           new RaftConfig.Election(Duration.ofMillis(200), Duration.ofSeconds(8)),
-          Duration.ofSeconds(10));
+          Duration.ofSeconds(10),
+          Duration.ofMillis(Long.getLong("mesohub.quietAfterMs", 3_600_000)));
 
   static {
     RatisPolling.shorten();
@@ -132,9 +136,22 @@ public final class NodeFixture implements AutoCloseable {
         NodeEnvironment.of(clockMicros).withSteadyClock(() -> clockMicros.getAsLong() * 1_000));
   }
 
+  /** A node whose digest streams become quiet after some time without a request. */
+  public NodeFixture(NodeConfig config, Duration quietAfter) {
+    this(
+        config,
+        NodeEnvironment.of(SystemClock::micros),
+        new NodeEnvironment.Timeouts(PATIENT.election(), PATIENT.digest(), quietAfter));
+  }
+
   NodeFixture(NodeConfig config, NodeEnvironment surroundings) {
+    this(config, surroundings, PATIENT);
+  }
+
+  private NodeFixture(
+      NodeConfig config, NodeEnvironment surroundings, NodeEnvironment.Timeouts timeouts) {
     this.config = config;
-    this.surroundings = surroundings.withTimeouts(PATIENT);
+    this.surroundings = surroundings.withTimeouts(timeouts);
     start();
   }
 

@@ -37,7 +37,7 @@ class SlowStartIT {
         new NodeEnvironment(SystemClock::micros, seen, UnaryOperator.identity())
             .withTimeouts(
                 new NodeEnvironment.Timeouts(
-                    USUAL.election(), USUAL.digest(), INSTANT, USUAL.startReport()));
+                    USUAL.election(), USUAL.digest(), USUAL.quiet(), INSTANT, USUAL.startReport()));
     // The first start claims the store and writes a checkpoint, and the second reads both.
     for (int start = 0; start < 2; start++) {
       Node node = await(Node.start(NodeFixture.config(data), environment));
@@ -97,7 +97,7 @@ class SlowStartIT {
     return new NodeEnvironment(SystemClock::micros, UnaryOperator.identity(), this::failing)
         .withTimeouts(
             new NodeEnvironment.Timeouts(
-                USUAL.election(), USUAL.digest(), USUAL.store(), Duration.ofMillis(100)));
+                USUAL.election(), USUAL.digest(), USUAL.quiet(), USUAL.store(), Duration.ofMillis(100)));
   }
 
   private ReplicatedLog failing(ReplicatedLog log) {

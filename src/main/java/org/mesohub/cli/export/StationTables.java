@@ -184,7 +184,8 @@ final class StationTables {
   private Map<StationKey, RecordHistory> histories(List<StationKey> keys) {
     Map<StationKey, RecordHistory> histories = new HashMap<>();
     for (int i = 0; i < keys.size(); i += SHOWN_MAX) {
-      var request = ShowRequest.newBuilder().setAsOfCommit(query.getAsOfCommit());
+      var request =
+          ShowRequest.newBuilder().setAsOfCommit(query.getAsOfCommit()).setScope(Scope.SCOPE_LOCAL);
       for (StationKey key : keys.subList(i, Math.min(keys.size(), i + SHOWN_MAX))) {
         // The first slash ends the network, so one that has a slash is selected as "any".
         String network = key.network().contains("/") ? "" : key.network();

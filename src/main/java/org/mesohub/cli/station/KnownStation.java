@@ -40,7 +40,7 @@ record KnownStation(StationKey key, RecordHistory history, StationInfo listed) {
 
   /** The records that this cluster had at a commit; 0 for the latest. */
   static Map<StationKey, KnownStation> asOf(NodeClient client, List<StationKey> keys, long commit) {
-    var request = ShowRequest.newBuilder().setAsOfCommit(commit);
+    var request = ShowRequest.newBuilder().setAsOfCommit(commit).setScope(Scope.SCOPE_LOCAL);
     keys.forEach(key -> request.addStations(StationArguments.selector(key)));
     var stations = new LinkedHashMap<StationKey, KnownStation>();
     for (var entry : StationCalls.show(client, request.build()).getStationsList()) {

@@ -1,5 +1,7 @@
 package org.mesohub.forward.digest;
 
+import java.util.Collections;
+
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -126,9 +128,10 @@ public final class DigestBarrier {
     var versions = new ConcurrentHashMap<String, Long>();
     var calls = new ArrayList<Future<?>>();
     for (PeerTracker tracker : trackers) {
-      // A stale digest rules nothing out, so it needs no confirmation.
-      if (tracker.view().digest() != null
-          && System.nanoTime() - tracker.view().confirmedNanos() <= PeerView.CONFIRMED_NANOS) {
+      // A stale digest rules nothing out, so it needs no confirmation, unless that refreshes it.
+      if (tracker.isQuiet()
+          || (tracker.view().digest() != null
+              && System.nanoTime() - tracker.view().confirmedNanos() <= PeerView.CONFIRMED_NANOS)) {
         Ticket passed =
             ticket.passedOn(
                 settings.cluster(), direct.isEmpty() ? List.of(tracker.cluster()) : direct);
@@ -215,7 +218,7 @@ public final class DigestBarrier {
       Promise<Map<String, Long>> reached) {
     if (!tracker.isStreaming()) {
       reached.fail("the digest stream is closed");
-    } else if (tracker.view().hasReached(versions)) {
+    } else if (tracker.view().hasReached(versions) && Collections.disjoint(tracker.quiet(), versions.keySet())) {
       reached.complete(versions);
     } else if (System.nanoTime() - untilNanos > 0) {
       reached.fail("the digest is stale");

@@ -5,11 +5,13 @@ import io.vertx.core.AsyncResult;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -29,6 +31,7 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.DayFilter;
 import org.mesohub.routing.Digest;
+import org.mesohub.routing.HeartbeatPace;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.RenamedFilter;
 
@@ -40,9 +43,6 @@ import org.mesohub.routing.RenamedFilter;
 public final class DigestPublisher {
   /** Interval of polling the catalogue; changes within it are published together. */
   static final long POLL_MS = 50;
-
-  /** Interval of heartbeats to a subscriber while nothing changes. */
-  static final long HEARTBEAT_NANOS = 500_000_000L;
 
   private final Vertx vertx;
   private final Supplier<String> name;
@@ -67,7 +67,7 @@ public final class DigestPublisher {
   private final List<Listener> listeners = new ArrayList<>();
   private final Downstream downstream;
   private boolean confirming;
-  private long downstreamFilters;
+  private long downstreamState;
 
   /** Sequence number of the current or last quorum confirmation. */
   private long round;
@@ -97,10 +97,23 @@ public final class DigestPublisher {
       return false;
     }
 
-    /** A number that changes when the filter of a downstream cluster does. */
-    default long filters() {
+    /** Whether a subscriber pulls, and so needs to learn of each commit. */
+    default boolean pulls(String subscriber) {
+      return false;
+    }
+
+    /** A number that changes when the filter, the networks or the health of a route does. */
+    default long state() {
       return 0;
     }
+
+    /** The clusters that are up, and whose digests arrive here by a quiet stream. */
+    default Set<String> quiet() {
+      return Set.of();
+    }
+
+    /** Called while a subscriber needs fresh digests of its routes. */
+    default void keepFresh(String subscriber) {}
 
     /** The progress of push replication to a subscriber; null if nothing is pushed to it. */
     default @Nullable Copied copied(String subscriber) {
@@ -117,12 +130,18 @@ public final class DigestPublisher {
 
     long version = -1;
     Map<String, Long> downstreamVersions = Map.of();
-    long lastSentNanos;
+    final HeartbeatPace pace;
+    @Nullable Told sent;
     boolean cancelled;
 
     Listener(
-        String subscriber, AccessRules shares, Consumer<Told> onUpdate, Consumer<Throwable> onEnd) {
+        String subscriber,
+        HeartbeatPace pace,
+        AccessRules shares,
+        Consumer<Told> onUpdate,
+        Consumer<Throwable> onEnd) {
       this.subscriber = subscriber;
+      this.pace = pace;
       this.access = shares.to(subscriber);
       this.ofThirdParties = shares.beyond(subscriber);
       this.onUpdate = onUpdate;
@@ -183,12 +202,42 @@ public final class DigestPublisher {
     return digest != null && digest.version() >= version ? digest.filter() : null;
   }
 
-  Subscription listen(String subscriber, Consumer<Told> onUpdate, Consumer<Throwable> onEnd) {
+  /**
+   * @param quietAfter see {@link HeartbeatPace}
+   */
+  Subscription listen(
+      String subscriber,
+      @Nullable Duration quietAfter,
+      Consumer<Told> onUpdate,
+      Consumer<Throwable> onEnd) {
     applyName();
-    var listener = new Listener(subscriber, applyShares(), onUpdate, onEnd);
+    var pace = new HeartbeatPace(quietAfter, System.nanoTime());
+    var listener = new Listener(subscriber, pace, applyShares(), onUpdate, onEnd);
     listeners.add(listener);
+    downstream.keepFresh(subscriber);
     poll();
     return listener;
+  }
+
+  public void endQuiet() {
+    long nanos = System.nanoTime();
+    listeners.forEach(listener -> listener.pace.onRequest(nanos));
+  }
+
+  /** Records a request of a cluster, which ends the quiet of its streams. */
+  public void onRequest(String subscriber) {
+    long nanos = System.nanoTime();
+    boolean wasQuiet = false;
+    for (Listener listener : listeners) {
+      if (listener.subscriber.equals(subscriber)) {
+        listener.pace.onRequest(nanos);
+        wasQuiet |= listener.pace.isQuiet();
+      }
+    }
+    downstream.keepFresh(subscriber);
+    if (wasQuiet) {
+      poll();
+    }
   }
 
   /**
@@ -200,6 +249,7 @@ public final class DigestPublisher {
       Context caller,
       Context loop,
       String subscriber,
+      @Nullable Duration quietAfter,
       Consumer<Told> onUpdate,
       Consumer<Throwable> onEnd) {
     var cancelled = new AtomicBoolean();
@@ -210,6 +260,7 @@ public final class DigestPublisher {
             inner.set(
                 listen(
                     subscriber,
+                    quietAfter,
                     update -> caller.runOnContext(v -> onUpdate.accept(update)),
                     failure -> caller.runOnContext(v -> onEnd.accept(failure))));
           }
@@ -238,6 +289,11 @@ public final class DigestPublisher {
       }
     }
     poll();
+  }
+
+  /** Confirms the leadership without delay, which ends even a quiet stream if it is lost. */
+  public void flushAll() {
+    listeners.forEach(listener -> listener.version = -1);
   }
 
   /** Whether there is any subscriber. Callable from any thread. */
@@ -292,9 +348,9 @@ public final class DigestPublisher {
     }
     long nanos = System.nanoTime();
     long commit = applied.get().commit();
-    long filters = downstream.filters();
-    if (filters != downstreamFilters) {
-      downstreamFilters = filters;
+    long routes = downstream.state();
+    if (routes != downstreamState) {
+      downstreamState = routes;
       listeners.forEach(listener -> listener.version = -1);
     }
     if (listeners.stream().noneMatch(listener -> isDue(listener, commit, nanos))) {
@@ -334,34 +390,64 @@ public final class DigestPublisher {
     long age = (nanos - sinceNanos) / 1_000_000;
     for (Listener listener : List.copyOf(listeners)) {
       if (!listener.cancelled && isDue(listener, state.commit(), nanos)) {
-        listener.version = state.commit();
-        listener.lastSentNanos = nanos;
-        Digest own = digest(listener.access, state, completeToMicros);
-        List<Reachable> routes =
-            downstream.at(listener.subscriber, nanos).stream()
-                .map(
-                    other ->
-                        new Reachable(
-                            other.cluster(),
-                            other.hops(),
-                            other.version(),
-                            other.ageMillis(),
-                            visible(other.digest(), listener.access),
-                            other.about()))
-                .toList();
-        listener.onUpdate.accept(
-            new Told(
-                state.commit(),
-                age,
-                own,
-                listener.access.equals(listener.ofThirdParties)
-                    ? null
-                    : digest(listener.ofThirdParties, state, completeToMicros),
-                routes,
-                downstream.copied(listener.subscriber),
-                downstream.offered(listener.subscriber, own.networks(), routes)));
+        update(listener, state, completeToMicros, age, nanos);
       }
     }
+  }
+
+  private void update(
+      Listener listener, CatalogueState state, long completeToMicros, long ageMillis, long nanos) {
+    String subscriber = listener.subscriber;
+    HeartbeatPace pace = listener.pace;
+    Digest own = digest(listener.access, state, completeToMicros);
+    List<Reachable> routes = routes(listener, nanos);
+    List<AnnouncedNetwork> networks = downstream.offered(subscriber, own.networks(), routes);
+    Told sent = listener.sent;
+    boolean isOnlyCommit =
+        listener.version >= 0
+            && !pace.isHeartbeatDue(nanos)
+            && sent != null
+            && Objects.requireNonNull(sent.digest()).completeToMicros() == own.completeToMicros()
+            && sent.networks().equals(networks);
+    listener.version = state.commit();
+    if (isOnlyCommit && !pace.reportsCommit(nanos) && !downstream.pulls(subscriber)) {
+      return;
+    }
+    pace.onSent(sent != null && sent.version() != state.commit(), nanos);
+    var quiet = new HashSet<>(downstream.quiet());
+    if (pace.isQuiet()) {
+      quiet.add(cluster);
+    }
+    if (!pace.acceptsQuiet()) {
+      downstream.keepFresh(subscriber);
+    }
+    listener.sent =
+        new Told(
+            state.commit(),
+            ageMillis,
+            own,
+            listener.access.equals(listener.ofThirdParties)
+                ? null
+                : digest(listener.ofThirdParties, state, completeToMicros),
+            routes,
+            downstream.copied(subscriber),
+            networks,
+            quiet);
+    listener.onUpdate.accept(listener.sent);
+  }
+
+  private List<Reachable> routes(Listener listener, long nanos) {
+    return downstream.at(listener.subscriber, nanos).stream()
+        .map(
+            other ->
+                new Reachable(
+                    other.cluster(),
+                    other.hops(),
+                    other.version(),
+                    other.ageMillis(),
+                    visible(other.digest(), listener.access),
+                    other.about()))
+        .toList();
   }
 
   /** A downstream digest for a subscriber. A partner gets no filter bits of other networks. */
@@ -398,7 +484,7 @@ public final class DigestPublisher {
   }
 
   private static boolean isDue(Listener listener, long commit, long nanos) {
-    return listener.version != commit || nanos - listener.lastSentNanos >= HEARTBEAT_NANOS;
+    return listener.version != commit || listener.pace.isHeartbeatDue(nanos);
   }
 
   private Digest digest(NetworkAccess access, CatalogueState state, long completeToMicros) {

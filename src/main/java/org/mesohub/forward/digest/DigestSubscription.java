@@ -1,5 +1,8 @@
 package org.mesohub.forward.digest;
 
+import org.mesohub.routing.PeerView;
+import java.util.Set;
+
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.client.GrpcClientRequest;
@@ -42,7 +45,7 @@ import org.slf4j.LoggerFactory;
 public final class DigestSubscription {
   private static final Logger LOG = LoggerFactory.getLogger(DigestSubscription.class);
 
-  /** The stream is reopened after this long without a message; peers send two per second. */
+  /** A stream that is not quiet is reopened after this long; peers send two messages a second. */
   private static final long IDLE_TIMEOUT_MS = 3_000;
 
   /** Grace period for the queries in flight on a replaced connection. */
@@ -152,7 +155,7 @@ public final class DigestSubscription {
             .setIdentity(FederationCodec.write(about.get()).getIdentity())
             .setProtocolMin(FederationApi.PROTOCOL_MIN)
             .setProtocolMax(FederationApi.PROTOCOL)
-            .addAllKnown(received.known())
+            .addAllKnown(received.known()).setAcceptsQuiet(true)
             .build());
   }
 
@@ -230,9 +233,26 @@ public final class DigestSubscription {
     if (!networks.equals(tracker.announced())) {
       tracker.onAnnouncement(networks);
     }
-    tracker.onDigest(announcement, now - transitNanos - 1_000_000 * announcement.ageMillis(), now);
+    long confirmedNanos = now - transitNanos - 1_000_000 * announcement.ageMillis();
+    tracker.onDigest(announcement, quiet(update), confirmedNanos, now);
     PeerProbe.probeIfDue(vertx, about.get().cluster(), tracker, queryClient);
     resetIdleTimer(request);
+  }
+
+  /** The clusters that are up, although their digests will be stale before the next heartbeat. */
+  private static Set<String> quiet(DigestUpdate update) {
+    var quiet = new HashSet<String>();
+    if (update.getQuiet()) {
+      quiet.add(update.getCluster());
+    }
+    for (var other : update.getReachableList()) {
+      boolean isFresh =
+          other.getAgeMs() >= 0 && 1_000_000 * other.getAgeMs() <= PeerView.CONFIRMED_NANOS;
+      if (other.getQuiet() || (update.getQuiet() && isFresh)) {
+        quiet.add(other.getCluster());
+      }
+    }
+    return quiet;
   }
 
   private DigestUpdate withAnnouncement(DigestUpdate update) {
@@ -260,6 +280,10 @@ public final class DigestSubscription {
         vertx.setTimer(
             IDLE_TIMEOUT_MS,
             timeoutId -> {
+              if (tracker.isQuiet()) {
+                resetIdleTimer(request);
+                return;
+              }
               tracker.breaker().trip(System.nanoTime());
               abort(request, idleTimeout());
               reconnect();
@@ -267,15 +291,15 @@ public final class DigestSubscription {
   }
 
   /**
-   * Replaces the idle connection, which may be dead. If the peer dials in, the separate connection
-   * for queries is suspect too, because both use its tunnel.
+   * Replaces the idle connection, which may be dead. The separate connection for queries is suspect
+   * too if it is kept open for ever, as in a tunnel.
    */
   private void reconnect() {
     client.reconnect(0);
     long now = System.nanoTime();
-    if (tracker.peer().dial() == Dial.IN && now - reconnectedNanos > 1_000_000 * GRACE_MS) {
+    if (queryClient.isKeptOpen() && now - reconnectedNanos > 1_000_000 * GRACE_MS) {
       reconnectedNanos = now;
-      queryClient.reconnect(GRACE_MS);
+      queryClient.reconnect(tracker.peer().dial() == Dial.IN ? GRACE_MS : PeerClient.GRACE_MS);
     }
   }
 

@@ -1,5 +1,9 @@
 package org.mesohub.forward.digest;
 
+import org.mesohub.forward.sync.DeletionExchange.Puller;
+import java.util.function.Consumer;
+import java.util.Objects;
+
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,19 +42,21 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
   private final Supplier<List<PeerTracker>> trackers;
 
   private final SharingPolicies policies;
-  private final Predicate<String> mirrorsAll;
+  private final Supplier<List<Puller>> pullers;
+  private final Consumer<List<PeerTracker>> keepFresh;
   private volatile Supplier<Map<String, NetworkDescription>> descriptions = Map::of;
 
   /**
-   * @param mirrorsAll tests whether a cluster pulls without naming networks
+   * @param pullers supplies the clusters that pull from this one
+   * @param keepFresh keeps the digest streams of some peers from being quiet
    */
   public TransitRoutes(
       FederationSettings settings,
       Supplier<List<PeerTracker>> trackers,
       SharingPolicies policies,
-      Predicate<String> mirrorsAll) {
+      Supplier<List<Puller>> pullers, Consumer<List<PeerTracker>> keepFresh) {
     this.policies = policies;
-    this.mirrorsAll = mirrorsAll;
+    this.pullers = pullers; this.keepFresh = keepFresh;
     this.settings = settings;
     this.trackers = trackers;
   }
@@ -62,7 +68,25 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
 
   @Override
   public boolean mirrorsAll(String subscriber) {
-    return mirrorsAll.test(subscriber);
+    return pullers.get().stream()
+        .anyMatch(one -> one.cluster().equals(subscriber) && one.choice().networks().isEmpty());
+  }
+
+  @Override
+  public boolean pulls(String subscriber) {
+    return pullers.get().stream().anyMatch(one -> one.cluster().equals(subscriber));
+  }
+
+  @Override
+  public Set<String> quiet() {
+    return trackers.get().stream()
+        .flatMap(tracker -> tracker.quiet().stream())
+        .collect(Collectors.toSet());
+  }
+
+  @Override
+  public void keepFresh(String subscriber) {
+    keepFresh.accept(policies.sources(List.of(subscriber)));
   }
 
   /** The networks that a subscriber would be offered in a state. */
@@ -145,13 +169,15 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
   }
 
   @Override
-  public long filters() {
+  public long state() {
     return settings.transit() || !settings.partners().get().isEmpty()
-        ? trackers.get().stream()
-            .flatMap(tracker -> tracker.view().digests().stream())
-            .mapToLong(Digest::completeToMicros)
-            .sum()
+        ? trackers.get().stream().mapToLong(TransitRoutes::state).sum()
         : 0;
+  }
+
+  private static long state(PeerTracker tracker) {
+    return tracker.view().digests().stream().mapToLong(Digest::completeToMicros).sum()
+        + Objects.hash(tracker.cluster(), tracker.isDown(), tracker.quiet(), tracker.announced());
   }
 
   /** The routes to advertise; empty unless this cluster is a hub. */

@@ -43,6 +43,9 @@ public final class HoldingsRefresh {
 
   private static final long STATION_PAUSE_MS = 10;
 
+  /** The pause for each station before new commits alone cause a listing over a quiet link. */
+  private static final long QUIET_STATION_PAUSE_MS = 120_000;
+
   /** The most stations remembered of all peers; their ids take about 3 % of the heap. */
   private static final long STATIONS_MAX = HeapPlan.STATIONS.bytes() / StoredStations.STATION_BYTES;
 
@@ -54,7 +57,9 @@ public final class HoldingsRefresh {
 
   private static final class Progress {
     final Backoff retryMs = new Backoff(1_000, 600_000);
-    List<Object> listedVersions = List.of();
+    List<Object> listedRoutes = List.of();
+ List<Long> listedVersions = List.of();
+ long listedNanos;
     boolean busy;
     long stations;
     @Nullable HoldingsFile stored;
@@ -133,13 +138,18 @@ public final class HoldingsRefresh {
           });
     }
     if (heard && !progress.busy && !peer.isDown()) {
-      List<Object> versions =
+      List<Object> routes =
           List.of(
               peer.connects(),
               peer.holdings().stream().map(KnownHoldings::isDown).toList(),
-              current.holdings().clusters(),
-              peer.view().digests().stream().map(Digest::version).toList());
-      if (!versions.equals(progress.listedVersions) && !current.holdings().networks().isEmpty()) {
+              current.holdings().clusters());
+      List<Long> versions = peer.view().digests().stream().map(Digest::version).toList();
+      long listedMillis = (System.nanoTime() - progress.listedNanos) / 1_000_000;
+      boolean isPaused = peer.isQuiet() && listedMillis < QUIET_STATION_PAUSE_MS * progress.stations;
+      boolean isDue =
+          !routes.equals(progress.listedRoutes)
+              || (!versions.equals(progress.listedVersions) && !isPaused);
+      if (isDue && !current.holdings().networks().isEmpty()) {
         progress.busy = true;
         list(peer, progress)
             .onComplete(
@@ -148,7 +158,7 @@ public final class HoldingsRefresh {
                       CLUSTER_PAUSE_MS * current.holdings().clusters().size()
                           + STATION_PAUSE_MS * progress.stations;
                   if (complete.succeeded() && complete.result()) {
-                    progress.listedVersions = versions;
+                    progress.listedRoutes = routes; progress.listedVersions = versions; progress.listedNanos = System.nanoTime();
                     progress.retryMs.reset();
                   } else {
                     pauseMs += progress.retryMs.next();

@@ -1,5 +1,7 @@
 package org.mesohub.forward.peer;
 
+import java.util.function.Consumer;
+
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -23,8 +25,13 @@ public final class InboundPeerGuard {
   private final FederationSettings settings;
   private final Visits visits = new Visits();
   private final CallerLimits rateLimits;
+  private final Consumer<String> onRequest;
 
-  public InboundPeerGuard(FederationSettings settings) {
+  /**
+   * @param onRequest receives the calling cluster of each request that a client has caused
+   */
+  public InboundPeerGuard(FederationSettings settings, Consumer<String> onRequest) {
+    this.onRequest = onRequest;
     this.settings = settings;
     this.rateLimits = new CallerLimits(settings.queriesPerSecond());
   }
@@ -50,6 +57,9 @@ public final class InboundPeerGuard {
       throw ApiException.overloaded(
           "%s exceeds %d queries per second (federation.queriesPerSecond): try again in %d ms"
               .formatted(ticket.caller(), rateLimits.perSecond(), 1 + wait / 1_000_000));
+    }
+    if (!ticket.asked().contains(Ticket.BACKGROUND)) {
+      onRequest.accept(ticket.caller());
     }
     return ticket;
   }

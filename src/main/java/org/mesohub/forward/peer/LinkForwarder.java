@@ -1,5 +1,7 @@
 package org.mesohub.forward.peer;
 
+import org.mesohub.grpc.LinkKeepalive;
+
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -38,8 +40,7 @@ final class LinkForwarder {
   private static final int CONNECT_MS = 2_500;
   private static final int WINDOW_BYTES = 1 << 20;
 
-  /** A connection is closed after this many heartbeat intervals without a message. */
-  private static final int SILENT_BEATS_MAX = 4;
+
 
   private final Vertx vertx;
   private final Context context;
@@ -140,17 +141,19 @@ final class LinkForwarder {
   private final class Link implements LinkEnd {
     private final NetSocket socket;
     private final GrpcClientRequest<LinkMessage, LinkMessage> request;
-    private long timer;
-    private int silentBeats;
+    private final LinkKeepalive keepalive;
+ private long timer;
+    
     private boolean ended;
 
     Link(NetSocket socket, GrpcClientRequest<LinkMessage, LinkMessage> request) {
       this.socket = socket;
       this.request = request;
+ this.keepalive = new LinkKeepalive(request::write);
     }
 
     void start() {
-      timer = vertx.setPeriodic(PartnerPort.HEARTBEAT_MS, id -> beat());
+      timer = vertx.setPeriodic(LinkKeepalive.INTERVAL.toMillis(), id -> beat());
       TunnelSocket local = TunnelSocket.join(context, socket, this);
       request
           .response()
@@ -166,7 +169,7 @@ final class LinkForwarder {
     private void listen(GrpcClientResponse<LinkMessage, LinkMessage> response, TunnelSocket local) {
       response.handler(
           message -> {
-            silentBeats = 0;
+            keepalive.onReceived(message);
             response.pause();
             local
                 .write(Buffer.buffer(message.getData().toByteArray()))
@@ -183,16 +186,16 @@ final class LinkForwarder {
     }
 
     private void beat() {
-      if (++silentBeats > SILENT_BEATS_MAX) {
+      keepalive.tick();
+      if (keepalive.isDead()) {
         end();
-      } else {
-        request.write(LinkMessage.getDefaultInstance());
       }
     }
 
     @Override
     public Future<Void> write(Buffer bytes) {
-      return ended ? Future.failedFuture("the link is closed") : TunnelSocket.send(request, bytes);
+      keepalive.onSent();
+ return ended ? Future.failedFuture("the link is closed") : TunnelSocket.send(request, bytes);
     }
 
     private void fail(@Nullable String cause) {

@@ -62,7 +62,7 @@ public final class LinkMessages {
       ReadableNetwork network
       RelayedList ticket selection
       RelayedQuery ticket query parts versions statistics
-      RelayedQuestion ticket readable statistics report workbook check overview
+      RelayedQuestion ticket readable statistics report workbook check overview rules?
       RelayedStatistics station_hashes?
       ReportRequest station
       RevertedVersions selection

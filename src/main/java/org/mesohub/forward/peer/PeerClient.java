@@ -1,5 +1,7 @@
 package org.mesohub.forward.peer;
 
+import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -55,7 +57,10 @@ public final class PeerClient {
   private static final int CONNECT_MS = 2_000;
 
   /** Grace period of an abandoned connection: stalled calls time out, and live ones may be long. */
-  private static final long GRACE_MS = 600_000;
+  public static final long GRACE_MS = 600_000;
+
+  /** Interval of the pings that keep a server from closing an unused connection after an hour. */
+  private static final long PING_MS = 1_200_000;
 
   private static final String NO_TUNNEL =
       "it has no usable reverse tunnel: see mesohub peer status";
@@ -120,9 +125,29 @@ public final class PeerClient {
     }
     boolean allowsLarge = peer.dial() == Dial.CONTRACT || windowBytes == DIGEST_WINDOW_BYTES;
     long messageBytesMax = allowsLarge ? LARGE_MESSAGE_BYTES_MAX : BatchCodec.MESSAGE_BYTES_MAX;
-    HttpClient client = vertx.createHttpClient(http);
+    HttpClient client =
+        isKeptOpen()
+            ? vertx
+                .httpClientBuilder()
+                .with(http.setHttp2KeepAliveTimeout(0))
+                .withConnectHandler(this::keepOpen)
+                .build()
+            : vertx.createHttpClient(http);
     var options = new GrpcClientOptions().setMaxMessageSize(messageBytesMax);
     return new Transport(client, new GrpcClientImpl(vertx, options, client, false) {});
+  }
+
+  /**
+   * Whether unused connections stay open, which saves the next query their handshakes. They do in
+   * tunnels and links, whose own heartbeats detect a dead path.
+   */
+  public boolean isKeptOpen() {
+    return peer.dial() == Dial.IN || peer.link() != null;
+  }
+
+  private void keepOpen(HttpConnection connection) {
+    long timer = vertx.setPeriodic(PING_MS, id -> connection.ping(Buffer.buffer(new byte[Long.BYTES])));
+    connection.closeHandler(closed -> vertx.cancelTimer(timer));
   }
 
   /**

@@ -1,5 +1,8 @@
 package org.mesohub.forward.peer;
 
+import java.util.stream.Collectors;
+import org.mesohub.routing.HeartbeatPace;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,6 +63,9 @@ public final class PeerTracker {
   /** A peer is down after three missed heartbeats, shortly before its digest becomes stale. */
   public static final Duration SILENCE_MAX = Duration.ofMillis(1_600);
 
+  /** The same for a quiet stream, whose heartbeat may have to be retransmitted. */
+  private static final Duration QUIET_SILENCE_MAX = HeartbeatPace.QUIET_INTERVAL.plusSeconds(10);
+
   private static final long PAUSE_MIN_NANOS = 1_000_000_000L;
   private static final long PAUSE_MAX_NANOS = 30_000_000_000L;
 
@@ -104,6 +110,9 @@ public final class PeerTracker {
   private final long createdNanos = System.nanoTime();
   private volatile long lastContactNanos = createdNanos;
   private volatile boolean unresponsive;
+
+  /** Those of the peer and the clusters behind it whose digests arrive by a quiet stream. */
+  private volatile Set<String> quiet = Set.of();
 
   /** Until then, a stale digest does not show that a cluster behind the peer is down. */
   private long laggingUntilNanos = createdNanos;
@@ -189,6 +198,11 @@ public final class PeerTracker {
     return peer.dial() == Dial.CONTRACT || (version > 0 && version < EDITS_PROTOCOL);
   }
 
+  /** Whether the peer's release has quiet streams. */
+  public boolean mayBeQuiet() {
+    return protocol >= QUESTIONS_PROTOCOL;
+  }
+
   public boolean answersQuestions() {
     return protocol >= QUESTIONS_PROTOCOL;
   }
@@ -272,9 +286,10 @@ public final class PeerTracker {
   /**
    * Applies a digest update from the peer.
    *
+   * @param quietClusters see {@link #quiet}
    * @param confirmedNanos when the peer confirmed the update's version, on this node's clock
    */
-  public synchronized void onDigest(Told update, long confirmedNanos, long nowNanos) {
+  public synchronized void onDigest(Told update, Set<String> quietClusters, long confirmedNanos, long nowNanos) {
     transitDigest = update.beyond();
 
     copied = accepted(update.copied());
@@ -303,8 +318,7 @@ public final class PeerTracker {
             List.copyOf(downstream));
     remembered = remembered.with(view);
     identityLog.downstream(
-        update.reachable().stream().map(Reachable::cluster).toList(), identities);
-    markHealthy(nowNanos);
+        update.reachable().stream().map(Reachable::cluster).toList(), identities); markHealthy(nowNanos); quiet = Set.copyOf(quietClusters); // after the contact, which a stream in use needs
   }
 
   /**
@@ -351,10 +365,30 @@ public final class PeerTracker {
 
   /** Whether the peer is stopped, hung or unreachable, or refuses this cluster. */
   public boolean isDown() {
+    Duration allowed = quiet.contains(cluster()) ? QUIET_SILENCE_MAX : SILENCE_MAX;
     return unresponsive
         || breaker.isOpen()
         || (peer.dial() != Dial.CONTRACT
-            && System.nanoTime() - lastContactNanos >= SILENCE_MAX.toNanos());
+            && System.nanoTime() - lastContactNanos >= allowed.toNanos());
+  }
+
+  /**
+   * Those of the peer and the clusters behind it that are up, and whose digests are stale between
+   * the heartbeats of a quiet stream. A read barrier makes them fresh.
+   */
+  public Set<String> quiet() {
+    Set<String> clusters = quiet;
+    return isDown() ? Set.of() : clusters;
+  }
+
+  /** Whether the peer is up, and its own stream is quiet. */
+  public boolean isQuiet() {
+    return quiet().contains(cluster());
+  }
+
+  /** Whether the digest of the peer or of one cluster behind it is fresh or quiet. */
+  public boolean isInOrder(PeerView one, long nowNanos) {
+    return one.of(one.peer()).isCurrent(nowNanos) || quiet().contains(one.peer());
   }
 
   /** Completes when it is known whether restored holdings stand in for the peer. */
@@ -420,7 +454,7 @@ public final class PeerTracker {
     if (isDown() || !contacted || cluster.equals(cluster())) {
       return isDown() ? (now - lastContactNanos) / 1_000_000 : -1;
     }
-    if (now - laggingUntilNanos < 0) {
+    if (now - laggingUntilNanos < 0 || quiet.contains(cluster)) {
       return -1;
     }
     PeerView behind = view.of(cluster);
@@ -460,6 +494,7 @@ public final class PeerTracker {
   /** As {@link #markDigestStale}, for any of the peer and the clusters behind it. */
   public synchronized void markDigestsStale(Predicate<String> clusters) {
     view = view.expired(clusters, System.nanoTime());
+    quiet = quiet.stream().filter(clusters.negate()).collect(Collectors.toUnmodifiableSet());
   }
 
   /** Whether a day has rows that match the push filter and that the peer has not acknowledged. */
@@ -660,8 +695,9 @@ public final class PeerTracker {
                         other.view().digest() == null
                             ? -1
                             : (nowNanos - other.view().confirmedNanos()) / 1_000_000,
-                        other.view().digest(),
-                        null))
-            .toList());
+                        other.view().digest(), null)).toList(),
+        quiet(),
+        isInOrder(current, nowNanos)
+            && current.behind().stream().allMatch(other -> isInOrder(other.view(), nowNanos)));
   }
 }

@@ -107,11 +107,14 @@ public record RoutePlanner(
                     () -> impact(selection, wanted, peers, own, assumeDown).unaffected(), false))
         .map(
             skipped -> {
-              if (!skipped.isEmpty()) {
-                peers.forEach(PeerTracker::onOutageBypassed);
+              if (skipped.stream().anyMatch(cluster -> !isQuiet(peers, cluster))) { peers.forEach(PeerTracker::onOutageBypassed);
               }
               return skipped;
             });
+  }
+
+  private static boolean isQuiet(List<PeerTracker> peers, String cluster) {
+    return peers.stream().anyMatch(peer -> peer.quiet().contains(cluster));
   }
 
   private OutageImpact impact(

@@ -8,6 +8,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.UnaryOperator;
@@ -25,13 +26,18 @@ import org.mesohub.forward.peer.PeerStream;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.WaitBudget;
 import org.mesohub.grpc.FederationCodec;
+import org.mesohub.grpc.GuestRules;
 import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.heap.HeapPool;
+import org.mesohub.host.SystemClock;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.overview.OverviewRequest;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.OwnerResults;
 import org.mesohub.proto.v1.RelayedQuestion;
 import org.mesohub.proto.v1.ResultPiece;
 import org.mesohub.routing.Ticket;
+import org.mesohub.station.Edit;
 
 /**
  * Asks one peer. A failure does not count against the peer: the query of its rows that follows
@@ -45,6 +51,7 @@ record OwnerCall(
     PeerTracker peer,
     PeerClient client,
     Set<String> networks,
+    List<Edit> rules,
     Ticket ticket,
     long deadlineNanos)
     implements Owners.Owner {
@@ -70,6 +77,7 @@ record OwnerCall(
     networks.forEach(
         network ->
             request.addReadableBuilder().setNetwork(network).setShownAs(shownAs.apply(network)));
+    request.addAllRules(GuestRules.write(rulesFor(question)));
     RelayedQuestion message = LinkMessages.toRemote(peer, request.build());
     var budget = new WaitBudget(vertx, SILENCE_MAX, deadlineNanos);
     if (message == null || budget.isExhausted() || !peer.tryAcquireQuery()) {
@@ -89,13 +97,33 @@ record OwnerCall(
         .compose(
             packed ->
                 workers.executeBlocking(
-                    () -> check.read(unpack(packed.toByteArray(), heap)), false))
+                    () -> withReasons(check.read(unpack(packed.toByteArray(), heap))), false))
         .andThen(
             read -> {
               heap.close();
               count(read.result());
             })
         .recover(e -> Future.failedFuture(failure(PeerClient.failure(e))));
+  }
+
+  /**
+   * An owner keeps one overview for all readers, so it can answer only if no rule concerns that.
+   */
+  private List<Edit> rulesFor(Question question) {
+    if (!(question instanceof Question.Overview)) {
+      return rules;
+    }
+    TimeRange recent = OverviewRequest.ruledTimes(SystemClock.micros());
+    if (rules.stream().anyMatch(rule -> rule.overlaps(recent))) {
+      throw Owners.declined("this cluster has recent rules for the networks of " + cluster());
+    }
+    return List.of();
+  }
+
+  private StationResults withReasons(StationResults results) {
+    results.reports.replaceAll(
+        report -> report.withNoteTexts(text -> GuestRules.withReasons(text, rules)));
+    return results;
   }
 
   private ApiException failure(PeerFailure cause) {

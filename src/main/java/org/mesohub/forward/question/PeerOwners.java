@@ -23,24 +23,32 @@ import org.mesohub.forward.listing.ListFanOut;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.RequestIds;
+import org.mesohub.grpc.GuestRules;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Ticket;
+import org.mesohub.station.Change;
+import org.mesohub.station.Edit;
 
 /**
  * Finds the peers that answer a question. A network with a qualified name has one owner and arrives
- * by one link, so that owner's result is the whole result, unless this cluster has a copy or edits
- * of the network. Thread-safe.
+ * by one link, so that owner's result is the whole result, unless this cluster has a copy or
+ * records of the network. Its flags and adjustments travel with the question. Thread-safe.
  *
  * @param current supplies the links to the current peers
  * @param relayed the routing header of a peer's question; null for a client's
+ * @param relayedRules the rules that came with a peer's question
  */
-public record PeerOwners(Supplier<? extends Links> current, @Nullable Ticket relayed)
+public record PeerOwners(
+    Supplier<? extends Links> current, @Nullable Ticket relayed, List<Edit> relayedRules)
     implements Owners {
   private static final long CLOCK_OFFSET_MICROS_MAX = 60_000_000;
+
+  /** The readable networks of a peer, and the rules that the asking cluster has for them. */
+  private record Part(Set<String> networks, List<Edit> rules) {}
 
   /** What it uses of the federation. */
   public interface Links {
@@ -59,7 +67,11 @@ public record PeerOwners(Supplier<? extends Links> current, @Nullable Ticket rel
 
   @Override
   public Owners passingOn(
-      Ticket received, @Nullable String caller, Set<String> readable, long deadlineNanos) {
+      Ticket received,
+      @Nullable String caller,
+      Set<String> readable,
+      List<Edit> rules,
+      long deadlineNanos) {
     ListFanOut lister = current.get().lister();
     Ticket ticket = lister.guard().admit(received, caller);
     lister.guard().deduplicate(ticket, List.of(), deadlineNanos);
@@ -68,7 +80,7 @@ public record PeerOwners(Supplier<? extends Links> current, @Nullable Ticket rel
         || !lister.policies().undecided(ticket, readable).isEmpty()) {
       throw Owners.declined("it names a network that its path may not read");
     }
-    return new PeerOwners(current, ticket);
+    return new PeerOwners(current, ticket, rules);
   }
 
   @Override
@@ -135,36 +147,41 @@ public record PeerOwners(Supplier<? extends Links> current, @Nullable Ticket rel
    *
    * @param stored the networks with rows in this cluster
    */
-  private Map<PeerTracker, Set<String>> networks(
+  private Map<PeerTracker, Part> networks(
       ListFanOut lister,
       List<PeerTracker> peers,
       Predicate<String> readable,
       Predicate<String> selected,
       Set<String> stored) {
     var taken = new HashSet<>(stored);
-    lister
-        .planner()
-        .commits()
-        .now()
-        .edits()
-        .ledger()
-        .inForce()
-        .forEach(edit -> taken.add(edit.station().network()));
+    var rules = new ArrayList<>(relayedRules);
+    for (Edit edit : lister.planner().commits().now().edits().ledger().inForce()) {
+      if (!(edit.change() instanceof Change.Rule) || !edit.stamp().cluster().isEmpty()) {
+        taken.add(edit.station().network());
+      } else if (relayed == null) { // the rules of a hub count for its own readers only
+        rules.add(edit);
+      }
+    }
     AccessRules shares = lister.policies().now();
     if (relayed != null && taken.stream().anyMatch(selected.and(shares::isForeign))) {
-      throw Owners.declined("this hub has a copy or edits of another cluster's network");
+      throw Owners.declined("this hub has a copy or records of another cluster's network");
     }
-    var networks = new LinkedHashMap<PeerTracker, Set<String>>();
+    var networks = new LinkedHashMap<PeerTracker, Part>();
     for (PeerTracker peer : peers) {
       requireAvailable(peer);
       Set<String> offered = offered(peer, readable);
       for (String network : offered) {
         if (selected.test(network) && !(isOwnedThere(peer, network) && taken.add(network))) {
-          throw Owners.declined("several clusters have rows, rules or records of " + network);
+          throw Owners.declined("several clusters have rows or records of " + network);
         }
       }
       if (offered.stream().anyMatch(selected)) {
-        networks.put(peer, offered);
+        List<Edit> ofPeer =
+            rules.stream().filter(rule -> offered.contains(rule.station().network())).toList();
+        if (ofPeer.size() > GuestRules.RULES_MAX) {
+          throw Owners.declined("too many rules would have to travel with it");
+        }
+        networks.put(peer, new Part(offered, ofPeer));
       }
     }
     return networks;
@@ -200,7 +217,7 @@ public record PeerOwners(Supplier<? extends Links> current, @Nullable Ticket rel
   }
 
   private static List<Owner> owners(
-      Links links, Map<PeerTracker, Set<String>> networks, Ticket ticket, Reach reach) {
+      Links links, Map<PeerTracker, Part> networks, Ticket ticket, Reach reach) {
     if (networks.isEmpty()) {
       return List.of();
     }
@@ -214,14 +231,15 @@ public record PeerOwners(Supplier<? extends Links> current, @Nullable Ticket rel
             networks.keySet().stream().map(PeerTracker::cluster).toList());
     var owners = new ArrayList<Owner>();
     networks.forEach(
-        (peer, readable) ->
+        (peer, part) ->
             owners.add(
                 new OwnerCall(
                     lister.vertx(),
                     lister.workers(),
                     peer,
                     Objects.requireNonNull(links.clients().get(peer.cluster())),
-                    readable,
+                    part.networks(),
+                    part.rules(),
                     passed,
                     reach.deadlineNanos())));
     return owners;

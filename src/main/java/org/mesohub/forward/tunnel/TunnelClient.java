@@ -1,5 +1,7 @@
 package org.mesohub.forward.tunnel;
 
+import org.mesohub.routing.Traffic;
+
 import com.google.protobuf.ByteString;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -46,6 +48,9 @@ public final class TunnelClient {
 
   private static final long PING_MS = 1_000;
 
+  /** The interval of pings while the tunnels carry only the heartbeats of a quiet link. */
+  private static final long QUIET_PING_NANOS = 120_000_000_000L;
+
   /**
    * The connection is closed if a ping gets no response within this time. After recent writes,
    * behind which the ping may queue, {@link #PONG_BUSY_MS} applies instead.
@@ -83,7 +88,9 @@ public final class TunnelClient {
   private boolean backingOff;
   private boolean dialling;
   private long sentNanos = System.nanoTime() - 1_000_000 * PONG_BUSY_MS;
-  private long pingTimer = -1;
+  private final Traffic traffic = new Traffic(System.nanoTime());
+ private long pingedNanos = System.nanoTime();
+ private long pingTimer = -1;
   private String lastError = "";
   private boolean closed;
   private volatile int count;
@@ -160,8 +167,7 @@ public final class TunnelClient {
         onHello(message.getHello());
         return;
       }
-      response.pause();
-      writeToSocket(message.getData())
+      traffic.onMessage(System.nanoTime()); response.pause(); writeToSocket(message.getData())
           .onComplete(
               written -> {
                 if (written.succeeded()) {
@@ -234,8 +240,7 @@ public final class TunnelClient {
               writable.fail("the tunnel is closed");
               return;
             }
-            sentNanos = System.nanoTime();
-            TunnelSocket.send(request, bytes).onComplete(writable);
+            sentNanos = System.nanoTime(); traffic.onMessage(sentNanos); TunnelSocket.send(request, bytes).onComplete(writable);
           });
       return writable.future();
     }
@@ -348,7 +353,13 @@ public final class TunnelClient {
               if (target != connection || closed) {
                 return;
               }
-              boolean busy = System.nanoTime() - sentNanos < 1_000_000 * PONG_BUSY_MS;
+              long now = System.nanoTime();
+              if (!needsPing(now)) {
+                ping(target);
+                return;
+              }
+              pingedNanos = now;
+              boolean busy = now - sentNanos < 1_000_000 * PONG_BUSY_MS;
               long timeoutId =
                   vertx.setTimer(busy ? PONG_BUSY_MS : PONG_MS, timer -> target.close());
               target
@@ -361,6 +372,13 @@ public final class TunnelClient {
                         }
                       });
             });
+  }
+
+  /** Without a tunnel in use, no heartbeats keep the path open. */
+  private boolean needsPing(long nowNanos) {
+    return traffic.isBusy(nowNanos)
+        || tunnels.stream().noneMatch(tunnel -> tunnel.used)
+        || nowNanos - pingedNanos >= QUIET_PING_NANOS;
   }
 
   private void scheduleRetry(Throwable failure) {

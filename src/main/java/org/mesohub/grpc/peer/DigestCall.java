@@ -83,7 +83,9 @@ final class DigestCall {
     }
     var handler = new DigestCall(call, federation, request.getCluster(), protocol, known);
     FederationApi.Subscription subscription =
-        federation.digests(request.getCluster(), handler::onUpdate, call::fail);
+        request.getAcceptsQuiet()
+            ? federation.quietDigests(request.getCluster(), handler::onUpdate, call::fail)
+            : federation.digests(request.getCluster(), handler::onUpdate, call::fail);
     call.cleanup(subscription::cancel);
   }
 
@@ -93,7 +95,7 @@ final class DigestCall {
     latestNanos = System.nanoTime();
     heartbeatDue = true;
     backlog.update(digests(state));
-    if (latestNanos - lastResyncNanos >= RESYNC_NANOS) {
+    if (latestNanos - lastResyncNanos >= RESYNC_NANOS && !isQuiet(state)) {
       lastResyncNanos = latestNanos;
       sentIdentities.clear();
       if (protocol == 1) {
@@ -103,6 +105,10 @@ final class DigestCall {
       }
     }
     write();
+  }
+
+  private boolean isQuiet(Told state) {
+    return state.quiet().contains(federation.cluster());
   }
 
   private Map<Subject, Digest> digests(Told state) {
@@ -160,7 +166,7 @@ final class DigestCall {
         update()
             .setVersion(state.version())
             .setAgeMs(state.ageMillis() + since)
-            .setTimeUs(federation.timeMicros());
+            .setTimeUs(federation.timeMicros()).setQuiet(isQuiet(state));
     Copied copied = state.copied();
     if (copied != null) {
       heartbeat.setCopied(FederationCodec.write(copied));
@@ -192,13 +198,13 @@ final class DigestCall {
     }
     heartbeatDue = backlog.isStale(own) || backlog.isStale(beyond);
     for (Reachable other : state.reachable()) {
-      heartbeat.addReachable(reachable(other, since));
+      heartbeat.addReachable(reachable(other, since).setQuiet(state.quiet().contains(other.cluster())));
       heartbeatDue |= backlog.isStale(new Subject(other.cluster(), false));
     }
     return heartbeat.build();
   }
 
-  private org.mesohub.proto.v1.Reachable reachable(Reachable other, long sinceMillis) {
+  private org.mesohub.proto.v1.Reachable.Builder reachable(Reachable other, long sinceMillis) {
     var subject = new Subject(other.cluster(), false);
     Digest digest = other.digest();
     boolean stale = digest == null || digest.version() < other.version();
@@ -222,7 +228,7 @@ final class DigestCall {
     if (changedAbout != null) {
       reachable.setAbout(FederationCodec.write(changedAbout));
     }
-    return reachable.build();
+    return reachable;
   }
 
   /** Records a cluster's identity as sent and returns it; null if it was already sent. */

@@ -406,7 +406,7 @@ public final class FederationService {
             .setCluster(peer.cluster())
             .addAllEndpoints(peer.endpoints())
             .setEndpoint(peer.endpoint())
-            .setCurrent(peer.current())
+            .setCurrent(peer.isInOrder())
             .setTrouble(peer.trouble())
             .setDial(peer.dial())
             .setAdded(peer.added())
@@ -444,16 +444,16 @@ public final class FederationService {
         .setPaused(seen.paused())
         .setConfirmedMs(seen.confirmedMillis())
         .setClockAheadMs(seen.clockAheadMillis());
-    seen.behind().forEach(other -> status.addBehind(behind(other)));
+    seen.behind().forEach(other -> status.addBehind(behind(other, seen.quiet().contains(other.cluster()))));
     return status.build();
   }
 
-  private static ClusterBehind behind(FederationApi.Reachable other) {
+  private static ClusterBehind behind(FederationApi.Reachable other, boolean quiet) {
     var behind =
         ClusterBehind.newBuilder()
             .setCluster(other.cluster())
             .setHops(other.hops())
-            .setConfirmedMs(other.ageMillis());
+            .setConfirmedMs(other.ageMillis()).setQuiet(quiet);
     Digest digest = other.digest();
     return digest == null
         ? behind.build()

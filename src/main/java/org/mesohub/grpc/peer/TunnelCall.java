@@ -1,5 +1,8 @@
 package org.mesohub.grpc.peer;
 
+import org.mesohub.grpc.LinkKeepalive;
+import org.mesohub.routing.Traffic;
+
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -27,6 +30,9 @@ import org.mesohub.proto.v1.LinkMessage;
 public final class TunnelCall implements LinkEnd {
   private static final long PING_MS = 5_000;
 
+  /** While a call is not busy, a ping follows only this much silence. */
+  private static final long QUIET_PING_NANOS = 300_000_000_000L;
+
   /** Time without a ping acknowledgement or any message after which the connection is closed. */
   private static final long PONG_MS = 10_000;
 
@@ -34,11 +40,18 @@ public final class TunnelCall implements LinkEnd {
 
   private final Call call;
   private final Context context;
+  private final Traffic traffic = new Traffic(System.nanoTime());
+
+  /** Runs only for a {@code Connect} call. */
+  private final LinkKeepalive keepalive;
+
   private long lastReceivedNanos = System.nanoTime();
+  private long lastPongNanos = lastReceivedNanos;
 
   private TunnelCall(Call call, Context context) {
     this.call = call;
     this.context = context;
+ this.keepalive = new LinkKeepalive(call::write);
   }
 
   /** Joins a {@code Connect} call to a local socket, on the call's context. */
@@ -48,7 +61,7 @@ public final class TunnelCall implements LinkEnd {
     own.schedulePing(vertx, System.nanoTime());
     long heartbeat =
         vertx.setPeriodic(
-            PartnerPort.HEARTBEAT_MS, id -> call.write(LinkMessage.getDefaultInstance()));
+            LinkKeepalive.INTERVAL.toMillis(), id -> own.keepalive.tick());
     call.cleanup(() -> vertx.cancelTimer(heartbeat));
     Future<TunnelSocket> local =
         socket.map(open -> TunnelSocket.join(own.context, open, own)).onFailure(call::fail);
@@ -56,8 +69,7 @@ public final class TunnelCall implements LinkEnd {
     Inbound.feed(
         call,
         bytes -> {
-          own.lastReceivedNanos = System.nanoTime();
-          byte[] data = Messages.parse(LinkMessage.parser(), bytes).getData().toByteArray();
+          byte[] data = own.receive(Messages.parse(LinkMessage.parser(), bytes)).getData().toByteArray();
           return local.compose(open -> open.write(Buffer.buffer(data)));
         },
         call::end);
@@ -79,8 +91,7 @@ public final class TunnelCall implements LinkEnd {
     Inbound.feed(
         call,
         bytes -> {
-          own.lastReceivedNanos = System.nanoTime();
-          LinkMessage message = Messages.parse(LinkMessage.parser(), bytes);
+          LinkMessage message = own.receive(Messages.parse(LinkMessage.parser(), bytes));
           LinkEnd open = other.get();
           if (open == null) {
             other.set(open(call, message.getHello(), federation, own));
@@ -100,6 +111,13 @@ public final class TunnelCall implements LinkEnd {
               context);
         },
         call::end);
+  }
+
+  private LinkMessage receive(LinkMessage message) {
+    lastReceivedNanos = System.nanoTime();
+    traffic.onMessage(lastReceivedNanos);
+    keepalive.onReceived(message);
+    return message;
   }
 
   private static LinkEnd open(Call call, LinkHello hello, FederationApi federation, LinkEnd end) {
@@ -123,11 +141,10 @@ public final class TunnelCall implements LinkEnd {
         ignored -> {
           if (call.isDone()) {
             writable.fail(ApiException.unavailable("the tunnel is closed"));
-            return;
-          }
-          call.write(
-              LinkMessage.newBuilder()
-                  .setData(UnsafeByteOperations.unsafeWrap(bytes.getBytes()))
+            return; }
+          traffic.onMessage(System.nanoTime());
+          keepalive.onSent();
+          call.write(LinkMessage.newBuilder().setData(UnsafeByteOperations.unsafeWrap(bytes.getBytes()))
                   .build());
           if (call.isFull()) {
             call.onDrain(writable::tryComplete);
@@ -161,6 +178,12 @@ public final class TunnelCall implements LinkEnd {
           if (call.isDone()) {
             return;
           }
+          long now = System.nanoTime();
+          long silentNanos = Math.min(now - lastReceivedNanos, now - lastPongNanos);
+          if (!traffic.isBusy(now) && silentNanos < QUIET_PING_NANOS) {
+            schedulePing(vertx, now);
+            return;
+          }
           HttpConnection connection = call.request().connection();
           long timeout =
               vertx.setTimer(
@@ -175,8 +198,7 @@ public final class TunnelCall implements LinkEnd {
           connection
               .ping(Buffer.buffer(new byte[PING_BYTES]))
               .onSuccess(
-                  pong -> {
-                    if (vertx.cancelTimer(timeout)) {
+                  pong -> { lastPongNanos = System.nanoTime(); if (vertx.cancelTimer(timeout)) {
                       schedulePing(vertx, System.nanoTime());
                     }
                   });

@@ -1,6 +1,7 @@
 package org.mesohub.grpc.service;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.access.NetworkDescriptions;
@@ -20,6 +21,7 @@ import org.mesohub.proto.v1.Scope;
 import org.mesohub.read.Notices;
 import org.mesohub.read.ReadContext;
 import org.mesohub.routing.Ticket;
+import org.mesohub.station.Edit;
 
 /**
  * Opens the {@link ReadContext} of a call, which ends with it. A failed peer marks a response, and
@@ -78,14 +80,17 @@ public record CallContexts(
    * take such a read for one of this cluster's own clients.
    *
    * @param readable not empty
+   * @param rules see {@link NodeApi#withRules}
    */
-  Answerer relayed(Call call, Ticket ticket, Set<String> readable, Owners behind) {
+  Answerer relayed(
+      Call call, Ticket ticket, Set<String> readable, List<Edit> rules, Owners behind) {
+    NodeApi relayed = node.relayed(ticket.clusters());
     long deadline = Call.deadlineNanos(call.request().timeout());
     var scope = new NetworkScope(readable, ticket.origin().equals(Ticket.ANONYMOUS));
     var caller = new Caller(ticket.caller(), deadline, scope, call.caller().revoked());
     ReadContext context =
         ReadContext.of(
-                node.relayed(ticket.clusters()),
+                rules.isEmpty() ? relayed : relayed.withRules(rules),
                 federation,
                 caller,
                 Duration.ZERO,

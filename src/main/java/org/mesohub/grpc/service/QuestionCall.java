@@ -3,6 +3,7 @@ package org.mesohub.grpc.service;
 import com.google.protobuf.ByteString;
 import io.vertx.core.buffer.Buffer;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -15,6 +16,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.Packed;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.grpc.FederationCodec;
+import org.mesohub.grpc.GuestRules;
 import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.grpc.ResultsCodec;
 import org.mesohub.grpc.call.Call;
@@ -22,6 +24,7 @@ import org.mesohub.grpc.call.Outbound;
 import org.mesohub.proto.v1.RelayedQuestion;
 import org.mesohub.proto.v1.ResultPiece;
 import org.mesohub.routing.Ticket;
+import org.mesohub.station.Edit;
 
 /**
  * Serves {@code FederationService.Ask}: answers as for a token that is limited to the networks that
@@ -48,12 +51,18 @@ public record QuestionCall(CallContexts contexts) {
     SortedMap<String, String> names = readable(message);
     names.keySet().forEach(call.principal().scope()::require);
     long deadline = Call.deadlineNanos(call.request().timeout());
+    List<Edit> rules = GuestRules.read(message.getRulesList(), ticket.caller(), names.keySet());
     Owners behind =
         contexts
             .owners()
-            .passingOn(ticket, call.principal().authenticatedName(), names.keySet(), deadline);
-    Answerer answerer = contexts.relayed(call, ticket, names.keySet(), behind);
+            .passingOn(
+                ticket, call.principal().authenticatedName(), names.keySet(), rules, deadline);
+    Answerer answerer =
+        contexts.relayed(call, ticket, names.keySet(), GuestRules.withOwnIds(rules), behind);
     Question question = QuestionCodec.read(message);
+    if (question instanceof Question.Overview && !rules.isEmpty()) {
+      throw Owners.declined("an overview applies only the rules of its own cluster");
+    }
     answerer.context().checkAccess(question.selection());
 
     var done = new CompletableFuture<Void>();

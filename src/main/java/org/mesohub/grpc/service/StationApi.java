@@ -45,6 +45,7 @@ import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationServiceGrpcService;
 import org.mesohub.query.Selection;
 import org.mesohub.read.Notices;
+import org.mesohub.read.PartnerHistories;
 import org.mesohub.read.ReadContext;
 import org.mesohub.routing.Scope;
 import org.mesohub.station.Edit;
@@ -239,6 +240,12 @@ public record StationApi(NodeApi node) {
         .histories(
             new StationEdits.Filter(
                 selection, Set.of(), false, request.getAsOfCommit(), any -> true))
+        .compose(
+            stored ->
+                request.getAsOfCommit() != 0 || request.getScope() == SCOPE_LOCAL
+                    ? Future.succeededFuture(stored)
+                    : PartnerHistories.add(
+                        ReadContext.of(view, Notices.acceptingFailures()), selection, stored))
         .map(
             histories -> {
               var response = ShowResponse.newBuilder();

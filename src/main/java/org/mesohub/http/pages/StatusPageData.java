@@ -139,7 +139,7 @@ record StatusPageData(Web web) {
               .put("cluster", peer.cluster())
               .put("endpoint", peer.endpoint())
               .put("endpoints", new JsonArray(peer.endpoints()))
-              .put("current", peer.current())
+              .put("current", peer.isInOrder())
               .put("trouble", peer.trouble())
               .put("paused", peer.seen().paused())
               .put("contactMillis", peer.lastContactMillis())

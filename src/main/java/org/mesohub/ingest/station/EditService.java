@@ -119,7 +119,9 @@ public record EditService(
         filter,
         (state, commit) -> {
           Ledger ledger =
-              (inline ? state.edits().ledger() : writer.described(state).ledger()).asOf(commit);
+              (inline ? state.edits().ledger() : writer.described(state).ledger())
+                  .asOf(commit)
+                  .with(state.edits().guests());
           Predicate<StationKey> selected = selected(filter, ledger.renames());
           Map<Edit, String> warnings =
               filter.kinds().equals(Set.of("rename"))

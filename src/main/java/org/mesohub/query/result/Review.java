@@ -35,7 +35,11 @@ public record Review(
 
   public static Review of(CatalogueState at, Query query) {
     long commit = query.asOfCommit() == 0 ? at.commit() : query.asOfCommit();
-    return of(query, at.edits().isEmpty() ? Rules.NONE : at.edits().rulesAsOf(commit));
+    return of(
+        query,
+        at.edits().isEmpty() && at.edits().guests().isEmpty()
+            ? Rules.NONE
+            : at.edits().rulesAsOf(commit));
   }
 
   /**

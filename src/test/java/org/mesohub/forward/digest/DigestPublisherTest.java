@@ -54,7 +54,7 @@ class DigestPublisherTest {
                   () -> AccessRules.of(sharing),
                   (asker, nanos) -> List.of(new Reachable("spoke", 1, 1, 0, spoke, null)));
           feed.start();
-          feed.listen("asker", told::add, ended::add);
+          feed.listen("asker", null, told::add, ended::add);
         });
   }
 

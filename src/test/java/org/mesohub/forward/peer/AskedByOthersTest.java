@@ -127,7 +127,7 @@ class AskedByOthersTest {
     FederationSettings settings = settings(false);
     var policies = new SharingPolicies(settings, List::of, commits);
     var query = new RelayedQuery(TICKET, Query.of(Selection.ALL), false, List.of(), 0, false);
-    new ForwardedQueryHandler(settings, local, new InboundPeerGuard(settings), policies)
+    new ForwardedQueryHandler(settings, local, new InboundPeerGuard(settings, cluster -> {}), policies)
         .serve(query, null, new Reach(Scope.ALL, 77_000_000_000L), null, null);
     assertThat(callers).containsExactly(new Caller("asker", 77_000_000_000L));
   }
@@ -138,7 +138,7 @@ class AskedByOthersTest {
         vertx,
         settings,
         workers,
-        new InboundPeerGuard(settings),
+        new InboundPeerGuard(settings, cluster -> {}),
         new RoutePlanner(
             settings, commits, new OverflowLocations(commits, 0), workers, () -> station -> false),
         new SharingPolicies(settings, () -> books, commits),
@@ -152,7 +152,7 @@ class AskedByOthersTest {
     keeper.set(17_000, new TreeSet<>(List.of("8")));
     long now = System.nanoTime();
     var told = new Told(1, 0, keeper.digest("spoke", 1, 1), null, List.of(), null);
-    book.onDigest(told, now, now);
+    book.onDigest(told, Set.of(), now, now);
     Listed<NodeApi.StationInfo> stations =
         lister(List.of(book), Map.of())
             .serve(

@@ -11,10 +11,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Function;
 import org.mesohub.FreePorts;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.config.ConfigFile;
+import org.mesohub.config.NodeConfig;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.PeersRequest;
@@ -23,13 +25,19 @@ import org.mesohub.proto.v1.PeersResponse;
 /** Single-node clusters in this process, which are operated through the command line. */
 public final class Organisations implements AutoCloseable {
   private final Path folder;
+  private final Function<NodeConfig, NodeFixture> starter;
   private final Map<String, NodeFixture> nodes = new LinkedHashMap<>();
 
   /** The exit code and output of a command. */
   public record Output(int code, String out, String err) {}
 
   public Organisations(Path folder) {
+    this(folder, NodeFixture::new);
+  }
+
+  Organisations(Path folder, Function<NodeConfig, NodeFixture> starter) {
     this.folder = folder;
+    this.starter = starter;
   }
 
   /**
@@ -39,7 +47,7 @@ public final class Organisations implements AutoCloseable {
     String text =
         "data: %s\nlisten: 127.0.0.1:%d\ncluster: {id: %s}\n%s\n"
             .formatted(folder.resolve(name), FreePorts.one(), name, String.join("\n", yaml));
-    var node = new NodeFixture(ConfigFile.parse(name, text, folder));
+    var node = starter.apply(ConfigFile.parse(name, text, folder));
     nodes.put(name, node);
     return node;
   }

@@ -33,13 +33,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.HttpProbe.Reply;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.StationCalls;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.RelayedQuestion;
 
 /**
  * Every kind of question gives the same result at a partner, through a hub and from a copy as in
  * one store that has just the shared rows. Lab shares demo with hub, which passes it on to farm,
- * and keeps the neighbouring stations of secret to itself. The stations of uni are hub's.
+ * and keeps the neighbouring stations of secret to itself. The stations of uni are hub's. Critic
+ * reads demo through hub, and has rules of its own for it, which the store named edited has too.
  */
 @Tag("long")
 class OwnerAnswersIT {
@@ -87,7 +89,7 @@ class OwnerAnswersIT {
   static void start(@TempDir Path folder) throws Exception {
     scratch = folder;
     all = new Organisations(folder);
-    for (String name : List.of("one", "lab", "hub", "farm", "store")) {
+    for (String name : List.of("one", "edited", "lab", "hub", "farm", "store", "critic")) {
       all.start(name);
     }
     all.start(
@@ -104,14 +106,16 @@ class OwnerAnswersIT {
               .map(OwnerAnswersIT::withFault)
               .toList();
       Predicate<String> isSecret = line -> SECRET.contains(line.split(",", 3)[1]);
-      all.put("one", lines.stream().filter(isSecret.negate()).toArray(String[]::new));
+      for (String at : List.of("one", "edited")) {
+        all.put(at, lines.stream().filter(isSecret.negate()).toArray(String[]::new));
+      }
       all.put(
           "lab",
           lines.stream()
               .map(line -> isSecret.test(line) ? line.replaceFirst("demo", "secret") : line)
               .toArray(String[]::new));
     }
-    for (String at : List.of("one", "lab")) {
+    for (String at : List.of("one", "edited", "lab")) {
       edit(at);
     }
     for (String at : List.of("one", "hub")) {
@@ -130,6 +134,10 @@ class OwnerAnswersIT {
     awaitShared("farm", "demo@lab");
     awaitShared("farm", "uni@hub");
     awaitShared("site", "demo@lab");
+    all.partners("critic", "", "hub", "--share demo@lab");
+    awaitShared("critic", "demo@lab");
+    criticize("edited", "demo");
+    criticize("critic", "demo@lab");
     String rows = all.run("one", "get --network demo --count");
     eventually(
         "the copy",
@@ -157,6 +165,22 @@ class OwnerAnswersIT {
     all.run(at, "adjust -s demo/ARRO -v air_temperature --offset 0.5C --reason drift" + period);
     all.run(at, "station rename demo/CAST OLD");
     all.run(at, "station rename demo/OLD NEW");
+  }
+
+  private static void criticize(String at, String network) {
+    String period =
+        " -v air_temperature --from %s --to %s".formatted(MONTH.atDay(3), MONTH.atDay(4));
+    all.run(at, "flag -s %s/VILL --as bad --reason ice".formatted(network) + period);
+    all.run(at, "flag -s %s/NEW --as bad --reason ice".formatted(network) + period);
+    all.run(at, "adjust -s %s/ARRO --offset 2C --reason check".formatted(network) + period);
+    all.run(
+        at,
+        "adjust -s %s/VALD -v air_temperature --offset 1C --reason offset-by-hand"
+            .formatted(network));
+    all.run(
+        at,
+        "flag -s %s/QUIN -v air_temperature --as suspect --reason warm --from %s"
+            .formatted(network, TODAY.minusDays(7)));
   }
 
   private static void putOwnStation(String at) {
@@ -189,7 +213,7 @@ class OwnerAnswersIT {
     assertThat(reply.header("mesohub-incomplete")).isEmpty();
     String text =
         url.startsWith("/workbook") ? Workbooks.sheets(reply.bytes(), scratch) : reply.text();
-    if (!at.equals("one")) {
+    if (text.contains("@lab")) {
       assertThat(text).as("the owner's name for its network").doesNotContain("demo/");
     }
     return text.replace("demo@lab", "demo")
@@ -413,18 +437,99 @@ class OwnerAnswersIT {
     return call;
   }
 
+  @ParameterizedTest
+  @FieldSource("OF_ONE_OWNER")
+  void the_askers_own_rules_travel_with_its_question(String url) throws InterruptedException {
+    String others = body("one", url);
+    assertAnsweredByOwner("critic", url, body("edited", url));
+    assertThat(body("hub", url)).isEqualTo(others);
+    assertThat(body("farm", url)).isEqualTo(others);
+  }
+
   @Test
-  void a_partners_own_flag_applies_to_its_result() throws Exception {
-    all.start("critic");
-    all.partners("critic", "", "lab", "--share demo");
-    awaitShared("critic", "demo@lab");
+  void the_askers_rules_change_its_results_alone() {
     String url = "/stats.csv?station=VILL&var=temp&every=all&stat=count&zone=UTC&" + DAYS;
-    assertThat(body("critic", url)).contains(",168.0,");
-    all.run(
-        "critic",
-        "flag -s demo@lab/VILL -v air_temperature --as bad --reason test --from %s --to %s"
-            .formatted(MONTH.atDay(3), MONTH.atDay(4)));
     assertThat(body("critic", url)).contains(",144.0,");
-    assertThat(body("hub", url)).contains(",168.0,");
+    assertThat(get("lab", url + "&scope=local").text()).contains(",168.0,");
+    String report = "/report.json?station=VALD&month=" + MONTH;
+    assertThat(body("critic", report)).contains("unplugged", "offset-by-hand");
+    assertThat(get("lab", report + "&scope=local").text())
+        .contains("unplugged")
+        .doesNotContain("offset-by-hand", "reason of");
+    assertThat(all.run("lab", "flag --list")).doesNotContain("VILL");
+  }
+
+  @Test
+  void a_check_from_rows_leaves_out_what_the_owner_has_flagged() throws Exception {
+    all.start("owner");
+    all.start("reader");
+    var lines = new ArrayList<>(List.of("network,station,time,air_temperature[Cel]"));
+    for (int hour = 0; hour < 240; hour++) {
+      lines.add(
+          "town,MAST,%s:00Z,%d"
+              .formatted(
+                  MONTH.atDay(1).atStartOfDay().plusHours(hour), hour < 100 ? hour % 24 / 2 : 7));
+    }
+    all.put("owner", lines.toArray(String[]::new));
+    all.add("reader", "owner");
+    all.awaitCurrent("reader", "owner");
+    String url = "/check.csv?station=MAST&" + DAYS;
+    assertThat(body("reader", url)).contains("MAST").isEqualTo(body("owner", url));
+    all.run(
+        "owner",
+        "flag -s town/MAST -v air_temperature --as bad --reason frozen --from " + MONTH.atDay(5));
+    assertThat(body("reader", url)).doesNotContain("MAST").isEqualTo(body("owner", url));
+  }
+
+  @Test
+  void the_history_of_a_partners_station_is_the_owners() {
+    var atLab = new StationCalls(all.node("lab")).show("stations: 'VALD'");
+    for (String named : List.of("VALD", "demo/VALD", "demo@lab/VALD")) {
+      assertThat(new StationCalls(all.node("farm")).show("stations: '%s'".formatted(named)))
+          .singleElement()
+          .satisfies(
+              entry -> {
+                assertThat(entry.getNetwork()).isEqualTo("demo@lab");
+                assertThat(entry.getHistory().getPeriodsList())
+                    .isNotEmpty()
+                    .isEqualTo(atLab.get(0).getHistory().getPeriodsList());
+              });
+    }
+    assertThat(new StationCalls(all.node("farm")).show("stations: 'MONT'")).isEmpty();
+    assertThat(new StationCalls(all.node("farm")).show("stations: 'VALD' scope: SCOPE_LOCAL"))
+        .isEmpty();
+  }
+
+  @Test
+  void a_copy_answers_every_question_while_its_owner_is_down() throws Exception {
+    all.start("field");
+    all.start("vault");
+    all.run("field", "put --network demo " + scratch.resolve("files/weather-60min.csv"));
+    all.partners("vault", "", "field", "--share demo --allow copy");
+    all.run("vault", "peer copy field demo");
+    String rows = all.run("field", "get --count");
+    eventually(
+        "the copy",
+        () -> assertThat(all.run("vault", "get --count --scope local")).isEqualTo(rows));
+    List<String> urls =
+        List.of(
+            "/stats.csv?network=demo&var=temp&" + DAYS,
+            "/check.csv?network=demo&" + WEEK,
+            "/check.csv?station=VALD&" + WEEK,
+            "/workbook.xlsx?network=demo&" + DAYS,
+            "/report.json?station=VALD&month=" + MONTH);
+    String statistics = body("vault", urls.get(0));
+    all.node("field").close();
+    eventually(
+        "a complete copy",
+        () ->
+            assertThat(get("vault", urls.get(0) + "&max-copy-age=1h").text())
+                .isEqualTo(get("vault", urls.get(0) + "&scope=local").text()));
+    assertThat(statistics.lines())
+        .hasSameSizeAs(get("vault", urls.get(0) + "&scope=local").text().lines().toList());
+    for (String url : urls) {
+      get("vault", url + "&max-copy-age=1h").expect(200);
+      assertThat(get("vault", url).status()).as(url).isEqualTo(503);
+    }
   }
 }

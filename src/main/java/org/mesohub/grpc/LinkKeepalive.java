@@ -1,0 +1,68 @@
+package org.mesohub.grpc;
+
+import java.time.Duration;
+import java.util.function.Consumer;
+import org.mesohub.Internal;
+import org.mesohub.proto.v1.LinkMessage;
+import org.mesohub.routing.HeartbeatPace;
+
+/**
+ * Sends the messages without data that keep one end of a {@code Connect} call open at proxies and
+ * NAT routers, and measures the silence of the other end. Confined to the call's context.
+ */
+@Internal(shared = true)
+public final class LinkKeepalive {
+  /** The interval that releases up to 0.4.0 use, and expect. */
+  public static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  /** The time that is allowed beyond an interval. */
+  private static final Duration DELAY_MAX = Duration.ofSeconds(20);
+
+  private static final LinkMessage ACCEPTS_QUIET =
+      LinkMessage.newBuilder().setAcceptsQuiet(true).build();
+
+  private final Consumer<LinkMessage> send;
+  private boolean announced;
+  private boolean otherAcceptsQuiet;
+
+  // Counted in ticks, so that a pause of this process is not taken for the other end's silence.
+  private int ticksSinceSent;
+  private int ticksSinceReceived;
+
+  public LinkKeepalive(Consumer<LinkMessage> send) {
+    this.send = send;
+  }
+
+  public void onSent() {
+    ticksSinceSent = 0;
+  }
+
+  public void onReceived(LinkMessage message) {
+    ticksSinceReceived = 0;
+    otherAcceptsQuiet |= message.getAcceptsQuiet();
+  }
+
+  /** Call it every {@link #INTERVAL}. */
+  public void tick() {
+    ticksSinceReceived++;
+    ticksSinceSent++;
+    if (!announced) {
+      announced = true;
+      send.accept(ACCEPTS_QUIET);
+      onSent();
+    } else if (INTERVAL.multipliedBy(ticksSinceSent).compareTo(interval()) >= 0) {
+      send.accept(LinkMessage.getDefaultInstance());
+      onSent();
+    }
+  }
+
+  /** Whether the other end has been silent for too long. */
+  public boolean isDead() {
+    return INTERVAL.multipliedBy(ticksSinceReceived).compareTo(interval().plus(DELAY_MAX)) >= 0;
+  }
+
+  /** Longer than that of a quiet digest stream, whose heartbeats then need no further message. */
+  private Duration interval() {
+    return otherAcceptsQuiet ? HeartbeatPace.QUIET_INTERVAL.plus(INTERVAL.multipliedBy(2)) : INTERVAL;
+  }
+}
