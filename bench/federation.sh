@@ -5,7 +5,8 @@
 #   split     the same rows with no peer, a skipped peer, a mirror and a split day; OLD_JAR adds the second with another release
 #   sums      daily means of a year: at the cluster that holds the rows, and at one that gets partial sums or single rows from it
 #   stats     statistics at the cluster that holds the rows and at one that forwards to it, over HTTP and by the command
-#   slow      the questions of slow-link.txt at an owner, and at its partner behind 50 ms and 20 Mbit/s; IDLE (120) seconds of the idle link
+#   slow      the questions of slow-link.txt and DRAWN (12) more by SEED (1): at an owner, at its partner behind 50 ms and 20 Mbit/s, and
+#             through that as a hub; IDLE (120) seconds of the idle link; the owner's own reads beside the costliest questions
 #   fan       filter lookups, digest traffic and a query to 50 simulated peers
 #   faults    dead and slow simulated peers
 #   release   on request: the queries of split, in turns, at OLD_JAR and at this release, both without peers
@@ -188,18 +189,22 @@ QUERIES
 slow() {
   local month invitation timer mesohub=(java -XX:TieredStopAtLevel=1 -jar "$jar")
   month=$(date -u -d "$(date -u +%Y-%m-01) -1 day" +%Y-%m)
-  sed "s/MONTH/$month/g; s/DIGITS/${month/-/}/g" bench/slow-link.txt >"$out/federation/questions.txt"
-  javac -d "$out/federation-classes" bench/SlowLink.java bench/SlowLinkTimes.java
+  javac -proc:none -cp "$jar" -d "$out/federation-classes" bench/SlowLink*.java
+  java -cp "$out/federation-classes:$jar" org.mesohub.http.SlowLinkQuestions bench/slow-link.txt "${SEED:-1}" |
+    sed "s/MONTH/$month/g; s/DIGITS/${month/-/}/g" >"$out/federation/questions.txt"
+  serve farm 28197
   serve hub 28198
   serve lab 28199
   java -jar "$jar" generate -q --mesonet --days 730 --interval 5 -o "$out/federation/mesonet"
   load 28199 "$out/federation/mesonet"/*
-  java -cp "$out/federation-classes" -Drounds="${ROUNDS:-5}" -Didle="${IDLE:-120}" SlowLinkTimes 28180 28198 28199 \
-    "$out/federation/questions.txt" >"$out/federation/slow.md" &
+  java -cp "$out/federation-classes" -Drounds="${ROUNDS:-5}" -Ddrawn="${DRAWN:-12}" -Didle="${IDLE:-120}" SlowLinkTimes \
+    28180 28198 28199 28179 28197 "$out/federation/questions.txt" >"$out/federation/slow.md" &
   timer=$!
   pids+=("$timer")
   invitation=$("${mesohub[@]}" peer invite lab --node 127.0.0.1:28198 --address 127.0.0.1:28180)
-  "${mesohub[@]}" peer join "$invitation" --share demo --proxy none --node 127.0.0.1:28199
+  "${mesohub[@]}" peer join "$invitation" --share demo --allow forward --proxy none --node 127.0.0.1:28199
+  invitation=$("${mesohub[@]}" peer invite farm --share demo@lab --node 127.0.0.1:28198 --address 127.0.0.1:28179)
+  "${mesohub[@]}" peer join "$invitation" --proxy none --node 127.0.0.1:28197
   wait "$timer"
   tee -a "$out/federation.md" <"$out/federation/slow.md"
   unset 'pids[-1]'

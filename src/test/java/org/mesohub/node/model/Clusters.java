@@ -23,6 +23,7 @@ import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
 import org.mesohub.node.alerts.Hook;
 import org.mesohub.node.model.oracle.Span;
+import org.mesohub.node.model.oracle.World;
 import org.mesohub.proto.v1.PeerStatus;
 
 /**
@@ -54,7 +55,7 @@ final class Clusters implements AutoCloseable {
     this.federation =
         new Federation(
             folder,
-            List.of(OWNER, PEER, COPY, PARTNER),
+            List.of(OWNER, PEER, COPY, PARTNER, World.FARM),
             () -> clockOffsetMicros.get() + System.nanoTime() / 1_000);
   }
 

@@ -66,7 +66,8 @@ record Inquiry(View view, Filter filter, Client client, Facts expected, Facts ac
           differences.stream().limit(DIFFERENCES_SHOWN).collect(Collectors.joining("\n  "));
       throw new WrongAnswer(name, context + differences.size() + " differences\n  " + shown, null);
     }
-    tally.add(name + " at the " + client.cluster(), expected.count(Draw.NETWORK));
+    String network = Draw.NETWORK + (client.cluster().equals(World.FARM) ? "@" + World.OWNER : "");
+    tally.add(name + " at the " + client.cluster(), expected.count(network));
     if (client.cluster().equals(World.PARTNER) && !client.local()) {
       tally.add(name + " of a shared network", expected.count(Draw.NETWORK + "@" + World.OWNER));
     }

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.Seeds;
+import org.mesohub.node.model.oracle.World;
 
 /**
  * Applies drawn sequences of {@link Operations} to four clusters and to an oracle, and compares
@@ -71,6 +72,25 @@ class ModelIT {
     assertThat(trial.tally().unexercised())
         .as("unexercised; choose other seeds: %s", trial.tally())
         .isEmpty();
+  }
+
+  @Tag("long")
+  @Timeout(1_200)
+  @Test
+  void a_hub_gives_the_owners_answers() {
+    long seed = 1;
+    var trial = new Trial(folder);
+    List<Step> steps = Draw.sequence(seed, ROUNDS, Operations.INTERNAL);
+    List<Step> asks = steps.stream().filter(step -> step.operation().equals("ask")).toList();
+    Step last = asks.get(asks.size() - 1);
+    trial.verify(
+        "seed " + seed,
+        steps.stream()
+            .filter(step -> step.equals(last) || !step.operation().matches("ask|await-alerts"))
+            .map(step -> step.equals(last) ? step.with("at", World.FARM) : step)
+            .toList());
+    assertThat(trial.tally().toString()).contains("report at the farm");
+    assertThat(trial.tally().unexercised()).noneMatch(name -> name.endsWith("at the farm"));
   }
 
   /** Saves time by asking the partner only in the last round. */

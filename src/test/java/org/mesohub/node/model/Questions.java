@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.mesohub.node.model.oracle.View;
 import org.mesohub.node.model.oracle.World;
 
@@ -75,10 +76,14 @@ final class Questions {
 
   /**
    * Asks every cluster that is up. The optional arguments {@code only} and {@code at} are patterns
-   * of the names of questions and clusters.
+   * of the names of questions and clusters. The farm is asked only by {@code at=farm}.
    */
   static void ask(Step step, World world, Clusters clusters) throws Exception {
     ShareOperations.settle(world, clusters);
+    if (isForFarm(step)) {
+      ShareOperations.passOn(clusters);
+      clusters.settle();
+    }
     String only = step.arguments().getOrDefault("only", ".*");
     var wrong = new ArrayList<AssertionError>();
     for (Question question : ALL.stream().filter(one -> one.name.matches(only)).toList()) {
@@ -95,7 +100,31 @@ final class Questions {
     }
   }
 
+  private static boolean isForFarm(Step step) {
+    return World.FARM.equals(step.arguments().get("at"));
+  }
+
+  /** The farm must see the owner's network, and nothing of the hub's. */
+  private static void askFarm(Question question, Step step, World world, Clusters clusters) {
+    String network = Draw.NETWORK + "@" + World.OWNER;
+    View view = View.complete(world.share(World.OWNER, Draw.NETWORK).readable());
+    Filter all = question.name.equals(WITHOUT_SCOPE) ? Filter.ALL.in(network) : Filter.ALL;
+    Stream.of(
+            all,
+            Filter.station(step.id(), step.span()).in(network),
+            Filter.box(step.span()).in(network))
+        .map(question.supported)
+        .distinct()
+        .forEach(
+            filter ->
+                new Inquiry(view, filter, clusters.client(World.FARM, false))
+                    .verify(question.name, question.asker, clusters.tally()));
+  }
+
   private static void ask(Question question, Step step, World world, Clusters clusters) {
+    if (isForFarm(step) && !question.clusters.equals(STORES)) {
+      askFarm(question, step, world, clusters);
+    }
     for (String cluster : question.clusters) {
       if (!world.isUp(cluster) || !cluster.matches(step.arguments().getOrDefault("at", ".*"))) {
         continue;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.config.ConfigException;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.model.oracle.Share;
 import org.mesohub.node.model.oracle.View;
@@ -93,6 +94,31 @@ final class ShareOperations {
     };
   }
 
+  /** Lets the farm read the owner's network through the partner. Needs that share to be granted. */
+  static void passOn(Clusters clusters) throws ConfigException, InterruptedException {
+    String network = Draw.NETWORK + "@" + World.OWNER;
+    clusters
+        .run(
+            World.OWNER,
+            "peer share %s %s --allow copy,forward".formatted(World.PARTNER, Draw.NETWORK))
+        .succeeded();
+    if (!clusters.isRunning(World.FARM)) {
+      clusters.restart(World.FARM);
+      String invitation =
+          clusters.run(World.PARTNER, "peer invite " + World.FARM).succeeded().out().strip();
+      clusters.run(World.FARM, "peer join " + invitation + " --proxy none").succeeded();
+    }
+    NodeFixture.eventually(
+        "the share of the hub",
+        PATIENCE_S,
+        () -> {
+          clusters.run(World.PARTNER, "peer share " + World.FARM + " " + network).succeeded();
+          return assertThat(clusters.peers(World.FARM).get(0).getReceivedList())
+              .map(NetworkShare::getNetwork)
+              .containsExactly(network);
+        });
+  }
+
   /** Waits until the running clusters know each other's shares and changes. */
   static void settle(World world, Clusters clusters) throws InterruptedException {
     if (World.ORGANISATIONS.stream().allMatch(clusters::isRunning)) {
@@ -122,6 +148,7 @@ final class ShareOperations {
         PATIENCE_S,
         () ->
             assertThat(clusters.peers(World.other(owner)))
+                .filteredOn(peer -> peer.getCluster().equals(owner))
                 .singleElement()
                 .satisfies(
                     peer -> {

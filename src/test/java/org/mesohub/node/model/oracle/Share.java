@@ -69,7 +69,7 @@ public final class Share {
     return isCopying() ? current() : frozen;
   }
 
-  List<Station> readable() {
+  public List<Station> readable() {
     return granted ? current() : frozen;
   }
 

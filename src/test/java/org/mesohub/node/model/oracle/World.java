@@ -13,6 +13,9 @@ public final class World {
   public static final String OWNER = "owner";
   public static final String PARTNER = "partner";
 
+  /** Reads the owner's network through the partner, as a hub. It runs only if a step asks it. */
+  public static final String FARM = "farm";
+
   /** A configured peer that forwards to the owner. */
   public static final String PEER = "peer";
 
