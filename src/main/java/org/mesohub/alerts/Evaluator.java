@@ -303,8 +303,7 @@ final class Evaluator {
     boolean own = covered.stream().allMatch(one -> one.cluster().isEmpty());
     String versions = own ? "" : calls.await(() -> local.peerVersions(false));
 
-    List<?> key =
-        List.of(rule, version, versions, covered, starts, position.firing());
+    List<?> key = List.of(rule, version, versions, covered, starts, position.firing());
     Read read = reads.get(rule.name());
     if (read == null || !read.key().equals(key) || read.isOutdated(covered, own, now)) {
       var values = new ValueReader(calls, parts.node(), position, covered, down);

@@ -22,6 +22,7 @@ import org.mesohub.concurrent.Futures;
 import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.overview.OverviewRequest;
 import org.mesohub.quality.check.Unchecked;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
@@ -90,6 +91,9 @@ public final class Gathering {
               if (owners.isEmpty()) {
                 return Future.succeededFuture(Optional.empty());
               }
+              if (question instanceof Question.Overview) {
+                requireNoRecentRules(owners, answerer.context().nowMicros());
+              }
               // The table of an overview adds this cluster's stations by itself.
               Future<Optional<Selection>> own =
                   question instanceof Question.Overview
@@ -100,6 +104,16 @@ public final class Gathering {
                       Optional.of(
                           new Gathering(answerer, question, owners, rows, network -> network)));
             });
+  }
+
+  /** An owner keeps one overview for all its readers. */
+  private static void requireNoRecentRules(List<Owner> owners, long nowMicros) {
+    TimeRange recent = OverviewRequest.ruledTimes(nowMicros);
+    if (owners.stream()
+        .flatMap(one -> one.rules().stream())
+        .anyMatch(rule -> rule.overlaps(recent))) {
+      throw Owners.declined("this cluster has recent rules for the networks of a partner");
+    }
   }
 
   /**

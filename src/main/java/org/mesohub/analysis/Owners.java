@@ -71,6 +71,9 @@ public interface Owners {
     /** Those that it answers for and that the reader may read; at least one is selected. */
     Set<String> networks();
 
+    /** The asking cluster's own rules for them. They travel with any question but an overview. */
+    List<Edit> rules();
+
     /**
      * Returns its validated results, in this cluster's names. Fails as INVALID if it has declined,
      * and otherwise as UNAVAILABLE.

@@ -1,11 +1,10 @@
 package org.mesohub.api;
 
-import java.util.Set;
-
 import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.Function;

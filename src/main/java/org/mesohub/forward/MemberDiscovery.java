@@ -53,8 +53,8 @@ final class MemberDiscovery {
   }
 
   /**
-   * Updates the stored link while {@code due}, rarely while {@code quiet}, and repeats failed polls.
-   * Returns the timer.
+   * Updates the stored link while {@code due}, rarely while {@code quiet}, and repeats failed
+   * polls. Returns the timer.
    */
   long start(BooleanSupplier due, BooleanSupplier quiet) {
     return vertx.setPeriodic(

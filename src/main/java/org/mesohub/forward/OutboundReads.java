@@ -1,14 +1,12 @@
 package org.mesohub.forward;
 
-import java.util.List;
-import java.util.StringJoiner;
-
 import io.vertx.core.Future;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi;
@@ -61,7 +59,9 @@ record OutboundReads(
       PeerView view = peer.view();
       Stream.concat(Stream.of(view), view.behind().stream().map(PeerView.Behind::view))
           .forEach(
-              one -> versions.add(one.peer() + "=" + one.version() + (peer.isInOrder(one, now) ? "" : "?")));
+              one ->
+                  versions.add(
+                      one.peer() + "=" + one.version() + (peer.isInOrder(one, now) ? "" : "?")));
     }
     return versions.toString() + lister.policies().receivedVersion();
   }
@@ -103,7 +103,11 @@ record OutboundReads(
   /** See {@link NodeApi#split}. */
   Future<Optional<SplitRead>> split(
       NodeApi from, Query query, Reach reach, Consumer<FanOutPlan> observer) {
-    return endQuiet(query.selection(), reach).compose(fresh -> forwarder.split(newRequest(from, query, Order.KEYS, reach), publisher::filter, observer))
+    return endQuiet(query.selection(), reach)
+        .compose(
+            fresh ->
+                forwarder.split(
+                    newRequest(from, query, Order.KEYS, reach), publisher::filter, observer))
         .map(split -> split.filter(one -> !one.peerNetworks().isEmpty()));
   }
 
@@ -112,7 +116,9 @@ record OutboundReads(
     Forwarder.OwnFilter filter = publisher::filter;
     Supplier<Future<PreparedRead>> replan =
         () -> forwarder.replan(newRequest(from, query, order, reach), filter, observer);
-    return endQuiet(query.selection(), reach).compose(fresh -> forwarder.prepare(newRequest(from, query, order, reach), filter, observer))
+    return endQuiet(query.selection(), reach)
+        .compose(
+            fresh -> forwarder.prepare(newRequest(from, query, order, reach), filter, observer))
         .compose(
             read ->
                 mayInvolvePeers(query.selection())

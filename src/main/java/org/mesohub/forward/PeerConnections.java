@@ -224,7 +224,9 @@ final class PeerConnections implements PeerDirectory {
             peer.link() == null
                 ? -1
                 : new MemberDiscovery(vertx, peer, subscribed.client())
-                    .start(() -> commits.leads() && subscribed.tracker().isStreaming(), subscribed.tracker()::isQuiet);
+                    .start(
+                        () -> commits.leads() && subscribed.tracker().isStreaming(),
+                        subscribed.tracker()::isQuiet);
         Runnable stop =
             () -> {
               vertx.cancelTimer(discovery);

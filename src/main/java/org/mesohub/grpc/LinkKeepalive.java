@@ -63,6 +63,8 @@ public final class LinkKeepalive {
 
   /** Longer than that of a quiet digest stream, whose heartbeats then need no further message. */
   private Duration interval() {
-    return otherAcceptsQuiet ? HeartbeatPace.QUIET_INTERVAL.plus(INTERVAL.multipliedBy(2)) : INTERVAL;
+    return otherAcceptsQuiet
+        ? HeartbeatPace.QUIET_INTERVAL.plus(INTERVAL.multipliedBy(2))
+        : INTERVAL;
   }
 }

@@ -47,8 +47,6 @@ import org.mesohub.tls.PinnedKey;
 public final class PartnerPort implements Function<ServiceContext, Service> {
   public static final String HOST = "127.0.0.1";
 
-
-
   /** Links from one address, for each invitation or invited partner: all may share a proxy. */
   private static final int LINKS_PER_PARTNER = 64;
 

@@ -77,7 +77,8 @@ final class PeerMonitor implements AutoCloseable {
 
   /** The result of an update that begins after this call; if that is late, {@link #recent}. */
   CompletableFuture<Peers> current() {
-    return enqueue(true).thenApply(Optional::of)
+    return enqueue(true)
+        .thenApply(Optional::of)
         .completeOnTimeout(Optional.empty(), WAIT_SECONDS, TimeUnit.SECONDS)
         .thenApply(updated -> updated.orElseGet(this::recent));
   }
@@ -88,7 +89,8 @@ final class PeerMonitor implements AutoCloseable {
    */
   Peers recent() {
     if (!isUsable(reuseNanos())) {
-      var unused = enqueue(false).whenComplete((updated, e) -> failure = e == null ? null : e.getCause());
+      var unused =
+          enqueue(false).whenComplete((updated, e) -> failure = e == null ? null : e.getCause());
     }
     if (isUsable(CURRENT_NANOS)) {
       return last;
@@ -109,7 +111,7 @@ final class PeerMonitor implements AutoCloseable {
   }
 
   private synchronized CompletableFuture<Peers> enqueue(boolean confirm) {
- queuedConfirms |= confirm;
+    queuedConfirms |= confirm;
     if (queued == null) {
       queued = CompletableFuture.supplyAsync(this::update, thread);
     }
@@ -118,7 +120,11 @@ final class PeerMonitor implements AutoCloseable {
 
   private Peers update() {
     boolean confirm;
- synchronized (this) { confirm = queuedConfirms; queuedConfirms = false; queued = null; }
+    synchronized (this) {
+      confirm = queuedConfirms;
+      queuedConfirms = false;
+      queued = null;
+    }
     if (tookNanos > SLOW_NANOS
         && isUsable(reuseNanos())
         && reads.routes().down().equals(last.survey.down())) {
@@ -127,7 +133,7 @@ final class PeerMonitor implements AutoCloseable {
     long begun = System.nanoTime();
     long now = clockMicros.getAsLong();
     if (begun - rereadNanos >= REREAD_NANOS && reads.listedNanos() - rereadNanos > 0) {
- rereadNanos = begun;
+      rereadNanos = begun;
       tracks.values().forEach(track -> track.touch(version + 1));
     }
     try (PinnedReads own = store.pin()) {

@@ -1,7 +1,5 @@
 package org.mesohub.node;
 
-import org.mesohub.routing.HeartbeatPace;
-
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -17,6 +15,7 @@ import org.mesohub.cluster.RaftVerticle;
 import org.mesohub.cluster.ReplicatedLog;
 import org.mesohub.concurrent.Startup;
 import org.mesohub.forward.ForwardingVerticle;
+import org.mesohub.routing.HeartbeatPace;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.MongoOptions;
 import org.slf4j.Logger;
@@ -50,11 +49,24 @@ record NodeEnvironment(
    * @param startReport time between the log lines about a step of the start that has not finished
    */
   record Timeouts(
-      RaftConfig.Election election, Duration digest, Duration quiet, Duration store, Duration startReport) {
+      RaftConfig.Election election,
+      Duration digest,
+      Duration quiet,
+      Duration store,
+      Duration startReport) {
     static final Timeouts DEFAULT =
-        new Timeouts(RaftConfig.Election.DEFAULT, ForwardingVerticle.DIGEST_TIMEOUT, HeartbeatPace.QUIET_AFTER);
+        new Timeouts(
+            RaftConfig.Election.DEFAULT,
+            ForwardingVerticle.DIGEST_TIMEOUT,
+            HeartbeatPace.QUIET_AFTER);
 
-    Timeouts(RaftConfig.Election election, Duration digest, Duration quiet) { this(election, digest, quiet, Duration.ofMillis(MongoOptions.DEADLINE_MS), Startup.REPORT_PERIOD);
+    Timeouts(RaftConfig.Election election, Duration digest, Duration quiet) {
+      this(
+          election,
+          digest,
+          quiet,
+          Duration.ofMillis(MongoOptions.DEADLINE_MS),
+          Startup.REPORT_PERIOD);
     }
   }
 

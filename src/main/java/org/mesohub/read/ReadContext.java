@@ -458,6 +458,11 @@ public final class ReadContext {
     snapshot.current().checkAccess(selection);
   }
 
+  /** The node's clock. */
+  public long nowMicros() {
+    return federation == null ? System.currentTimeMillis() * 1_000 : federation.timeMicros();
+  }
+
   /** Whether this cluster has any peer, whatever the scope. */
   public Future<Boolean> hasPeers() {
     return peerVersions(false).map(versions -> !versions.isEmpty());

@@ -97,7 +97,11 @@ class SlowStartIT {
     return new NodeEnvironment(SystemClock::micros, UnaryOperator.identity(), this::failing)
         .withTimeouts(
             new NodeEnvironment.Timeouts(
-                USUAL.election(), USUAL.digest(), USUAL.quiet(), USUAL.store(), Duration.ofMillis(100)));
+                USUAL.election(),
+                USUAL.digest(),
+                USUAL.quiet(),
+                USUAL.store(),
+                Duration.ofMillis(100)));
   }
 
   private ReplicatedLog failing(ReplicatedLog log) {

@@ -58,7 +58,7 @@ final class PeerStatusText {
         table.row(
             (last ? " " : "│") + "   " + (end ? "└─ " : "├─ ") + other.getCluster(),
             "behind " + peer.getCluster() + (other.getHops() > 1 ? ", " + hops(other) : ""),
-            age(other.getConfirmedMs()),
+            age(other.getConfirmedMs(), other.getQuiet()),
             holdings(other.getNetworks(), other.getFirstDay(), other.getLastDay()));
       }
     }
@@ -98,17 +98,17 @@ final class PeerStatusText {
     }
     return peer.getDial().equals("contract")
         ? peer.getLastContactMs() < 0 ? "never reached" : "reached"
-        : age(peer.getConfirmedMs());
+        : age(peer.getConfirmedMs(), peer.getQuiet());
   }
 
   /** The age of a digest, and whether it is fresh enough to rule its cluster out. */
-  private static String age(long millis) {
+  private static String age(long millis, boolean quiet) {
     if (millis < 0) {
       return "never reached";
     }
     return millis <= CURRENT_MS
         ? "current, " + millis + " ms"
-        : "out of date, " + Numbers.duration(millis / 1_000);
+        : (quiet ? "quiet, " : "out of date, ") + Numbers.duration(millis / 1_000);
   }
 
   private static String holdings(int networks, String firstDay, String lastDay) {

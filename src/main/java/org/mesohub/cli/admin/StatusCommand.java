@@ -120,7 +120,8 @@ public final class StatusCommand extends ClientCommand {
     var down = new TreeMap<String, String>();
     for (PeerStatus peer : peers) {
       peer.getBehindList().stream()
-          .filter(other -> !other.getQuiet()).filter(other -> other.getConfirmedMs() < 0 || other.getConfirmedMs() > SILENT_MS)
+          .filter(other -> !other.getQuiet())
+          .filter(other -> other.getConfirmedMs() < 0 || other.getConfirmedMs() > SILENT_MS)
           .forEach(
               other ->
                   down.put(

@@ -1,13 +1,12 @@
 package org.mesohub.forward.digest;
 
-import java.util.Collections;
-
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -218,7 +217,8 @@ public final class DigestBarrier {
       Promise<Map<String, Long>> reached) {
     if (!tracker.isStreaming()) {
       reached.fail("the digest stream is closed");
-    } else if (tracker.view().hasReached(versions) && Collections.disjoint(tracker.quiet(), versions.keySet())) {
+    } else if (tracker.view().hasReached(versions)
+        && Collections.disjoint(tracker.quiet(), versions.keySet())) {
       reached.complete(versions);
     } else if (System.nanoTime() - untilNanos > 0) {
       reached.fail("the digest is stale");

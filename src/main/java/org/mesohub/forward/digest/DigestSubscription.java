@@ -1,14 +1,12 @@
 package org.mesohub.forward.digest;
 
-import org.mesohub.routing.PeerView;
-import java.util.Set;
-
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +32,7 @@ import org.mesohub.proto.v1.DigestsRequest;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.routing.About;
 import org.mesohub.routing.LinkNames;
+import org.mesohub.routing.PeerView;
 import org.mesohub.routing.WayDelay;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -155,7 +154,8 @@ public final class DigestSubscription {
             .setIdentity(FederationCodec.write(about.get()).getIdentity())
             .setProtocolMin(FederationApi.PROTOCOL_MIN)
             .setProtocolMax(FederationApi.PROTOCOL)
-            .addAllKnown(received.known()).setAcceptsQuiet(true)
+            .addAllKnown(received.known())
+            .setAcceptsQuiet(true)
             .build());
   }
 

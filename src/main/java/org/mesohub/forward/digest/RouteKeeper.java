@@ -46,7 +46,8 @@ public final class RouteKeeper {
     calledNanos.keySet().retainAll(peers.trackers());
     for (PeerTracker source : sources) {
       PeerClient client = peers.clients().get(source.cluster());
-      long called = calledNanos.computeIfAbsent(source, first -> source.isQuiet() ? now - pauseNanos : now);
+      long called =
+          calledNanos.computeIfAbsent(source, first -> source.isQuiet() ? now - pauseNanos : now);
       if (now - called >= pauseNanos && client != null && source.mayBeQuiet() && !source.isDown()) {
         calledNanos.put(source, now);
         call(client);

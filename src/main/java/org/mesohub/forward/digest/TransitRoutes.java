@@ -1,18 +1,15 @@
 package org.mesohub.forward.digest;
 
-import org.mesohub.forward.sync.DeletionExchange.Puller;
-import java.util.function.Consumer;
-import java.util.Objects;
-
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
-import java.util.function.Predicate;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -24,6 +21,7 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.SharingPolicies;
+import org.mesohub.forward.sync.DeletionExchange.Puller;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.routing.About;
 import org.mesohub.routing.AccessRules;
@@ -54,9 +52,11 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
       FederationSettings settings,
       Supplier<List<PeerTracker>> trackers,
       SharingPolicies policies,
-      Supplier<List<Puller>> pullers, Consumer<List<PeerTracker>> keepFresh) {
+      Supplier<List<Puller>> pullers,
+      Consumer<List<PeerTracker>> keepFresh) {
     this.policies = policies;
-    this.pullers = pullers; this.keepFresh = keepFresh;
+    this.pullers = pullers;
+    this.keepFresh = keepFresh;
     this.settings = settings;
     this.trackers = trackers;
   }

@@ -58,8 +58,8 @@ public final class HoldingsRefresh {
   private static final class Progress {
     final Backoff retryMs = new Backoff(1_000, 600_000);
     List<Object> listedRoutes = List.of();
- List<Long> listedVersions = List.of();
- long listedNanos;
+    List<Long> listedVersions = List.of();
+    long listedNanos;
     boolean busy;
     long stations;
     @Nullable HoldingsFile stored;
@@ -145,7 +145,8 @@ public final class HoldingsRefresh {
               current.holdings().clusters());
       List<Long> versions = peer.view().digests().stream().map(Digest::version).toList();
       long listedMillis = (System.nanoTime() - progress.listedNanos) / 1_000_000;
-      boolean isPaused = peer.isQuiet() && listedMillis < QUIET_STATION_PAUSE_MS * progress.stations;
+      boolean isPaused =
+          peer.isQuiet() && listedMillis < QUIET_STATION_PAUSE_MS * progress.stations;
       boolean isDue =
           !routes.equals(progress.listedRoutes)
               || (!versions.equals(progress.listedVersions) && !isPaused);
@@ -158,7 +159,9 @@ public final class HoldingsRefresh {
                       CLUSTER_PAUSE_MS * current.holdings().clusters().size()
                           + STATION_PAUSE_MS * progress.stations;
                   if (complete.succeeded() && complete.result()) {
-                    progress.listedRoutes = routes; progress.listedVersions = versions; progress.listedNanos = System.nanoTime();
+                    progress.listedRoutes = routes;
+                    progress.listedVersions = versions;
+                    progress.listedNanos = System.nanoTime();
                     progress.retryMs.reset();
                   } else {
                     pauseMs += progress.retryMs.next();

@@ -1,9 +1,8 @@
 package org.mesohub.forward.peer;
 
-import java.util.function.Consumer;
-
 import java.time.Duration;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;

@@ -1,7 +1,5 @@
 package org.mesohub.forward.peer;
 
-import org.mesohub.grpc.LinkKeepalive;
-
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -25,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.LinkEnd;
 import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.forward.LinkRoute;
+import org.mesohub.grpc.LinkKeepalive;
 import org.mesohub.grpc.PartnerPort;
 import org.mesohub.grpc.TunnelSocket;
 import org.mesohub.proto.v1.LinkMessage;
@@ -39,8 +38,6 @@ import org.mesohub.tls.TlsDiagnosis;
 final class LinkForwarder {
   private static final int CONNECT_MS = 2_500;
   private static final int WINDOW_BYTES = 1 << 20;
-
-
 
   private final Vertx vertx;
   private final Context context;
@@ -142,14 +139,14 @@ final class LinkForwarder {
     private final NetSocket socket;
     private final GrpcClientRequest<LinkMessage, LinkMessage> request;
     private final LinkKeepalive keepalive;
- private long timer;
-    
+    private long timer;
+
     private boolean ended;
 
     Link(NetSocket socket, GrpcClientRequest<LinkMessage, LinkMessage> request) {
       this.socket = socket;
       this.request = request;
- this.keepalive = new LinkKeepalive(request::write);
+      this.keepalive = new LinkKeepalive(request::write);
     }
 
     void start() {
@@ -195,7 +192,7 @@ final class LinkForwarder {
     @Override
     public Future<Void> write(Buffer bytes) {
       keepalive.onSent();
- return ended ? Future.failedFuture("the link is closed") : TunnelSocket.send(request, bytes);
+      return ended ? Future.failedFuture("the link is closed") : TunnelSocket.send(request, bytes);
     }
 
     private void fail(@Nullable String cause) {

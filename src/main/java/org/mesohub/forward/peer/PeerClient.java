@@ -1,13 +1,13 @@
 package org.mesohub.forward.peer;
 
-import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpConnection;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.Http2Settings;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
+import io.vertx.core.http.HttpConnection;
 import io.vertx.core.http.HttpVersion;
 import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.client.GrpcClient;
@@ -146,7 +146,8 @@ public final class PeerClient {
   }
 
   private void keepOpen(HttpConnection connection) {
-    long timer = vertx.setPeriodic(PING_MS, id -> connection.ping(Buffer.buffer(new byte[Long.BYTES])));
+    long timer =
+        vertx.setPeriodic(PING_MS, id -> connection.ping(Buffer.buffer(new byte[Long.BYTES])));
     connection.closeHandler(closed -> vertx.cancelTimer(timer));
   }
 

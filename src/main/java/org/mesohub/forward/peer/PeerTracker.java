@@ -1,8 +1,5 @@
 package org.mesohub.forward.peer;
 
-import java.util.stream.Collectors;
-import org.mesohub.routing.HeartbeatPace;
-
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -15,6 +12,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.FederationApi.Copied;
@@ -37,6 +35,7 @@ import org.mesohub.routing.Breaker;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.Digest;
+import org.mesohub.routing.HeartbeatPace;
 import org.mesohub.routing.Hedging;
 import org.mesohub.routing.LinkNames;
 import org.mesohub.routing.PeerView;
@@ -289,7 +288,8 @@ public final class PeerTracker {
    * @param quietClusters see {@link #quiet}
    * @param confirmedNanos when the peer confirmed the update's version, on this node's clock
    */
-  public synchronized void onDigest(Told update, Set<String> quietClusters, long confirmedNanos, long nowNanos) {
+  public synchronized void onDigest(
+      Told update, Set<String> quietClusters, long confirmedNanos, long nowNanos) {
     transitDigest = update.beyond();
 
     copied = accepted(update.copied());
@@ -318,7 +318,9 @@ public final class PeerTracker {
             List.copyOf(downstream));
     remembered = remembered.with(view);
     identityLog.downstream(
-        update.reachable().stream().map(Reachable::cluster).toList(), identities); markHealthy(nowNanos); quiet = Set.copyOf(quietClusters); // after the contact, which a stream in use needs
+        update.reachable().stream().map(Reachable::cluster).toList(), identities);
+    markHealthy(nowNanos);
+    quiet = Set.copyOf(quietClusters); // after the contact, which a stream in use needs
   }
 
   /**
@@ -695,7 +697,9 @@ public final class PeerTracker {
                         other.view().digest() == null
                             ? -1
                             : (nowNanos - other.view().confirmedNanos()) / 1_000_000,
-                        other.view().digest(), null)).toList(),
+                        other.view().digest(),
+                        null))
+            .toList(),
         quiet(),
         isInOrder(current, nowNanos)
             && current.behind().stream().allMatch(other -> isInOrder(other.view(), nowNanos)));

@@ -107,7 +107,8 @@ public record RoutePlanner(
                     () -> impact(selection, wanted, peers, own, assumeDown).unaffected(), false))
         .map(
             skipped -> {
-              if (skipped.stream().anyMatch(cluster -> !isQuiet(peers, cluster))) { peers.forEach(PeerTracker::onOutageBypassed);
+              if (skipped.stream().anyMatch(cluster -> !isQuiet(peers, cluster))) {
+                peers.forEach(PeerTracker::onOutageBypassed);
               }
               return skipped;
             });

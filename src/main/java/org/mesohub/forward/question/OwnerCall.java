@@ -29,9 +29,6 @@ import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.GuestRules;
 import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.heap.HeapPool;
-import org.mesohub.host.SystemClock;
-import org.mesohub.observation.TimeRange;
-import org.mesohub.overview.OverviewRequest;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.OwnerResults;
 import org.mesohub.proto.v1.RelayedQuestion;
@@ -77,7 +74,8 @@ record OwnerCall(
     networks.forEach(
         network ->
             request.addReadableBuilder().setNetwork(network).setShownAs(shownAs.apply(network)));
-    request.addAllRules(GuestRules.write(rulesFor(question)));
+    request.addAllRules(
+        GuestRules.write(question instanceof Question.Overview ? List.of() : rules));
     RelayedQuestion message = LinkMessages.toRemote(peer, request.build());
     var budget = new WaitBudget(vertx, SILENCE_MAX, deadlineNanos);
     if (message == null || budget.isExhausted() || !peer.tryAcquireQuery()) {
@@ -104,20 +102,6 @@ record OwnerCall(
               count(read.result());
             })
         .recover(e -> Future.failedFuture(failure(PeerClient.failure(e))));
-  }
-
-  /**
-   * An owner keeps one overview for all readers, so it can answer only if no rule concerns that.
-   */
-  private List<Edit> rulesFor(Question question) {
-    if (!(question instanceof Question.Overview)) {
-      return rules;
-    }
-    TimeRange recent = OverviewRequest.ruledTimes(SystemClock.micros());
-    if (rules.stream().anyMatch(rule -> rule.overlaps(recent))) {
-      throw Owners.declined("this cluster has recent rules for the networks of " + cluster());
-    }
-    return List.of();
   }
 
   private StationResults withReasons(StationResults results) {

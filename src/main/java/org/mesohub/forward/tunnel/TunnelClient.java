@@ -1,7 +1,5 @@
 package org.mesohub.forward.tunnel;
 
-import org.mesohub.routing.Traffic;
-
 import com.google.protobuf.ByteString;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -34,6 +32,7 @@ import org.mesohub.grpc.TunnelSocket;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.LinkHello;
 import org.mesohub.proto.v1.LinkMessage;
+import org.mesohub.routing.Traffic;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -89,8 +88,8 @@ public final class TunnelClient {
   private boolean dialling;
   private long sentNanos = System.nanoTime() - 1_000_000 * PONG_BUSY_MS;
   private final Traffic traffic = new Traffic(System.nanoTime());
- private long pingedNanos = System.nanoTime();
- private long pingTimer = -1;
+  private long pingedNanos = System.nanoTime();
+  private long pingTimer = -1;
   private String lastError = "";
   private boolean closed;
   private volatile int count;
@@ -167,7 +166,9 @@ public final class TunnelClient {
         onHello(message.getHello());
         return;
       }
-      traffic.onMessage(System.nanoTime()); response.pause(); writeToSocket(message.getData())
+      traffic.onMessage(System.nanoTime());
+      response.pause();
+      writeToSocket(message.getData())
           .onComplete(
               written -> {
                 if (written.succeeded()) {
@@ -240,7 +241,9 @@ public final class TunnelClient {
               writable.fail("the tunnel is closed");
               return;
             }
-            sentNanos = System.nanoTime(); traffic.onMessage(sentNanos); TunnelSocket.send(request, bytes).onComplete(writable);
+            sentNanos = System.nanoTime();
+            traffic.onMessage(sentNanos);
+            TunnelSocket.send(request, bytes).onComplete(writable);
           });
       return writable.future();
     }

@@ -166,7 +166,8 @@ final class DigestCall {
         update()
             .setVersion(state.version())
             .setAgeMs(state.ageMillis() + since)
-            .setTimeUs(federation.timeMicros()).setQuiet(isQuiet(state));
+            .setTimeUs(federation.timeMicros())
+            .setQuiet(isQuiet(state));
     Copied copied = state.copied();
     if (copied != null) {
       heartbeat.setCopied(FederationCodec.write(copied));
@@ -198,7 +199,8 @@ final class DigestCall {
     }
     heartbeatDue = backlog.isStale(own) || backlog.isStale(beyond);
     for (Reachable other : state.reachable()) {
-      heartbeat.addReachable(reachable(other, since).setQuiet(state.quiet().contains(other.cluster())));
+      heartbeat.addReachable(
+          reachable(other, since).setQuiet(state.quiet().contains(other.cluster())));
       heartbeatDue |= backlog.isStale(new Subject(other.cluster(), false));
     }
     return heartbeat.build();

@@ -442,9 +442,11 @@ public final class FederationService {
     FederationApi.Seen seen = peer.seen();
     status
         .setPaused(seen.paused())
+        .setQuiet(seen.quiet().contains(peer.cluster()))
         .setConfirmedMs(seen.confirmedMillis())
         .setClockAheadMs(seen.clockAheadMillis());
-    seen.behind().forEach(other -> status.addBehind(behind(other, seen.quiet().contains(other.cluster()))));
+    seen.behind()
+        .forEach(other -> status.addBehind(behind(other, seen.quiet().contains(other.cluster()))));
     return status.build();
   }
 
@@ -453,7 +455,8 @@ public final class FederationService {
         ClusterBehind.newBuilder()
             .setCluster(other.cluster())
             .setHops(other.hops())
-            .setConfirmedMs(other.ageMillis()).setQuiet(quiet);
+            .setConfirmedMs(other.ageMillis())
+            .setQuiet(quiet);
     Digest digest = other.digest();
     return digest == null
         ? behind.build()

@@ -1,8 +1,5 @@
 package org.mesohub.grpc.peer;
 
-import org.mesohub.grpc.LinkKeepalive;
-import org.mesohub.routing.Traffic;
-
 import com.google.protobuf.UnsafeByteOperations;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -16,13 +13,14 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.LinkEnd;
-import org.mesohub.grpc.PartnerPort;
+import org.mesohub.grpc.LinkKeepalive;
 import org.mesohub.grpc.TunnelSocket;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.wire.Messages;
 import org.mesohub.proto.v1.LinkHello;
 import org.mesohub.proto.v1.LinkMessage;
+import org.mesohub.routing.Traffic;
 
 /**
  * Serves a call that carries one connection, and represents its dialling end as a {@code LinkEnd}.
@@ -51,7 +49,7 @@ public final class TunnelCall implements LinkEnd {
   private TunnelCall(Call call, Context context) {
     this.call = call;
     this.context = context;
- this.keepalive = new LinkKeepalive(call::write);
+    this.keepalive = new LinkKeepalive(call::write);
   }
 
   /** Joins a {@code Connect} call to a local socket, on the call's context. */
@@ -60,8 +58,7 @@ public final class TunnelCall implements LinkEnd {
     var own = new TunnelCall(call, vertx.getOrCreateContext());
     own.schedulePing(vertx, System.nanoTime());
     long heartbeat =
-        vertx.setPeriodic(
-            LinkKeepalive.INTERVAL.toMillis(), id -> own.keepalive.tick());
+        vertx.setPeriodic(LinkKeepalive.INTERVAL.toMillis(), id -> own.keepalive.tick());
     call.cleanup(() -> vertx.cancelTimer(heartbeat));
     Future<TunnelSocket> local =
         socket.map(open -> TunnelSocket.join(own.context, open, own)).onFailure(call::fail);
@@ -69,7 +66,8 @@ public final class TunnelCall implements LinkEnd {
     Inbound.feed(
         call,
         bytes -> {
-          byte[] data = own.receive(Messages.parse(LinkMessage.parser(), bytes)).getData().toByteArray();
+          byte[] data =
+              own.receive(Messages.parse(LinkMessage.parser(), bytes)).getData().toByteArray();
           return local.compose(open -> open.write(Buffer.buffer(data)));
         },
         call::end);
@@ -141,10 +139,13 @@ public final class TunnelCall implements LinkEnd {
         ignored -> {
           if (call.isDone()) {
             writable.fail(ApiException.unavailable("the tunnel is closed"));
-            return; }
+            return;
+          }
           traffic.onMessage(System.nanoTime());
           keepalive.onSent();
-          call.write(LinkMessage.newBuilder().setData(UnsafeByteOperations.unsafeWrap(bytes.getBytes()))
+          call.write(
+              LinkMessage.newBuilder()
+                  .setData(UnsafeByteOperations.unsafeWrap(bytes.getBytes()))
                   .build());
           if (call.isFull()) {
             call.onDrain(writable::tryComplete);
@@ -198,7 +199,9 @@ public final class TunnelCall implements LinkEnd {
           connection
               .ping(Buffer.buffer(new byte[PING_BYTES]))
               .onSuccess(
-                  pong -> { lastPongNanos = System.nanoTime(); if (vertx.cancelTimer(timeout)) {
+                  pong -> {
+                    lastPongNanos = System.nanoTime();
+                    if (vertx.cancelTimer(timeout)) {
                       schedulePing(vertx, System.nanoTime());
                     }
                   });

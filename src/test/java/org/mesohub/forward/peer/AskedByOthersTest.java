@@ -127,7 +127,8 @@ class AskedByOthersTest {
     FederationSettings settings = settings(false);
     var policies = new SharingPolicies(settings, List::of, commits);
     var query = new RelayedQuery(TICKET, Query.of(Selection.ALL), false, List.of(), 0, false);
-    new ForwardedQueryHandler(settings, local, new InboundPeerGuard(settings, cluster -> {}), policies)
+    new ForwardedQueryHandler(
+            settings, local, new InboundPeerGuard(settings, cluster -> {}), policies)
         .serve(query, null, new Reach(Scope.ALL, 77_000_000_000L), null, null);
     assertThat(callers).containsExactly(new Caller("asker", 77_000_000_000L));
   }

@@ -460,6 +460,13 @@ class OwnerAnswersIT {
   }
 
   @Test
+  void the_askers_recent_flag_counts_in_its_overview() {
+    String url = "/overview.csv?station=QUIN&wait=60";
+    assertThat(body("hub", url)).contains("unlike nearby stations");
+    assertThat(body("critic", url)).contains("QUIN", "Flagged suspect");
+  }
+
+  @Test
   void a_check_from_rows_leaves_out_what_the_owner_has_flagged() throws Exception {
     all.start("owner");
     all.start("reader");

@@ -91,6 +91,7 @@ class QuietLinkIT {
     assertThat(peer("farm", "hub").getBehindList())
         .singleElement()
         .matches(ClusterBehind::getQuiet);
+    assertThat(all.run("farm", "peer status")).contains("quiet, ").doesNotContain("out of date");
     assertThat(all.run("farm", "status")).doesNotContain("behind hub");
     assertThat(new HttpProbe(all.node("farm").port()).get("/metrics").text())
         .containsPattern("mesohub_peers?_current\\{.*hub.*} 1");
