@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
@@ -33,11 +34,13 @@ import org.mesohub.routing.Wanted;
  * What {@link ResultWarnings} adds to the outcomes of one read.
  *
  * @param state no newer than the read's snapshot
+ * @param current supplies the present state
  * @param frozen warnings by peer, for any result
  * @param conflicts warnings by peer, for a result to which it contributes
  */
 record ReadWarnings(
     CatalogueState state,
+    Supplier<CatalogueState> current,
     List<PeerTracker> trackers,
     Selection selection,
     Duration maxCopyAge,
@@ -115,7 +118,7 @@ record ReadWarnings(
                   .mapToLong(
                       tracker ->
                           CopyLedger.completeMicros(
-                              state, tracker, wanted, withoutStations(tracker)))
+                              withLatestAges(), tracker, wanted, withoutStations(tracker)))
                   .findFirst()
                   .orElse(0)
               : 0;
@@ -125,6 +128,12 @@ record ReadWarnings(
       }
     }
     return copies;
+  }
+
+  /** The age of a copy is stored when its peer goes down, which may be during the read. */
+  private CatalogueState withLatestAges() {
+    CatalogueState now = current.get();
+    return now.runsEpoch() == state.runsEpoch() ? now : state;
   }
 
   /** The networks of a peer that are known to have none of the named stations. */

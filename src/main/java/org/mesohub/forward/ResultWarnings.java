@@ -306,6 +306,7 @@ final class ResultWarnings {
                         || (access.allows(one.station().network()) && isPublic(one)));
     return new ReadWarnings(
         state,
+        this::state,
         federation.trackers(),
         selection,
         Objects.requireNonNullElse(reach.maxCopyAge(), maxCopyAge),

@@ -75,7 +75,7 @@ public enum ReadCode implements Code {
       Remedy.everywhere("try again")),
   NO_NEIGHBOURS(
       WARNING,
-      "cluster {cluster} did not respond, so its stations were not used as neighbours",
+      "cluster {cluster} did not respond, so its stations were not used as neighbours, unless they are copied here",
       Remedy.NONE),
   OWNER_DID_NOT_ANSWER(
       WARNING,

@@ -30,7 +30,6 @@ import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Ticket;
-import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 
 /**
@@ -112,20 +111,38 @@ public record PeerOwners(
             peers ->
                 peers.isEmpty() && relayed == null
                     ? Future.succeededFuture(List.of())
-                    : local
-                        .networks()
+                    : localPart(links, rows, candidates)
                         .compose(
-                            stored ->
+                            here ->
                                 lister
                                     .workers()
                                     .executeBlocking(
                                         () -> {
-                                          requireSoleHolder(stored, selected, candidates);
-                                          return networks(
-                                              lister, peers, readable, selected, stored);
+                                          requireSoleHolder(here.stored(), selected, candidates);
+                                          return networks(lister, peers, readable, selected, here);
                                         },
                                         false))
                         .map(networks -> owners(links, networks, ticket, reach)));
+  }
+
+  private Future<LocalPart> localPart(Links links, Selection rows, List<PeerTracker> peers) {
+    NodeApi local = links.local();
+    Future<List<NodeApi.StationInfo>> named =
+        rows.stations().isEmpty()
+            ? Future.succeededFuture(List.of())
+            : local.stations(Selection.ALL.withStations(rows.stations()));
+    return named.compose(
+        stations ->
+            local
+                .networks()
+                .map(
+                    stored ->
+                        new LocalPart(
+                            stored,
+                            links.lister().planner().commits().now().edits(),
+                            rows.stations(),
+                            stations,
+                            peers)));
   }
 
   /**
@@ -142,29 +159,22 @@ public record PeerOwners(
     }
   }
 
-  /**
-   * The readable networks of each peer that has a selected one.
-   *
-   * @param stored the networks with rows in this cluster
-   */
+  /** The readable networks of each peer that has a selected one. */
   private Map<PeerTracker, Part> networks(
       ListFanOut lister,
       List<PeerTracker> peers,
       Predicate<String> readable,
       Predicate<String> selected,
-      Set<String> stored) {
-    var taken = new HashSet<>(stored);
-    var rules = new ArrayList<>(relayedRules);
-    for (Edit edit : lister.planner().commits().now().edits().ledger().inForce()) {
-      if (!(edit.change() instanceof Change.Rule) || !edit.stamp().cluster().isEmpty()) {
-        taken.add(edit.station().network());
-      } else if (relayed == null) { // the rules of a hub count for its own readers only
-        rules.add(edit);
-      }
+      LocalPart here) {
+    var taken = new HashSet<>(here.stored());
+    // The rules and records of a hub count for its own readers only.
+    if (relayed == null) {
+      taken.addAll(here.recorded());
     }
+    List<Edit> rules = relayed == null ? here.rules() : relayedRules;
     AccessRules shares = lister.policies().now();
     if (relayed != null && taken.stream().anyMatch(selected.and(shares::isForeign))) {
-      throw Owners.declined("this hub has a copy or records of another cluster's network");
+      throw Owners.declined("this hub has a copy of another cluster's network");
     }
     var networks = new LinkedHashMap<PeerTracker, Part>();
     for (PeerTracker peer : peers) {

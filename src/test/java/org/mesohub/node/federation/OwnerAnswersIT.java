@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.node.CapturedLog;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.HttpProbe.Reply;
 import org.mesohub.node.NodeFixture;
@@ -467,6 +469,25 @@ class OwnerAnswersIT {
   }
 
   @Test
+  void neither_a_copy_of_another_network_nor_a_hubs_records_make_rows_travel() throws Exception {
+    all.start("mirror");
+    all.start("client");
+    all.partners("mirror", "", "lab", "--share demo,secret --allow copy,forward");
+    all.run("mirror", "peer copy lab secret");
+    eventually(
+        "the copy", () -> assertThat(all.run("mirror", "stations --scope local")).contains("MONT"));
+    String url = "/report.json?station=VALD&month=" + MONTH;
+    String statistics = "/stats.csv?station=VALD&var=temp&" + DAYS;
+    eventually("the owner's report", () -> assertThat(body("mirror", url)).contains("unplugged"));
+    assertAnsweredByOwner("mirror", statistics, body("one", statistics));
+    all.partners("client", "", "mirror", "--share demo@lab");
+    awaitShared("client", "demo@lab");
+    all.run("mirror", "station set demo@lab/VALD --name Renamed");
+    assertThat(body("mirror", url)).contains("Renamed");
+    assertAnsweredByOwner("client", url, body("one", url));
+  }
+
+  @Test
   void a_check_from_rows_leaves_out_what_the_owner_has_flagged() throws Exception {
     all.start("owner");
     all.start("reader");
@@ -513,11 +534,12 @@ class OwnerAnswersIT {
     all.start("vault");
     all.run("field", "put --network demo " + scratch.resolve("files/weather-60min.csv"));
     all.partners("vault", "", "field", "--share demo --allow copy");
-    all.run("vault", "peer copy field demo");
-    String rows = all.run("field", "get --count");
-    eventually(
-        "the copy",
-        () -> assertThat(all.run("vault", "get --count --scope local")).isEqualTo(rows));
+    awaitShared("vault", "demo@field");
+    try (var log = new CapturedLog()) {
+      all.run("vault", "peer copy field demo");
+      eventually(
+          "the copy", () -> assertThat(log.text()).contains("peer field: the copy is complete"));
+    }
     List<String> urls =
         List.of(
             "/stats.csv?network=demo&var=temp&" + DAYS,
@@ -525,18 +547,16 @@ class OwnerAnswersIT {
             "/check.csv?station=VALD&" + WEEK,
             "/workbook.xlsx?network=demo&" + DAYS,
             "/report.json?station=VALD&month=" + MONTH);
-    String statistics = body("vault", urls.get(0));
-    all.node("field").close();
-    eventually(
-        "a complete copy",
-        () ->
-            assertThat(get("vault", urls.get(0) + "&max-copy-age=1h").text())
-                .isEqualTo(get("vault", urls.get(0) + "&scope=local").text()));
-    assertThat(statistics.lines())
-        .hasSameSizeAs(get("vault", urls.get(0) + "&scope=local").text().lines().toList());
+    Function<String, String> figures = url -> body("vault", url).split("\"notes\"|Symbols", 2)[0];
+    List<String> before = urls.stream().map(figures).toList();
+    all.node("field").stop();
     for (String url : urls) {
-      get("vault", url + "&max-copy-age=1h").expect(200);
-      assertThat(get("vault", url).status()).as(url).isEqualTo(503);
+      String fromCopy = eventually("the outage", () -> figures.apply(url + "&max-copy-age=1h"));
+      if (!url.startsWith("/workbook")) { // a workbook states the age of the copy among its figures
+        assertThat(fromCopy).isEqualTo(before.get(urls.indexOf(url)));
+      }
+      eventually(
+          "a refusal of " + url, () -> assertThat(get("vault", url).status()).isEqualTo(503));
     }
   }
 }
