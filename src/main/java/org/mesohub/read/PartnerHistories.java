@@ -4,10 +4,11 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.StationInfo;
-import org.mesohub.api.PeerOutcome;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.Selection;
@@ -21,7 +22,7 @@ public final class PartnerHistories {
 
   /**
    * Adds those of the named stations that are not this cluster's own. Fails as UNAVAILABLE if a
-   * cluster that may have one does not respond.
+   * cluster that may have one does not respond, unless each of the stations has a history here.
    *
    * @param stored the histories that this cluster has of the named stations
    */
@@ -36,6 +37,10 @@ public final class PartnerHistories {
                     : Future.succeededFuture(List.<StationInfo>of()))
         .map(
             listed -> {
+              if (!isAnswered(all.notices()) && !isStored(all.canonical(named), stored)) {
+                throw ApiException.unavailable(
+                    "stations: a partner that may have one of them did not respond, or does not share its network; try again, or use scope local");
+              }
               var histories = new TreeMap<>(stored);
               listed.stream()
                   .filter(one -> QualifiedName.isQualified(one.key().network()))
@@ -46,20 +51,25 @@ public final class PartnerHistories {
   }
 
   private static Future<List<StationInfo>> ofPartners(ReadContext context, Selected selected) {
-    if (!selected.namesPartners()) {
-      return Future.succeededFuture(List.of());
-    }
-    return context
-        .stations(selected.selection())
-        .map(
-            listed -> {
-              List<PeerOutcome> failures = context.notices().failures();
-              if (!failures.isEmpty()) {
-                throw ApiException.unavailable(
-                    "cluster %s did not respond: try again, or use scope local"
-                        .formatted(failures.get(0).cluster()));
-              }
-              return listed;
-            });
+    return selected.namesPartners()
+        ? context.stations(selected.selection())
+        : Future.succeededFuture(List.of());
+  }
+
+  private static boolean isAnswered(Notices notices) {
+    return notices.failures().isEmpty()
+        && notices.all().stream().noneMatch(one -> one.code() == ReadCode.UNCONFIRMED_NAME);
+  }
+
+  private static boolean isStored(Selection named, SortedMap<StationKey, RecordHistory> stored) {
+    List<StationKey> ids =
+        stored.entrySet().stream()
+            .flatMap(
+                one ->
+                    Stream.concat(
+                            Stream.of(one.getKey().station()), one.getValue().formerIds().stream())
+                        .map(id -> new StationKey(one.getKey().network(), id)))
+            .toList();
+    return named.stations().stream().allMatch(station -> ids.stream().anyMatch(station::matches));
   }
 }

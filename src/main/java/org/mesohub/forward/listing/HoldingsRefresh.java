@@ -46,6 +46,9 @@ public final class HoldingsRefresh {
   /** The pause for each station before new commits alone cause a listing over a quiet link. */
   private static final long QUIET_STATION_PAUSE_MS = 120_000;
 
+  /** An alert that names a partner's new station by its id finds it in the list. */
+  private static final long QUIET_PAUSE_MS_MAX = 3_600_000;
+
   /** The most stations remembered of all peers; their ids take about 3 % of the heap. */
   private static final long STATIONS_MAX = HeapPlan.STATIONS.bytes() / StoredStations.STATION_BYTES;
 
@@ -146,7 +149,9 @@ public final class HoldingsRefresh {
       List<Long> versions = peer.view().digests().stream().map(Digest::version).toList();
       long listedMillis = (System.nanoTime() - progress.listedNanos) / 1_000_000;
       boolean isPaused =
-          peer.isQuiet() && listedMillis < QUIET_STATION_PAUSE_MS * progress.stations;
+          peer.isQuiet()
+              && listedMillis
+                  < Math.min(QUIET_PAUSE_MS_MAX, QUIET_STATION_PAUSE_MS * progress.stations);
       boolean isDue =
           !routes.equals(progress.listedRoutes)
               || (!versions.equals(progress.listedVersions) && !isPaused);

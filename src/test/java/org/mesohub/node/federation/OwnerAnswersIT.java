@@ -1,11 +1,13 @@
 package org.mesohub.node.federation;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mesohub.node.NodeFixture.eventually;
 
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import io.vertx.grpc.common.GrpcStatus;
 import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,6 +40,7 @@ import org.mesohub.node.NodeFixture;
 import org.mesohub.node.StationCalls;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.RelayedQuestion;
+import org.mesohub.proto.v1.ShowResponse;
 
 /**
  * Every kind of question gives the same result at a partner, through a hub and from a copy as in
@@ -529,10 +532,20 @@ class OwnerAnswersIT {
   }
 
   @Test
+  void the_history_of_a_partners_station_needs_the_right_to_its_network() {
+    var anonymous = new StationCalls(all.node("site"));
+    assertThat(anonymous.show("stations: ['VALD', 'MONT']"))
+        .map(ShowResponse.Entry::getStation)
+        .containsExactly("VALD");
+    assertThat(new StationCalls(all.node("site"), TOKEN).show("stations: 'MONT'")).hasSize(1);
+  }
+
+  @Test
   void a_copy_answers_every_question_while_its_owner_is_down() throws Exception {
     all.start("field");
     all.start("vault");
     all.run("field", "put --network demo " + scratch.resolve("files/weather-60min.csv"));
+    all.run("field", "station set demo/VALD --name Valley");
     all.partners("vault", "", "field", "--share demo --allow copy");
     awaitShared("vault", "demo@field");
     try (var log = new CapturedLog()) {
@@ -557,6 +570,14 @@ class OwnerAnswersIT {
       }
       eventually(
           "a refusal of " + url, () -> assertThat(get("vault", url).status()).isEqualTo(503));
+    }
+    var histories = new StationCalls(all.node("vault"));
+    assertThat(histories.show("stations: 'demo@field/VALD'")).hasSize(1);
+    for (String unrecorded : List.of("demo@field/ARRO", "NOWHERE")) {
+      assertThatThrownBy(() -> histories.show("stations: '%s'".formatted(unrecorded)))
+          .isInstanceOfSatisfying(
+              NodeFixture.Refused.class,
+              e -> assertThat(e.status).isEqualTo(GrpcStatus.UNAVAILABLE));
     }
   }
 }
