@@ -6,7 +6,7 @@
 
   <groupId>org.mesohub</groupId>
   <artifactId>mesohub</artifactId>
-  <version>0.4.0</version>
+  <version>0.5.0</version>
   <packaging>jar</packaging>
   <name>Mesohub</name>
   <description>A distributed store for weather observations</description>
@@ -45,7 +45,7 @@
     <!-- More than two cores, because these tests often wait. -->
     <it.forks>3</it.forks>
 
-    <!-- Versions that work together. docs/development/design/016 says why those of Vert.x differ, and why H2 is not the newest. -->
+    <!-- Versions that work together. docs/development/dependencies.md says why those of Vert.x differ, and why H2 is not the newest. -->
     <vertx.version>5.0.12</vertx.version>
     <vertx.mongo.version>5.0.10</vertx.mongo.version>
     <vertx.hazelcast.version>5.0.10</vertx.hazelcast.version>

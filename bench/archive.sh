@@ -8,10 +8,11 @@
 #   QUESTIONS: random ones, from SEED (1); by default one round, which has every option
 #   WARMUP (2) runs of each after the first, and RUNS (5) timed ones; fewer of long ones
 #   REUSE (0): 1 keeps the peers' results if their questions are unchanged
-#   ONLY: files times just the loads from single files and from CSV; peers stops before Mesohub's queries
+#   ONLY: files times just the loads from single files and from CSV; peers stops before Mesohub's queries; use times just the store in use
 #   PORT of the node; by default a free one
 #   HEAP (2g) of the node                              JAR: another jar of the product
 #   PEERS (duckdb clickhouse)                          FILES (1 at scale 1): 0 skips the load from single files
+#   USE (1): 0 skips the store in use and its crowd
 #   LIVE (1): 0 skips the queries beside a feed        INDICES (1 at scale 1): 0 skips the climate indices
 # Rows, stores and load times are cached in bench/out/archive/NAME: remove a system's folder there to load it again.
 set -euo pipefail
@@ -152,9 +153,25 @@ time_long_record() {
   rm -r "$work/scratch"
 }
 
+# Two years of 40 five-minute stations, in a store of their own.
+time_use() {
+  rm -rf "$work/scratch" && mkdir -p "$work/scratch"
+  start_node "$work/scratch"
+  mesohub generate -q --mesonet --interval 5 --days 730 -o "$work/scratch/rows"
+  mesohub put -q --timeout 60m "$work/scratch/rows" >/dev/null
+  await_preparation
+  node bench/archive/in-use.mjs | tee bench/out/archive-use.md
+  stop_node
+  rm -r "$work/scratch"
+}
+
 [ -f "$MESOHUB_JAR" ] || mvn -q -Pfast package -DskipTests
 MESOHUB_NODE=127.0.0.1:${PORT:-$(java bench/FreePort.java)}
 export MESOHUB_NODE
+if [ "${ONLY:-}" = use ]; then
+  time_use
+  exit
+fi
 install_package @duckdb/node-api 2.0.0-r.1
 install_package chdb 3.4.0
 if [ ! -d "$work/csv" ]; then
@@ -189,4 +206,5 @@ indices=${INDICES:-$((scale == 1))}
 stop_node
 rm -r "$work/scratch"
 [ "$indices" = 0 ] || time_long_record
+[ "${USE:-1}" = 0 ] || time_use
 node bench/archive/report.mjs "$data" "$work" "${peers[@]}" | tee "bench/out/archive-$name.md"

@@ -2,6 +2,8 @@
 # Compares cache hits with their lower bound: a memcached get plus an empty call, or the same messages streamed from memory. Measures
 # memcached and the heap cache alternately in one run. Writes bench/out/cache.md. Needs memcached.
 # Environment: ROUNDS (9, after two for warm-up), ROWS (300000), JAR: another jar of the product.
+#
+# Limit: a small hit in memcached adds two thread handoffs, a copy and a checksum.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 out=$PWD/bench/out

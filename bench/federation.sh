@@ -12,6 +12,9 @@
 #   release   on request: the queries of split, in turns, at OLD_JAR and at this release, both without peers
 # Environment: ROUNDS (5, after a warm-up), ROWS (1000000), JAR: another jar of the product, JFR=1: profiles in bench/out/federation.
 # PORT (28181) and the next one are the ports of forward and repeat.
+#
+# Limits: a split day costs several times as much, most with a condition, which cannot be pushed down. An empty result costs a round trip to
+# confirm the filters of peers. In stats, each result row is encoded for the peer and decoded again.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 root=$PWD

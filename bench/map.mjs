@@ -1,6 +1,7 @@
 // How soon a browser shows the map with land and stations: when it was just started, and again when it has the files.
 // node bench/map.mjs TIMES URL...   The URLs take turns, each with a new profile. CHROMIUM names the browser, TRACE a folder for traces,
-// REST_MS how long a browser rests before.
+// REST_MS how long a browser rests before. LINK=50,20 emulates a round trip of 50 ms and 20 Mbit/s. For the URL of a station's page,
+// it measures how soon the weather is shown.
 import { spawn } from "node:child_process";
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
@@ -18,7 +19,9 @@ const WATCH = `
   };
   window.shown = new Promise((done) => {
     const look = () => {
-      const ready = land && document.querySelector("#legend")?.textContent.includes(" stations");
+      const ready = location.hash.startsWith("#/station?")
+        ? document.querySelector(".weather")
+        : land && document.querySelector("#legend")?.textContent.includes(" stations");
       if (ready) requestAnimationFrame(() => done(performance.now()));
       else requestAnimationFrame(look);
     };
@@ -65,6 +68,11 @@ async function measure(url, trace) {
   const page = (method, params) => browser.call(method, params, sessionId);
   const open = (address) => Promise.all([new Promise((done) => browser.on("Page.frameNavigated", done)), page("Page.navigate", { url: address })]);
   await page("Page.enable");
+  if (process.env.LINK) {
+    const [latency, megabits] = process.env.LINK.split(",").map(Number);
+    await page("Network.enable");
+    await page("Network.emulateNetworkConditions", { offline: false, latency, downloadThroughput: megabits * 125_000, uploadThroughput: megabits * 125_000 });
+  }
   await page("Page.addScriptToEvaluateOnNewDocument", { source: WATCH });
   await new Promise((done) => setTimeout(done, REST_MS));
   const seen = [];

@@ -3,6 +3,10 @@
 # way, times its restart after a kill and after a shutdown, and compares every stored value with those sent. Writes bench/out/mesonet.md.
 # Needs curl and a JDK.
 # Environment: STATIONS (300), SAMPLES (10), KEYS=1: send idempotency keys, HEAP (512m), JAR: another jar of the product, JVM: more options.
+#
+# Each station has its own connection, and sends its next minute as soon as the previous one is acknowledged. In the first tenth, the JIT
+# compiler competes with the load. What grows with puts is bounded: the commit journal at 8 MiB, the origins of open chunks by the chunk
+# cache, idempotency keys at one per 2 KiB of heap for 24 hours, and the log by snapshots.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 out=$PWD/bench/out

@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
 # Measures each output format over HTTP beside the typed API, and Parquet beside DuckDB writing the same rows; writes bench/out/outputs.md.
 # Environment: ROUNDS (7; eight before them warm up), ROWS (300000), JAR: another jar of the product.
+#
+# Limit: one thread formats a response.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 out=$PWD/bench/out

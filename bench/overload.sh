@@ -3,6 +3,8 @@
 # would exceed DEADLINE. The node runs on one core, h2load on the others. Writes bench/out/overload.md.
 # Needs h2load (Debian's nghttp2-client) and curl.
 # Environment: DEADLINE (500) ms, SPAN (10) seconds of each run, ROUNDS (3), ROWS (200000), JAR: another jar of the product, HEAP (1g).
+#
+# Limit: a call is shed if its caller's queue would take over an eighth of its deadline, and a rejection costs a tenth of a query.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 root=$PWD

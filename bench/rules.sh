@@ -1,6 +1,8 @@
 #!/usr/bin/env bash
 # Times queries with 10,000 flags and adjustments in the store against the same queries of raw values; writes bench/out/rules.md.
 # Needs curl and a JDK. Environment: STATIONS (250), SECONDS_EACH (1.5): per query and case, JAR: another jar of the product.
+#
+# Limit: a block that a rule covers in part is decoded and adjusted, and its bounds no longer decide.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 out=$PWD/bench/out

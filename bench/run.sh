@@ -3,6 +3,15 @@
 # Environment: ROUNDS (3) of the heavy measures after WARMUP (4) that do not count, CALLS (51) of each query, FILES (20) hourly files,
 # PARTS (put,get,queries,again,heap,disk,real): those to run, STORES (node,postgresql,duckdb): those that take part,
 # JAR: another jar of the product, JFR=1: a flight recording of each node, MESOHUB_SHARED_DATA: folder with 1.mesowest.out.gz, for the row about the real snapshot.
+#
+# Method: one Java program drives the stores in turn: Mesohub over one gRPC connection, PostgreSQL over loopback, and DuckDB in-process.
+# Mesohub parses MesoWest files; the others have PRIMARY KEY (station, time) and load CSV, whose conversion is not timed. Each file is
+# durable before the next. PostgreSQL runs one COPY per transaction with fsync, and DuckDB COPY without checkpoints. The repeated put
+# shuffles the same rows into 17 files. Reads follow an idle minute, in which the node compacts. The live heap is the lowest of three class
+# histograms.
+# Limits: a put is CPU-bound, with parsing and encoding at about 30 % each. Each shuffled file touches every block of its day. A station
+# without a network opens every chunk. The rows of one hour are spread over all blocks. A third of the latest rows is a search on one
+# thread. In the full get, the client takes more CPU than the node.
 set -euo pipefail
 cd "$(dirname "$0")/.."
 root=$PWD

@@ -13,6 +13,11 @@
       <fileMode>0755</fileMode>
     </file>
     <file>
+      <source>deploy/mesohub.cmd</source>
+      <destName>mesohub.cmd</destName>
+      <fileMode>0644</fileMode>
+    </file>
+    <file>
       <source>${fat.jar}</source>
       <destName>mesohub.jar</destName>
       <fileMode>0644</fileMode>
@@ -83,6 +88,7 @@
         <include>deploy/systemd/*</include>
         <include>src/main/proto/**</include>
         <include>src/main/resources/**/*.tsv</include>
+        <include>src/main/resources/**/*.map</include>
       </includes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

@@ -15,6 +15,7 @@ mkdir -p fixture/expected
 
 own='data: data\nfederation: {acceptDeletionsFrom: [peer]}'
 mesohub() { java -XX:TieredStopAtLevel=1 -jar "$jar" "$@"; }
+commands() { mesohub help --all 2>/dev/null || mesohub --help; } # releases up to 0.4.0 have no "help"
 
 start() { # configuration
   printf 'listen: 127.0.0.1:0\ncompaction: {enabled: false}\n%b\n' "${1:-$own}" >node.yaml
@@ -154,7 +155,7 @@ mesohub get --var TMPF --limit 3 -f csv | sed -E '2,$s/,[^,]*$/,12.34/' >correct
 mesohub put corrections.csv
 mesohub delete --from '2018-03-17 06:00' --to '2018-03-17 12:00' --yes
 push_and_delete
-if mesohub --help | grep -w revert >/dev/null; then
+if commands | grep -w revert >/dev/null; then
   mesohub get --from 2018-03-18 --var TMPF --limit 3 -f csv | sed -E '2,$s/,[^,]*$/,98.76/; $s/:00Z/:01Z/' >wrong.csv
   mesohub put wrong.csv
   if mesohub revert --help | grep -e --all-sources >/dev/null; then
@@ -164,10 +165,10 @@ if mesohub --help | grep -w revert >/dev/null; then
   fi
   mesohub revert --source wrong.csv --yes
 fi
-if mesohub --help | grep '^  network ' >/dev/null; then
+if commands | grep '^  network ' >/dev/null; then
   rename_network
 fi
-if mesohub --help | grep -w adjust >/dev/null; then
+if commands | grep -w adjust >/dev/null; then
   edit_stations
 fi
 mesohub backup fixture/backup
@@ -183,7 +184,7 @@ cp -r data fixture/graceful
 if mesohub serve --help | grep -e --join >/dev/null; then
   invite_member
 fi
-if mesohub --help | grep '^  token ' >/dev/null; then
+if commands | grep '^  token ' >/dev/null; then
   restrict_access
 fi
 rm -f fixture/*/spare fixture/*/raft/*/in_use.lock # ballast, and the name of this machine

@@ -2,8 +2,8 @@
 # Static checks of everything but Java. A check whose tool is missing fails.
 #   deploy/lint.sh [--install] [CHECK...]
 #   --install   first install the missing tools of the default checks
-#   CHECK       by default: shell yaml python eslint types systemd compose
-#               on request: dockerfile (needs hadolint), kubernetes (needs kubeconform)
+#   CHECK       by default: shell yaml python eslint format types systemd compose
+#               on request: reformat (changes the scripts), dockerfile (needs hadolint), kubernetes (needs kubeconform)
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . deploy/tools.sh
@@ -69,7 +69,7 @@ stage_javascript() {
 }
 
 check_shell() {
-  find_files '*.sh' .ci/run deploy/mesohub 'deploy/debian/control/p*'
+  find_files '*.sh' .ci/run deploy/mesohub deploy/docker/mesohub 'deploy/debian/control/p*'
   run shellcheck -x -S warning -e SC1091 "${files[@]}"
 }
 
@@ -88,6 +88,16 @@ check_eslint() {
   run node node_modules/.bin/eslint -c deploy/lint/eslint.config.mjs --max-warnings 0 "${exempt[@]}" . | sed "s|$PWD/||"
 }
 
+prettier_on_pages() { # option
+  js_tools_current || tool_fail "Prettier is missing or out of date: run deploy/lint.sh --install"
+  find_files 'src/main/resources/*.js' 'src/test/pages/*.js'
+  mapfile -t files < <(printf '%s\n' "${files[@]}" | grep -vxFf deploy/lint/exempt.txt)
+  run node "$tools/js-lint/node_modules/.bin/prettier" --no-config --print-width 120 --log-level warn "$1" "${files[@]}"
+}
+
+check_format() { prettier_on_pages --check || tool_fail "format these scripts with: deploy/lint.sh reformat"; }
+check_reformat() { prettier_on_pages --write; }
+
 check_types() {
   stage_javascript
   run node node_modules/.bin/tsc -p deploy/lint
@@ -102,7 +112,11 @@ check_systemd() {
   ! grep -q mesohub "$work/systemd.log"
 }
 
-check_compose() { run "${MESOHUB_DOCKER_COMPOSE:-docker-compose}" -f deploy/docker/compose.yaml config -q; }
+check_compose() {
+  run "${MESOHUB_DOCKER_COMPOSE:-docker-compose}" -f deploy/docker/compose.yaml config -q &&
+    run "${MESOHUB_DOCKER_COMPOSE:-docker-compose}" -f deploy/docker/compose-cluster.yaml config -q
+}
+
 check_dockerfile() { run hadolint deploy/docker/Dockerfile; }
 check_kubernetes() { run kubeconform -strict deploy/kubernetes/mesohub.yaml; }
 
@@ -113,7 +127,7 @@ fi
 for file in deploy/docker/{Dockerfile,compose.yaml} deploy/systemd/mesohub.service deploy/kubernetes/mesohub.yaml; do
   [ -f "$file" ] || tool_fail "$file is missing"
 done
-[ $# -gt 0 ] || set -- shell yaml python eslint types systemd compose
+[ $# -gt 0 ] || set -- shell yaml python eslint format types systemd compose
 for check; do
   declare -F "check_$check" >/dev/null || tool_fail "unknown check '$check': the top of deploy/lint.sh lists them"
   echo "lint: $check"

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # The slow suite: real kills, huge inputs, the unit tests with all their seeds, five minutes of faults in a test cluster, members that
-# come and go, five clusters that ask each other in every topology, an hour's soak of the demo, and every fuzz target for 15 s.
-# It takes many hours on two cores; CI does not run it.
+# come and go, five clusters that ask each other in every topology, a smoke test of each platform, an hour's soak of the demo,
+# and every fuzz target for 15 s. It takes many hours on two cores; CI does not run it.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 
@@ -19,14 +19,19 @@ install_parquet_readers
 install_forged spark bin/python MESOHUB_SPARK_PYTHON python=3.12 pyspark
 install_forged jdk21 bin/java '' openjdk=21
 install_breakers
+install_release 0.4.0
 mvn -B -ntp verify -Pslow "$@"
 mvn -B -ntp test -Pall -Dmesohub.thorough=true "$@"
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/chaos.sh --minutes 5
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/members.sh
 MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/federation.sh
+MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/lifetimes.sh
 if [ "$(id -u)" -eq 0 ]; then
   MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/organisations.sh
   MESOHUB_TEST_RUN=$PWD/target/test-cluster test-cluster/grow.sh
+  for platform in container windows arm64 hardened; do
+    "deploy/platforms/$platform.sh"
+  done
 fi
 test-cluster/rotate.sh
 test-cluster/addresses.sh

@@ -102,19 +102,15 @@ feed &
 pid[feed]=$!
 is_fed "standalone"
 
-echo "== A join fails at a firewall"
+echo "== A join waits at a firewall"
 invitation=$(on 1 node invite)
 ip netns exec mh-grow2 iptables -A INPUT -p tcp --dport 7301 -j DROP
 start 2 --join "$invitation"
 eventually "it names the port" '10.81.0.12:7301' cat "$run/2.log"
 is_fed "meanwhile"
-eventually "it gives up" 'the cluster is as it was' cat "$run/2.log"
-stop 2
-check "and is not listed" '^(?!.*node2).*node1' client status
 ip netns exec mh-grow2 iptables -F
 
 echo "== Three nodes"
-start 2 --join "$invitation"
 eventually "node2 joins" 'joined \S+ as node2' cat "$run/2.log"
 check "status warns at two members" 'survives 0 failures.*two' client status
 start 3 --join "$(client node invite)"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Runs the three nodes of docs/operations/public-server.md on loopback, and replaces the feed's token and all certificates under load.
+# Runs three members that are configured by hand, with TLS, on loopback, and replaces the feed's token and all certificates under load.
 # Clients do not retry. Exits with 0 if no request failed, every put is stored and a subscription stayed open.
 set -euo pipefail
 # Discovery needs each node's address on an interface, so they get a network namespace.
@@ -56,10 +56,31 @@ client() {
 
 java -jar "$jar" cert authority -o . >/dev/null
 issue_certificates
-# shellcheck disable=SC2016  # the node expands ${NODE}
-sed -n '/^   node: /,/^   log: /s/^   //p' "$root/docs/operations/public-server.md" |
-  sed -E 's/n([123])\.example\.org/127.0.77.\1/g; s/0\.0\.0\.0/127.0.77.${NODE}/; s|/var/lib/mesohub/data|data${NODE}|; s|/var/log/mesohub/||
-    s/^security:/&\n  rateLimit: {burst: 1000000}/' >node.yaml
+cat >node.yaml <<'EOF'
+node: {id: n${NODE}, number: ${NODE}}
+data: data${NODE}
+listen: 127.0.77.${NODE}:8080
+cluster:
+  id: west
+  members:
+    - {id: n1, number: 1, host: 127.0.77.1, discoveryPort: 5701, busPort: 7201, internalPort: 7301, public: "127.0.77.1:8080"}
+    - {id: n2, number: 2, host: 127.0.77.2, discoveryPort: 5701, busPort: 7201, internalPort: 7301, public: "127.0.77.2:8080"}
+    - {id: n3, number: 3, host: 127.0.77.3, discoveryPort: 5701, busPort: 7201, internalPort: 7301, public: "127.0.77.3:8080"}
+tls:
+  certificate: n${NODE}.pem
+  key: n${NODE}-key.pem
+  authority: authority.pem
+  public: {certificate: n${NODE}.pem, key: n${NODE}-key.pem}
+security:
+  rateLimit: {burst: 1000000}
+  anonymous: [read]
+  tokens:
+    - {principal: ops, tokenFile: ops.token, rights: [read, put, delete, curate, admin]}
+    - {principal: feed, tokenFile: feed.token, rights: [read, put], networks: [mesonet]}
+federation: {policies: {partner: private}}
+metrics: {requireToken: true}
+log: {audit: audit.log}
+EOF
 grep -oE '[a-z]+\.token' node.yaml | while read -r file; do secret >"$file"; done
 secret >next.token
 cp feed.token current.token

@@ -9,6 +9,7 @@ import { feed } from "./feed.mjs";
 import { queries, untimed } from "./queries.mjs";
 import { years } from "./subject.mjs";
 import { SYSTEMS, Unavailable } from "./systems.mjs";
+import { cycle, duration, median } from "./timing.mjs";
 
 /** @typedef {{first: number, warm: number} | {error: string} | null} Timing in milliseconds; null for a peer if there is no SQL */
 /** @typedef {{version: string, bytes?: number, load: number, timings: Timing[], date: string, reused?: boolean} | {unavailable: string}} Result */
@@ -29,15 +30,6 @@ const REPEATED_MS_MAX = 500;
 
 const QUIET_SECONDS = 20;
 const LIVE_SECONDS = 60;
-
-const median = (/** @type {number[]} */ values) => values.sort((a, b) => a - b)[values.length >> 1];
-
-/** @param {() => Promise<unknown>} run */
-async function duration(run) {
-  const start = performance.now();
-  await run();
-  return performance.now() - start;
-}
 
 /**
  * The median duration of at least some runs and milliseconds, or of fewer runs if they are long.
@@ -84,20 +76,6 @@ async function time(system, list) {
   }
   for (const { timing, run } of answered) timing.warm = await repeat(run, Number(process.env.RUNS), TIMED_MS);
   return timings;
-}
-
-/**
- * The median duration of each question when they take turns for some time.
- * @param {System} system
- * @param {Query[]} list
- * @param {number} seconds
- */
-async function cycle(system, list, seconds) {
-  const durations = list.map(() => /** @type {number[]} */ ([]));
-  for (const end = performance.now() + 1000 * seconds; performance.now() < end; ) {
-    for (const [index, query] of list.entries()) durations[index].push(await duration(() => system.run(query)));
-  }
-  return durations.map(median);
 }
 
 /**
@@ -151,9 +129,9 @@ const ACTIONS = {
   },
   async live(system) {
     const set = dataSet(data, work);
-    const list = queries(set).filter((query) => !query.generated);
-    const quiet = await cycle(system, list, QUIET_SECONDS);
-    const [live] = await Promise.all([cycle(system, list, LIVE_SECONDS), feed(node, set, LIVE_SECONDS)]);
+    const runs = queries(set).filter((query) => !query.generated).map((query) => () => system.run(query));
+    const quiet = await cycle(runs, QUIET_SECONDS);
+    const [live] = await Promise.all([cycle(runs, LIVE_SECONDS), feed(node, set, LIVE_SECONDS)]);
     save(join(results, "live.json"), live.map((millis, index) => millis / quiet[index]));
   },
   async indices(system) {

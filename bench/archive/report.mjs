@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { dataSet } from "./data.mjs";
 import { queries, untimed } from "./queries.mjs";
 import { difference, table } from "./responses.mjs";
+import { geometricMean } from "./timing.mjs";
 
 const [data, work, ...peerIds] = process.argv.slice(2);
 const NAMES = { mesohub: "Mesohub", duckdb: "DuckDB", clickhouse: "ClickHouse" };
@@ -53,7 +54,6 @@ function bytes(/** @type {string} */ path) {
 
 const figure = (/** @type {string[]} */ ...path) => Number.parseFloat(read(...path));
 const ratio = (/** @type {number} */ value) => (Number.isFinite(value) ? value.toFixed(value < 10 ? 2 : 0) : "");
-const geometricMean = (/** @type {number[]} */ values) => Math.exp(values.reduce((sum, value) => sum + Math.log(value), 0) / values.length);
 const print = (/** @type {string[]} */ ...cells) => console.log(`| ${cells.join(" | ")} |`);
 
 /** @param {...string} cells */
@@ -148,7 +148,7 @@ printFigure("`mesohub latest -s X`, whole process, s", figure("results", "latest
 printFigure("preparation between the first and the warm runs, s", figure("results", "settle.ms") / 1000);
 printFigure("start-up, s", figure("results", "start.ms") / 1000);
 
-const loadTarget = (2 * figure("duckdb", "load.ms")) / 1000;
+const loadTarget = (1.3 * figure("duckdb", "load.ms")) / 1000;
 printFigure("load from CSV, s", figure("mesohub", "load.ms") / 1000, loadTarget);
 printFigure("then until tiles and station directory are prepared, s", figure("mesohub", "prepared.ms") / 1000);
 printFigure("load from the files, s", figure("files.ms") / 1000, data === "inmet" ? loadTarget : data === "decade" ? 20 : NaN);

@@ -1,5 +1,7 @@
-# A node in a container. From the root of a clone:  docker build -f deploy/docker/Dockerfile -t mesohub -t mesohub:0.4.0 .
-# This file has not been built or checked with hadolint.
+# A node in a container. From the root of a clone:  docker build -f deploy/docker/Dockerfile -t mesohub -t mesohub:0.5.0 .
+# Then:  docker run -p 8080:8080 -v mesohub:/var/lib/mesohub mesohub
+ARG JRE_IMAGE=eclipse-temurin:17-jre
+
 FROM maven:3.9-eclipse-temurin-17 AS build
 WORKDIR /src
 COPY pom.xml LICENSE NOTICE ./
@@ -8,10 +10,11 @@ COPY docs docs
 COPY src src
 RUN mvn -B -ntp -q package -DskipTests -Dspotless.check.skip
 
-FROM eclipse-temurin:17-jre
-RUN useradd --system --uid 10001 --create-home --home-dir /var/lib/mesohub mesohub
+FROM ${JRE_IMAGE}
+RUN useradd --system --uid 10001 --home-dir /var/lib/mesohub mesohub && install -d -m 750 -o mesohub /var/lib/mesohub
 COPY --from=build /src/target/mesohub.jar /opt/mesohub/mesohub.jar
 COPY LICENSE NOTICE /opt/mesohub/
+COPY deploy/docker/mesohub /usr/local/bin/mesohub
 # An AppCDS archive, which halves the start-up time.
 RUN java -Xlog:disable -XX:ArchiveClassesAtExit=/opt/mesohub/mesohub.jsa -jar /opt/mesohub/mesohub.jar serve --training 2>/tmp/training.log \
   || { cat /tmp/training.log >&2; exit 1; }
@@ -23,5 +26,4 @@ EXPOSE 8080
 ENV JAVA_TOOL_OPTIONS="-XX:+ExitOnOutOfMemoryError -XX:MaxRAMPercentage=50 -Xshare:auto -XX:SharedArchiveFile=/opt/mesohub/mesohub.jsa"
 HEALTHCHECK --interval=5s --timeout=6s --start-period=90s \
   CMD ["bash", "-c", "exec 3<>/dev/tcp/127.0.0.1/8080 && printf 'GET /health/live HTTP/1.0\\r\\n\\r\\n' >&3 && head -1 <&3 | grep -q ' 200 '"]
-ENTRYPOINT ["java", "-jar", "/opt/mesohub/mesohub.jar"]
-CMD ["serve", "--config", "/etc/mesohub/node.yaml"]
+ENTRYPOINT ["mesohub"]

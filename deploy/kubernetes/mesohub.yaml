@@ -113,7 +113,7 @@ spec:
                   matchLabels: {app: mesohub}
       containers:
         - name: mesohub
-          image: mesohub:0.4.0
+          image: mesohub:0.5.0
           command: ["bash", "-c"]
           args:
             - |
@@ -161,7 +161,7 @@ spec:
             - {name: token, mountPath: /etc/mesohub/token, readOnly: true}
         # Kubernetes updates a secret only where it is mounted whole.
         - name: certificates
-          image: mesohub:0.4.0
+          image: mesohub:0.5.0
           command: ["bash", "-c"]
           args:
             - |

@@ -249,7 +249,7 @@ tests:
         eval_time: 12m
         exp_alerts:
           - exp_labels: {severity: warning, job: mesohub, instance: a}
-            exp_annotations: {summary: "a is saturated. See operations/load.md."}
+            exp_annotations: {summary: "a is saturated. See docs/operations/sizing.md."}
   - interval: 1m
     input_series:
       - {series: 'mesohub_grpc_calls_seconds_count{job="mesohub", instance="a", status="INTERNAL"}', values: 0+6x70}

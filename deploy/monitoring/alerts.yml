@@ -150,7 +150,7 @@ groups:
         for: 10m
         labels: {severity: warning}
         annotations:
-          summary: "{{ $labels.instance }} is saturated. See operations/load.md."
+          summary: "{{ $labels.instance }} is saturated. See docs/operations/sizing.md."
       - alert: MesohubGrpcErrors
         expr: >-
           sum by (job, instance) (rate(mesohub_grpc_calls_seconds_count{status=~"INTERNAL|UNKNOWN|UNAVAILABLE|DATA_LOSS"}[5m]))

@@ -76,7 +76,7 @@ class ArchitectureTest {
       analysis: proto read routing heap concurrent admission overview hash observation station quality format query statistics api report access;
       monitor: read heap segment routing concurrent observation station quality catalog query statistics overview api analysis;
       config: heap proto hash disk catalog cluster observation station format query statistics placement tls api;
-      retrieval: concurrent heap observation station quality segment catalog query statistics store cluster api admission;
+      retrieval: disk concurrent heap observation station quality segment catalog query statistics store cluster api admission;
       cache: heap concurrent hash observation query routing api;
       ingest: heap settings proto hash concurrent observation station quality format segment catalog query store cluster api
           admission retrieval;
@@ -86,20 +86,20 @@ class ArchitectureTest {
           ingest;
       deletion: proto ingest concurrent observation station segment catalog query store cluster api access retrieval
           upkeep;
-      backup: proto settings concurrent segment catalog query routing store cluster api retrieval
+      backup: hash proto settings concurrent segment catalog query routing store cluster api retrieval
           ingest upkeep disk config;
       feed: disk proto segment config;
-      alerts: read settings proto routing hash concurrent observation station catalog query statistics overview cluster api analysis config;
+      alerts: feed read settings proto routing hash concurrent observation station catalog query statistics overview cluster api analysis config;
       mqtt: heap hash concurrent observation format store api config;
-      http: read heap concurrent hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache report;
+      http: proto read heap concurrent hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache report;
       grpc: read heap retrieval settings concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report web;
       senders: settings hash observation format api admission access config grpc;
       forward: disk config feed settings heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
           grpc analysis report;
-      recovery: disk concurrent proto observation segment placement catalog query tls store cluster config
+      recovery: settings disk concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
-      host: concurrent placement tls store cluster config ingest recovery;
-      service: access placement heap hash recovery settings proto observation station segment catalog query routing tls store replication cluster
+      host: disk concurrent placement tls store cluster config ingest recovery;
+      service: concurrent access placement heap hash recovery settings proto observation station segment catalog query routing tls store replication cluster
           api config retrieval ingest objects upkeep deletion grpc forward host;
       coordination: concurrent tls proto segment placement catalog query store replication cluster api
           retrieval ingest upkeep grpc recovery host;

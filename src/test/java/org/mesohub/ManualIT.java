@@ -5,8 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.awt.image.BufferedImage;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,22 +26,46 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.LeakCheck;
+import org.mesohub.tls.Authority;
+import org.mesohub.tls.Certified;
 
 /**
- * Runs the commands of the README, the tutorial, the how-to pages and the page of formats in a
- * temporary folder, on a free port.
+ * Runs the commands of the README, of the written pages for users, and of the pages of the public
+ * server and of the lost machine in a temporary folder, on a free port.
  *
  * <p>An {@code sh} block must succeed silently. In a {@code console} block, each line after {@code
  * $} must print the lines below it, where an ellipsis matches any text within a line, and a line
- * with only an ellipsis matches any number of lines. A {@code text} block is not run. The jar is
- * already built, and {@code deploy/test.sh} is not run, because it runs this test.
+ * with only an ellipsis matches any number of lines. Blocks in other languages are not run. The jar
+ * is already built, and {@code deploy/test.sh} is not run, because it runs this test.
  */
 @Tag("long")
 class ManualIT {
-  private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(\\w*)\\n(.*?)^ *```");
+  private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```(\\S*)\\n(.*?)^ *```");
   private static final String SEPARATOR = "--- end of step ---";
   private static final String ELLIPSIS = "\u2026";
   private static final long TIMEOUT_SECONDS = 180;
+
+  /** What the JVM says of the options that this test gives it, in a step that shows its errors. */
+  private static final String JVM_NOTE = "NOTE: Picked up JDK_JAVA_OPTIONS: .*\n";
+
+  /** A list, so that a misspelt {@code console} fails instead of being skipped. */
+  private static final List<String> LANGUAGES =
+      List.of("sh", "console", "text", "json", "yaml", "python", "r", "java", "js");
+
+  private static final Path TUTORIAL = Path.of("docs/start/tutorial.md");
+
+  /** Runs last, because it may change the sample. */
+  private static final Path MAINTENANCE = Path.of("docs/guides/maintenance.md");
+
+  /** GrpcPageIT runs it. */
+  private static final Path GRPC = Path.of("docs/api/grpc.md");
+
+  /** Pages print exact values only for these years of the station VALD. */
+  private static final String FIXED_YEARS =
+      """
+      mesohub generate -q --mesonet --stations 1 --days 1096 --to 2018 -o sample
+      mesohub put -q sample/weather-60min.csv >/dev/null
+      """;
 
   private record Step(String command, String output) {}
 
@@ -46,9 +74,9 @@ class ManualIT {
   private final List<Process> processes = new ArrayList<>();
 
   @Test
-  void the_readme_and_the_tutorial_work_as_printed() throws Exception {
+  void the_readme_and_the_pages_for_users_work_as_printed() throws Exception {
     copyBuiltClone();
-    List<Step> readme = steps("README.md");
+    List<Step> readme = steps(Path.of("README.md"));
     List<String> scripts = readme.get(0).command().lines().toList();
     assertThat(scripts).hasSize(2);
     assertThat(Path.of(scripts.get(1).split(" ")[0])).hasFileName("test.sh").isExecutable();
@@ -56,12 +84,20 @@ class ManualIT {
     quickstart(scripts.get(0));
     assertThat(root.resolve("node.yaml")).content().contains("listen:");
     run("readme", readme.subList(1, readme.size()));
-    run("tutorial", steps("docs/start/tutorial.md"));
-    var formats = new ArrayList<>(steps("docs/formats/files.md"));
-    formats.add(0, new Step("export PATH=\"$PWD/deploy:$PATH\"", ""));
-    run("formats", formats);
-    run("howto", steps("docs/guides/questions.md"));
-    run("maintain", steps("docs/guides/maintenance.md"));
+    run("tutorial", steps(TUTORIAL));
+    assertTutorialShowsItsPlot();
+
+    runInEmptyFolder("years", List.of(new Step(FIXED_YEARS, "")));
+    List<String> failures = new ArrayList<>();
+    for (Path page : writtenPages()) {
+      try {
+        runInEmptyFolder(page.toString().replace('/', '-'), steps(page));
+      } catch (AssertionError e) {
+        failures.add(page + ": " + e.getMessage());
+      }
+    }
+    assertThat(failures).withFailMessage(() -> String.join("\n\n", failures)).isEmpty();
+
     ProcessHandle node =
         processes
             .get(0)
@@ -70,7 +106,29 @@ class ManualIT {
             .findAny()
             .orElseThrow();
     LeakCheck.assertReleased(node.pid(), port, root.resolve("data"));
+  }
 
+  /** The pages with commands that run after the tutorial, in order. */
+  private List<Path> writtenPages() throws IOException {
+    List<Path> pages = new ArrayList<>();
+    for (String folder : List.of("start", "guides", "formats", "reference", "api")) {
+      try (Stream<Path> files = Files.list(Path.of("docs", folder))) {
+        for (Path file : files.filter(one -> one.toString().endsWith(".md")).sorted().toList()) {
+          if (!steps(file).isEmpty()) {
+            pages.add(file);
+          }
+        }
+      }
+    }
+    assertThat(pages)
+        .contains(
+            MAINTENANCE, Path.of("docs/guides/questions.md"), Path.of("docs/formats/files.md"));
+    pages.removeAll(List.of(TUTORIAL, GRPC, MAINTENANCE));
+    pages.add(MAINTENANCE);
+    return pages;
+  }
+
+  private void assertTutorialShowsItsPlot() throws IOException {
     try (Stream<Path> folders = Files.list(root.resolve("tmp"))) {
       Path plot =
           folders.map(f -> f.resolve("roof.png")).filter(Files::exists).findAny().orElseThrow();
@@ -80,6 +138,74 @@ class ManualIT {
       assertThat(drawn.getHeight()).isEqualTo(shown.getHeight());
       assertThat(drawn.getWidth()).isEqualTo(shown.getWidth());
     }
+  }
+
+  @Test
+  void a_public_server_is_set_up_lost_and_restored_as_printed() throws Exception {
+    var afterwards = new ArrayList<Step>();
+    afterwards.add(new Step("mesohub stop-all; rm -r data", ""));
+    afterwards.addAll(
+        stepsOf(onLoopback(Files.readString(Path.of("docs/operations/lost-machine.md")))));
+    runPublicServer("## Add TLS", afterwards);
+  }
+
+  @Test
+  @Tag("slow")
+  void a_public_server_gains_tls_and_members_as_printed() throws Exception {
+    certifyLoopback();
+    runPublicServer("## One address for clients", List.of());
+  }
+
+  /**
+   * Runs the page up to a heading, then its scheduled backup without the reader's variables, and
+   * then further steps in the same shell.
+   */
+  private void runPublicServer(String end, List<Step> afterwards) throws Exception {
+    String page = Files.readString(Path.of("docs/operations/public-server.md"));
+    String text =
+        onLoopback(page.substring(0, page.indexOf(end))).replace(":8443", ":" + FreePorts.one());
+    copyBuiltClone();
+    for (String program : List.of("mesohub", "crontab")) {
+      Path copy = Files.createDirectories(root.resolve("bin")).resolve(program);
+      try (InputStream script = getClass().getResourceAsStream("public-server/" + program)) {
+        Files.copy(script, copy);
+      }
+      assertThat(copy.toFile().setExecutable(true)).isTrue();
+    }
+    var steps = new ArrayList<>(stepsOf(text));
+    steps.add(
+        0,
+        new Step(
+            "export PATH=\"$PWD/bin:$PATH\"; trap 'mesohub stop-all' EXIT; trap exit TERM\n[ ! -f trust.env ] || . ./trust.env",
+            ""));
+    steps.add(
+        new Step(
+            "unset MESOHUB_TOKEN; (unset MESOHUB_NODE; cd / && sh -c \"$(crontab -l | cut -d' ' -f6-)\" >&2); mesohub backup backups --list -f csv | cut -d, -f1 | sort",
+            "1\n2\n" + ELLIPSIS));
+    steps.addAll(afterwards);
+    run("public", steps);
+  }
+
+  private static String onLoopback(String page) {
+    return page.replaceAll("\\w+\\.example\\.org", "127.0.0.1");
+  }
+
+  /** Stands in for a public certificate authority, which the system trusts. */
+  private void certifyLoopback() throws Exception {
+    Authority authority =
+        Authority.create("test", Instant.now(), Duration.ofDays(1), new SecureRandom());
+    Certified issued =
+        authority.node("weather", List.of("127.0.0.1"), Instant.now(), Duration.ofDays(1));
+    Files.writeString(root.resolve("fullchain.pem"), issued.certificatePem());
+    Files.writeString(root.resolve("privkey.pem"), issued.keyPem());
+    Files.writeString(root.resolve("ca.pem"), authority.certified().certificatePem());
+    Files.writeString(
+        root.resolve("trust.env"),
+        """
+        keytool -importcert -noprompt -file ca.pem -keystore trusted.p12 -storepass password
+        export CURL_CA_BUNDLE=$PWD/ca.pem
+        JDK_JAVA_OPTIONS+=" -Djavax.net.ssl.trustStore=$PWD/trusted.p12 -Djavax.net.ssl.trustStorePassword=password"
+        """);
   }
 
   @AfterEach
@@ -106,11 +232,15 @@ class ManualIT {
         Path.of(System.getProperty("mesohub.jar")).toAbsolutePath());
   }
 
-  private List<Step> steps(String page) throws IOException {
+  private List<Step> steps(Path page) throws IOException {
+    return stepsOf(Files.readString(page));
+  }
+
+  private List<Step> stepsOf(String page) {
     List<Step> steps = new ArrayList<>();
-    Matcher block = BLOCK.matcher(Files.readString(Path.of(page)).replace(":8080", ":" + port));
+    Matcher block = BLOCK.matcher(page.replace(":8080", ":" + port));
     while (block.find()) {
-      assertThat(block.group(1)).as("language of a block in " + page).isIn("sh", "console", "text");
+      assertThat(block.group(1)).as("language of " + block.group()).isIn(LANGUAGES);
       if (block.group(1).equals("sh")) {
         steps.add(new Step(block.group(2), ""));
       } else if (block.group(1).equals("console")) {
@@ -138,14 +268,25 @@ class ManualIT {
     assertThat(read("quickstart.out")).contains("Planted faults", "stations.csv");
   }
 
+  private void runInEmptyFolder(String name, List<Step> steps) throws Exception {
+    var all = new ArrayList<>(steps);
+    all.add(0, new Step("export PATH=\"$PWD/deploy:$PATH\"; cd \"$(mktemp -d)\"", ""));
+    execute(name, all);
+  }
+
+  /** Runs steps in the root of the clone. */
   private void run(String name, List<Step> steps) throws Exception {
     assertThat(steps).anyMatch(step -> !step.output().isEmpty());
+    execute(name, steps);
+  }
+
+  private void execute(String name, List<Step> steps) throws Exception {
     String script =
         steps.stream().map(Step::command).collect(Collectors.joining("\necho " + SEPARATOR + "\n"));
     Process process = start(name, script);
     assertThat(process.waitFor(TIMEOUT_SECONDS, TimeUnit.SECONDS)).as(name + " finished").isTrue();
     assertThat(process.exitValue()).as(read(name + ".err")).isZero();
-    String[] outputs = read(name + ".out").split(SEPARATOR + "\n", -1);
+    String[] outputs = read(name + ".out").replaceAll(JVM_NOTE, "").split(SEPARATOR + "\n", -1);
     assertThat(outputs).hasSameSizeAs(steps);
     for (int i = 0; i < outputs.length; i++) {
       String expected =

@@ -22,10 +22,13 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.Indoor;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Ticket;
+import org.mesohub.station.Change;
+import org.mesohub.station.Dismissal;
 import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Stamp;
@@ -67,9 +70,15 @@ public record NetworkView(
     return scope.permits(network) && access.allows(network);
   }
 
-  /** Whether no network of this cluster is hidden. */
+  /** Whether it shows a network with all its columns. */
+  @Internal(shared = true)
+  public boolean showsWhole(String network) {
+    return shows(network) && !scope.withholdsIndoor(network);
+  }
+
+  /** Whether no network or column of this cluster is hidden. */
   boolean showsAll() {
-    return scope.networks().isEmpty() && access.allowsAll();
+    return scope.networks().isEmpty() && scope.withoutIndoor().isEmpty() && access.allowsAll();
   }
 
   /** A short text for cache keys; empty for an unlimited caller. */
@@ -83,7 +92,8 @@ public record NetworkView(
             + String.join("\t", scope.networks())
             + "\n"
             + String.join("\t", restricted)
-            + (access.owners().isEmpty() ? "" : "\n" + access.owners() + access.granted());
+            + (access.owners().isEmpty() ? "" : "\n" + access.owners() + access.granted())
+            + (scope.withoutIndoor().isEmpty() ? "" : "\nwithout indoor " + scope.withoutIndoor());
     return HexFormat.of().formatHex(Sha256.of(text), 0, 16);
   }
 
@@ -117,35 +127,68 @@ public record NetworkView(
     return networks.stream().filter(this::shows).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** The visible stations, each with its {@link #history}; the same list if nothing is hidden. */
+  /**
+   * The visible stations, each with its visible variables and {@link #history}; the same list if
+   * nothing is hidden.
+   */
   public List<StationInfo> stations(List<StationInfo> all) {
     List<StationInfo> visible =
         showsAll() ? all : all.stream().filter(station -> shows(station.key().network())).toList();
-    if (scope.publicOnly() && visible.stream().anyMatch(one -> !one.history().notes().isEmpty())) {
-      return visible.stream().map(this::station).toList();
+    if (visible.stream().anyMatch(this::mayHidePartOf)) {
+      return visible.stream().map(one -> mayHidePartOf(one) ? station(one) : one).toList();
     }
     return visible.size() == all.size() ? all : visible;
   }
 
-  private StationInfo station(StationInfo one) {
-    return one.history().notes().isEmpty()
-        ? one
-        : new StationInfo(
-            one.key(),
-            one.description(),
-            one.firstMicros(),
-            one.lastMicros(),
-            one.rows(),
-            one.source(),
-            one.variables(),
-            one.places(),
-            one.listed(),
-            history(one.history()));
+  private boolean mayHidePartOf(StationInfo one) {
+    return scope.withholdsIndoor(one.key().network())
+        || (scope.publicOnly() && !one.history().notes().isEmpty());
   }
 
-  /** Anonymous readers learn neither the reasons of notes nor their authors, who are principals. */
-  RecordHistory history(RecordHistory history) {
-    return scope.publicOnly() ? history.mapNotes(NetworkView::anonymized) : history;
+  private StationInfo station(StationInfo one) {
+    String network = one.key().network();
+    return new StationInfo(
+        one.key(),
+        one.description(),
+        one.firstMicros(),
+        one.lastMicros(),
+        one.rows(),
+        one.source(),
+        one.variables().stream().filter(variable -> shows(network, variable)).toList(),
+        one.places(),
+        one.listed(),
+        history(network, one.history()));
+  }
+
+  /** Whether it shows a variable of a visible network. */
+  boolean shows(String network, String variable) {
+    return !(scope.withholdsIndoor(network) && Indoor.is(variable));
+  }
+
+  /**
+   * Anonymous readers learn neither the reasons of notes nor their authors, who are principals, nor
+   * the names of alert rules.
+   */
+  RecordHistory history(String network, RecordHistory history) {
+    if (!scope.publicOnly()) {
+      return history;
+    }
+    RecordHistory sensors = history.withSensors(sensor -> shows(network, sensor.variable()));
+    List<Edit> notes =
+        history.notes().stream()
+            .filter(note -> showsNote(network, (Change.Note) note.change()))
+            .map(NetworkView::anonymized)
+            .toList();
+    return new RecordHistory(sensors.periods(), notes, history.formerIds());
+  }
+
+  private boolean showsNote(String network, Change.Note note) {
+    return Dismissal.of(note)
+        .map(
+            one ->
+                one.alert().isEmpty()
+                    && one.variables().stream().anyMatch(variable -> shows(network, variable)))
+        .orElse(true);
   }
 
   private static Edit anonymized(Edit note) {

@@ -1,10 +1,16 @@
 package org.mesohub.access;
 
 import io.vertx.core.Future;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import org.mesohub.api.StationEdits;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Indoor;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.RecordHistory;
@@ -31,7 +37,7 @@ record ScopedEdits(StationEdits edits, NetworkView view) implements StationEdits
         .histories(filter.withNetworks(view::shows))
         .map(
             all -> {
-              all.replaceAll((station, history) -> view.history(history));
+              all.replaceAll((station, history) -> view.history(station.network(), history));
               return all;
             });
   }
@@ -40,6 +46,43 @@ record ScopedEdits(StationEdits edits, NetworkView view) implements StationEdits
   public Future<String> digest(
       TimeRange range, long asOfCommit, boolean withRecords, Predicate<String> networks) {
     return edits.digest(range, asOfCommit, withRecords, networks.and(view.scope()::permits));
+  }
+
+  @Override
+  public Future<List<String>> variablesOf(String heading, Predicate<String> networks) {
+    Future<List<String>> whole = edits.variablesOf(heading, networks.and(view::showsWhole));
+    if (view.scope().withoutIndoor().isEmpty()) {
+      return whole;
+    }
+    return whole.compose(
+        some ->
+            edits
+                .variablesOf(heading, networks.and(view::shows))
+                .map(
+                    all ->
+                        all.stream().filter(id -> some.contains(id) || !Indoor.is(id)).toList()));
+  }
+
+  @Override
+  public Future<Map<StationKey, Set<Column>>> held(Predicate<String> networks) {
+    return edits.held(networks.and(view::shows)).map(this::visible);
+  }
+
+  private Map<StationKey, Set<Column>> visible(Map<StationKey, Set<Column>> all) {
+    if (view.scope().withoutIndoor().isEmpty()) {
+      return all;
+    }
+    var visible = new LinkedHashMap<StationKey, Set<Column>>();
+    all.forEach(
+        (station, columns) ->
+            columns.stream()
+                .filter(column -> view.shows(station.network(), column.variable()))
+                .forEach(
+                    column ->
+                        visible
+                            .computeIfAbsent(station, key -> new LinkedHashSet<>())
+                            .add(column)));
+    return visible;
   }
 
   private <T> Future<T> forbidden() {

@@ -44,6 +44,7 @@ import org.mesohub.store.RejectStore.Rejected;
 /**
  * Limits a node to the {@link NetworkScope} of its caller. Reads are narrowed before they are
  * planned, so limits, aggregates, cache keys and forwarded queries need no filter of their own.
+ * Only indoor columns are removed afterwards, by {@link IndoorReads}.
  *
  * <p>It serves no data before {@link #calledBy}, so a route that forgets its caller fails instead
  * of leaking. An unlimited caller gets the underlying node.
@@ -87,6 +88,10 @@ public final class ScopedNode implements NodeApi {
 
   private NetworkView view() {
     return NetworkView.of(scope(), shared.federation);
+  }
+
+  private IndoorReads indoor() {
+    return new IndoorReads(node, scope());
   }
 
   private NodeApi over(NodeApi other) {
@@ -175,6 +180,7 @@ public final class ScopedNode implements NodeApi {
         .map(rows -> before.showsAll() ? rows : before.select(rows, rows.namedNetworks()))
         .map(selection -> query.of(selection, query.limit()).hinting(query.hint()))
         .compose(narrowed -> requireVisibleVariables(before, narrowed).map(narrowed))
+        .map(indoor()::narrow)
         .compose(open)
         .compose(
             result -> {
@@ -189,22 +195,26 @@ public final class ScopedNode implements NodeApi {
   private Future<?> requireVisibleVariables(NetworkView view, Query query) {
     return view.showsAll()
         ? Future.succeededFuture()
-        : VisibleVariables.require(node, query, () -> narrow(view, Selection.ALL, federated));
+        : VisibleVariables.require(this::rows, query, () -> narrow(view, Selection.ALL, federated));
+  }
+
+  private Future<AnswerStream> rows(Query narrowed) {
+    return indoor().open(narrowed, node::query);
   }
 
   @Override
   public Future<AnswerStream> query(Query query) {
-    return read(query, node::query, AnswerStream::close);
+    return read(query, this::rows, AnswerStream::close);
   }
 
   @Override
   public Future<AnswerStream> latest(Query query) {
-    return read(query, node::latest, AnswerStream::close);
+    return read(query, narrowed -> indoor().open(narrowed, node::latest), AnswerStream::close);
   }
 
   @Override
   public Future<PreparedRead> prepare(Query query, boolean latest) {
-    return read(query, narrowed -> node.prepare(narrowed, latest), PreparedRead::close);
+    return read(query, narrowed -> indoor().prepare(narrowed, latest), PreparedRead::close);
   }
 
   @Override
@@ -216,7 +226,7 @@ public final class ScopedNode implements NodeApi {
   public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
     return read(
         Query.builder(selection).asOfCommit(asOfCommit).build(),
-        narrowed -> node.count(narrowed.selection(), asOfCommit, quality),
+        narrowed -> indoor().count(narrowed, quality),
         counted -> {});
   }
 
@@ -275,7 +285,10 @@ public final class ScopedNode implements NodeApi {
   @Override
   @Internal(shared = true)
   public Future<Optional<SplitRead>> split(Query query) {
-    return read(query, node::split, planned -> {});
+    // Peers would compute statistics of all their values.
+    return IndoorReads.namesIndoor(query) && !scope().withoutIndoor().isEmpty()
+        ? Future.succeededFuture(Optional.empty())
+        : read(query, node::split, planned -> {});
   }
 
   @Override

@@ -3,10 +3,11 @@ package org.mesohub.access;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Condition;
@@ -16,8 +17,8 @@ import org.mesohub.query.Selection;
 import org.mesohub.query.Suggestions;
 
 /**
- * Rejects variables that only hidden networks have, as if nobody had them. The engine accepts every
- * name that is stored anywhere, which would confirm a guess.
+ * Rejects variables that only hidden networks have, or that are withheld, as if nobody had them.
+ * The engine accepts every name that is stored anywhere, which would confirm a guess.
  */
 final class VisibleVariables {
   private VisibleVariables() {}
@@ -25,10 +26,14 @@ final class VisibleVariables {
   /**
    * Fails as INVALID unless each name is in the dictionary or has a visible column.
    *
+   * @param read opens a query with the columns that the caller may see
    * @param query narrowed to visible networks
    * @param visible returns the selection of all visible rows
    */
-  static Future<?> require(NodeApi node, Query query, Supplier<Future<Selection>> visible) {
+  static Future<?> require(
+      Function<Query, Future<AnswerStream>> read,
+      Query query,
+      Supplier<Future<Selection>> visible) {
     Stream<String> tested =
         query.selection().where().stream().filter(Conditions::isOwn).map(Condition::variable);
     List<String> names =
@@ -39,12 +44,12 @@ final class VisibleVariables {
     if (names.isEmpty()) {
       return Future.succeededFuture();
     }
-    return missing(node, query.selection().filteredBy(null, List.of()), names)
+    return missing(read, query.selection().filteredBy(null, List.of()), names)
         .compose(
             left ->
                 left.isEmpty()
                     ? Future.succeededFuture(left)
-                    : visible.get().compose(all -> missing(node, all, left)))
+                    : visible.get().compose(all -> missing(read, all, left)))
         .compose(
             left ->
                 left.isEmpty()
@@ -54,14 +59,15 @@ final class VisibleVariables {
   }
 
   /** None if a peer has failed: it may have any of them, and the read reports the failure. */
-  private static Future<List<String>> missing(NodeApi node, Selection rows, List<String> names) {
+  private static Future<List<String>> missing(
+      Function<Query, Future<AnswerStream>> read, Selection rows, List<String> names) {
     // Listing all columns may read a station's whole history, so it is left to unknown names. The
     // engine's own refusal would reveal that the names before the unknown one are stored.
-    return node.query(Query.builder(rows).variables(names).limit(1).build())
+    return read.apply(Query.builder(rows).variables(names).limit(1).build())
         .recover(
             failure ->
                 failure instanceof ApiException e && e.reason() == ApiException.Reason.INVALID
-                    ? node.query(Query.builder(rows).limit(1).build())
+                    ? read.apply(Query.builder(rows).limit(1).build())
                     : Future.failedFuture(failure))
         .map(
             result -> {

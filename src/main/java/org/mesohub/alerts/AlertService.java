@@ -50,6 +50,7 @@ import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.config.AlertSettings;
 import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.feed.fetch.Proxies;
 import org.mesohub.notice.ChangeCode;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.QualifiedName;
@@ -58,7 +59,9 @@ import org.mesohub.overview.Health;
 import org.mesohub.proto.internal.v1.AlertMessage;
 import org.mesohub.proto.v1.AlertDefinition;
 import org.mesohub.proto.v1.AlertReplay;
+import org.mesohub.proto.v1.SiteSetting;
 import org.mesohub.settings.Settings;
+import org.mesohub.settings.StoredSite;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -238,7 +241,10 @@ public final class AlertService implements Alerts {
     AlertSettings settings = ruleSet.configured;
     String site = Objects.requireNonNullElseGet(settings.publicUrl(), parts.address());
     return new Courier(
-        parts.vertx(), new MessageText(parts.cluster().get(), site), settings.mail());
+        parts.vertx(),
+        new MessageText(parts.cluster().get(), site),
+        settings.mail(),
+        new Proxies(System.getenv()));
   }
 
   /** Waits briefly for the deliveries in flight, so that a restart does not repeat them. */
@@ -387,7 +393,7 @@ public final class AlertService implements Alerts {
       for (Rule rule : active()) {
         try {
           AlertLedger ledger = store.load(rule.name());
-          save(rule, ledger, evaluator.step(rule, ledger, round, time));
+          save(rule, ledger, evaluator.step(rule, ledger, round, time, siteOf(rule)));
           errors.remove(rule.name());
         } catch (RuntimeException e) {
           failed(rule.name(), e);
@@ -396,6 +402,13 @@ public final class AlertService implements Alerts {
     } finally {
       deliver();
     }
+  }
+
+  /** The messages of a configured rule do not depend on what is set in the pages. */
+  private SiteSetting siteOf(Rule rule) {
+    return ruleSet.isConfigured(rule.name())
+        ? SiteSetting.getDefaultInstance()
+        : StoredSite.in(parts.catalogue().state().registers());
   }
 
   private void forgetOtherRules() {
@@ -525,6 +538,7 @@ public final class AlertService implements Alerts {
     if (errors.containsKey(name)) {
       problems.add(Notice.warning(errors.get(name)));
     }
+    ruleSet.warning(name).ifPresent(problems::add);
     if (ruleSet.configured.lacksServer(rule)
         && destinations.stream()
             .noneMatch(to -> to.failure().equals(AlertSettings.NO_MAIL_SERVER))) {

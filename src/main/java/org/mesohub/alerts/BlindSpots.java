@@ -154,7 +154,8 @@ final class BlindSpots {
     var names = new ArrayList<String>();
     networks.forEach(network -> names.add("network " + network));
     for (StationSelector one : selection.stations()) {
-      if (!matching.contains(one)) {
+      if (StationKey.unicodeForms(one.station()).stream()
+          .noneMatch(id -> matching.contains(new StationSelector(one.network(), id)))) {
         names.add(
             "station " + (one.network().isEmpty() ? "" : one.network() + "/") + one.station());
       }

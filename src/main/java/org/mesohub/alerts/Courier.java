@@ -40,10 +40,13 @@ import org.mesohub.concurrent.Futures;
 import org.mesohub.config.AlertSettings;
 import org.mesohub.config.AlertSettings.MailServer;
 import org.mesohub.config.AlertSettings.Webhook;
+import org.mesohub.feed.fetch.FetchException;
+import org.mesohub.feed.fetch.Proxies;
+import org.mesohub.feed.fetch.WebAddress;
 import org.mesohub.proto.internal.v1.AlertMessage;
 
 /** Sends messages by HTTP and SMTP, each on a connection of its own. Call it on a context. */
-record Courier(Vertx vertx, MessageText text, @Nullable MailServer server) {
+record Courier(Vertx vertx, MessageText text, @Nullable MailServer server, Proxies proxies) {
   private static final int TIMEOUT_S = 20;
   private static final int RESPONSE_BYTES_MAX = 8_192;
   private static final int SHORT_FORM_STATIONS = 3;
@@ -103,6 +106,9 @@ record Courier(Vertx vertx, MessageText text, @Nullable MailServer server) {
     if (url.getUserInfo() != null) {
       options.putHeader("Authorization", "Basic " + credentials(url));
     }
+    WebAddress.tryParse(url.toASCIIString())
+        .flatMap(proxies::optionsFor)
+        .ifPresent(options::setProxyOptions);
     HttpClient client = vertx.createHttpClient();
     return Futures.attempt(() -> client.request(options))
         .compose(request -> request.send(content.body()).compose(response -> read(response, url)))
@@ -154,9 +160,15 @@ record Courier(Vertx vertx, MessageText text, @Nullable MailServer server) {
         .reduce(response, (rest, word) -> rest.replaceAll("(?i)" + word, "…"));
   }
 
-  /** In seconds; 0 without a valid header. */
+  /**
+   * In seconds; 0 without a valid header. Discord's own header comes first, because its {@code
+   * Retry-After} is in milliseconds at a URL without an API version.
+   */
   private static long retryAfter(HttpClientResponse response) {
-    String value = Objects.toString(response.getHeader("Retry-After"), "");
+    String value =
+        Objects.toString(
+            response.getHeader("X-RateLimit-Reset-After"),
+            Objects.toString(response.getHeader("Retry-After"), ""));
     Date date = DateFormatter.parseHttpDate(value);
     double seconds =
         value.matches("\\d+(\\.\\d+)?")
@@ -232,7 +244,9 @@ record Courier(Vertx vertx, MessageText text, @Nullable MailServer server) {
       text = "the host name is unknown";
     } else if (cause instanceof NotSslRecordException) {
       text = "the server does not speak TLS on this port";
-    } else if (server != null || failure instanceof IOException) {
+    } else if (server != null
+        || failure instanceof IOException
+        || failure instanceof FetchException) {
       text = Objects.requireNonNullElse(cause.getMessage(), cause.getClass().getSimpleName());
     } else {
       text = "no valid HTTP response (" + failure.getClass().getSimpleName() + ")";

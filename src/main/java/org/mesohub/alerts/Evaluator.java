@@ -21,15 +21,18 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.NodeApi;
 import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.overview.FederationHealth;
 import org.mesohub.overview.Health;
+import org.mesohub.proto.v1.SiteSetting;
 import org.mesohub.query.Selection;
 import org.mesohub.read.Notices;
 import org.mesohub.read.ReadContext;
+import org.mesohub.settings.StoredSite;
 import org.mesohub.station.Renames;
 
 /** Gathers the facts for each rule's machine, and steps it. Blocks; not thread-safe. */
@@ -111,7 +114,7 @@ final class Evaluator {
 
   Coverage coverage(Rule rule, Round round) {
     Selection asked = selection(rule);
-    Selection selection = asked.withAllIds(round.renames());
+    Selection selection = asked.withUnicodeForms().withAllIds(round.renames());
     FederationHealth seen =
         coversPeers(rule, asked, round)
             ? parts.federation().get()
@@ -122,7 +125,10 @@ final class Evaluator {
     return new Coverage(selection, seen, covered, unmatched);
   }
 
-  AlertLedger step(Rule rule, AlertLedger ledger, Round round, Timeline time) {
+  /**
+   * @param site whose units and zone the messages have
+   */
+  AlertLedger step(Rule rule, AlertLedger ledger, Round round, Timeline time, SiteSetting site) {
     Coverage coverage = coverage(rule, round);
     Selection selection = coverage.selection();
     FederationHealth seen = coverage.seen();
@@ -159,7 +165,7 @@ final class Evaluator {
             time.now(),
             time.elapsed(),
             time.outage(),
-            seen.stations(),
+            worded(seen.stations(), site),
             selection::covers,
             currentId,
             values == null ? Map.of() : values.readings,
@@ -186,7 +192,7 @@ final class Evaluator {
       return rule.scope().equals("all");
     }
     return !BlindSpots.unmatched(asked, round.stations(), round.renames()::idsOf).isEmpty()
-        && peersHold(asked);
+        && peersHold(asked.withUnicodeForms());
   }
 
   /** Whether a peer may hold a selected station, by what it last announced. */
@@ -313,5 +319,12 @@ final class Evaluator {
       reads.put(rule.name(), read);
     }
     return read.values();
+  }
+
+  private static List<Health> worded(List<Health> stations, SiteSetting site) {
+    DisplayUnits units = StoredSite.units(site).orElse(null);
+    return units == null && site.getZone().isEmpty()
+        ? stations
+        : stations.stream().map(one -> one.wordedFor(units, site.getZone())).toList();
   }
 }

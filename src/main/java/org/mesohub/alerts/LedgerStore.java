@@ -21,6 +21,10 @@ import org.mesohub.proto.internal.v1.Entry;
  * Stores ledgers in the catalogue's registers, as {@link AlertHead} describes. The parts of a large
  * ledger are written first, so that the compare-and-set of its head replaces it atomically. Blocks;
  * not thread-safe.
+ *
+ * <p>Each change rewrites the whole ledger, which has a few hundred KB for 20,000 firing stations.
+ * A new kind of log entry would avoid that, but would need a feature level. Backups do not include
+ * the ledgers.
  */
 final class LedgerStore {
   /** Half of the registers' capacity, including the old parts during a replacement. */

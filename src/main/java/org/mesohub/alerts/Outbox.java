@@ -21,6 +21,8 @@ import org.mesohub.proto.internal.v1.AlertStation;
  * Schedules deliveries: one at a time and in order for each destination, with exponential back-off.
  * Later messages pass one that was refused or keeps causing a server error, and supersede what it
  * says about their stations. Pure; all times are microseconds.
+ *
+ * <p>Back-offs and pauses are only in memory. A reload or a new leader ends them.
  */
 final class Outbox {
   static final int MESSAGES_MAX = 200;

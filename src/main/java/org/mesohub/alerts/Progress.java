@@ -16,6 +16,10 @@ import org.mesohub.proto.internal.v1.AlertProgress;
 /**
  * The rows that may still change an alert: those from a station's start on, or, as most stations
  * have none, those that were current at {@code time}. Immutable; times are microseconds.
+ *
+ * <p>A station has its own start in three cases: after a recent message, so that an episode is not
+ * repeated; while it fires, so that a late row does not split the episode; and while it has no
+ * current row, so that all of a logger's backlog is tested.
  */
 record Progress(long time, Map<StationKey, Long> starts) {
   static Progress of(AlertLedger ledger, List<Health> stations, long now) {

@@ -39,6 +39,8 @@ import org.mesohub.query.ConditionProbe;
  *
  * Candidates wait in memory for others to join their message. A transition and its message enter
  * the {@link AlertLedger} together, so a step whose ledger was not stored is simply taken again.
+ * With a new leader the wait of the candidates starts again, as does the {@code for} of a {@code
+ * suspect} rule.
  */
 final class RuleMachine {
   static final String FIRING = "firing";

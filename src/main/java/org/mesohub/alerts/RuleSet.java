@@ -5,9 +5,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -45,6 +47,9 @@ final class RuleSet {
   /** The stored rules that cannot be used, with the causes. */
   final List<RuleState> inactive = new ArrayList<>();
 
+  /** The rules in force that have lost their destinations, as in a restore without secrets. */
+  private final Set<String> silenced = new HashSet<>();
+
   RuleSet(AlertSettings configured, Map<String, AlertDefinition> stored) {
     this.configured = configured;
     this.stored = stored;
@@ -57,7 +62,13 @@ final class RuleSet {
 
   private void add(AlertDefinition one) {
     try {
-      active.put(one.getName(), parse(one));
+      boolean isSilenced = lacksDestination(one);
+      active.put(
+          one.getName(),
+          parse(isSilenced ? one.toBuilder().clearNotify().setNoMessages(true).build() : one));
+      if (isSilenced) {
+        silenced.add(one.getName());
+      }
     } catch (ApiException e) {
       inactive.add(
           new RuleState(
@@ -74,6 +85,22 @@ final class RuleSet {
     }
   }
 
+  private boolean lacksDestination(AlertDefinition one) {
+    return !one.getNoMessages()
+        && (one.getNotify().isEmpty()
+            ? one.getWebhook().isEmpty() && one.getMailCount() == 0
+            : !hasOwnDestinations(one.getNotify()));
+  }
+
+  /** The warning for a rule that has lost its destinations. */
+  Optional<Notice> warning(String name) {
+    return silenced.contains(name)
+        ? Optional.of(
+            Notice.warning(
+                "sends no messages, because it has no destination: set it again, or the rule that it names with notify"))
+        : Optional.empty();
+  }
+
   boolean isConfigured(String name) {
     return configured.rules().stream().anyMatch(rule -> rule.name().equals(name));
   }
@@ -86,6 +113,7 @@ final class RuleSet {
   private boolean hasOwnDestinations(String name) {
     AlertDefinition one = definition(name);
     return active.containsKey(name)
+        && !silenced.contains(name)
         && (one == null || (one.getNotify().isEmpty() && !one.getNoMessages()));
   }
 

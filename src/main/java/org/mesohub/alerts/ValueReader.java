@@ -19,8 +19,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.alerts.Readings.Reading;
-import org.mesohub.analysis.CounterMargin;
 import org.mesohub.analysis.DerivedReads;
+import org.mesohub.analysis.RainReads;
 import org.mesohub.analysis.StoredNames;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
@@ -52,6 +52,7 @@ import org.mesohub.query.derived.Derived;
 import org.mesohub.read.Notices;
 import org.mesohub.read.ReadContext;
 import org.mesohub.routing.Scope;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.statistics.WindowTotals;
 
 /** Reads the values that a condition tests, once. They are those of the overview. Blocks. */
@@ -317,18 +318,13 @@ final class ValueReader {
             asked.variable(),
             ends,
             TimeUnit.MICROSECONDS.convert(rule.window()),
-            key -> stations.containsKey(key) ? stations.get(key).zone() : "");
-    return CounterMargin.fit(source, totals.query(true), totals.query(false).selection().range())
+            key -> stations.containsKey(key) ? stations.get(key).zone() : "",
+            key -> stations.containsKey(key) ? stations.get(key).gauges() : GaugeRecord.NONE);
+    Query query = totals.query();
+    return RainReads.of(source, query)
         .compose(
-            margin -> {
-              Future<Void> read = Future.succeededFuture();
-              for (Query query : margin.queries()) {
-                read =
-                    read.compose(
-                        done -> fold(source.prepare(query, false), stations, totals::rows));
-              }
-              return read;
-            })
+            earlier ->
+                fold(source.prepare(query, false).map(earlier::before), stations, totals::rows))
         .compose(
             read ->
                 calls

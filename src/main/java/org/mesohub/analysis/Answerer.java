@@ -4,9 +4,11 @@ import io.vertx.core.Future;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.mesohub.Internal;
 import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.access.NetworkView;
@@ -16,6 +18,7 @@ import org.mesohub.api.NodeApi.Counted;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.notice.Notice;
+import org.mesohub.notice.ReadCode;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.OverviewRequest;
 import org.mesohub.query.Condition;
@@ -47,9 +50,28 @@ public record Answerer(
       // A history is local, and may be that of a station whose rows are all deleted.
       ReadContext local = context.local();
       return (rows.query().deletions() ? local.aside() : local)
-          .select(question.selection(), question.asOfCommit());
+          .select(question.selection(), question.asOfCommit())
+          .map(this::warnOfWithheldHistory);
     }
     return context.select(question.selection(), question.asOfCommit());
+  }
+
+  private Selected warnOfWithheldHistory(Selected selected) {
+    Set<String> named =
+        selected.stations().isEmpty()
+            ? context.canonical(selected.selection()).namedNetworks()
+            : selected.stations().stream()
+                .map(one -> one.key().network())
+                .collect(Collectors.toSet());
+    NetworkView view = context.view();
+    List<String> withheld =
+        view.scope().withoutIndoor().stream()
+            .filter(network -> view.shows(network) && (named.isEmpty() || named.contains(network)))
+            .toList();
+    if (!withheld.isEmpty()) {
+      context.notices().add(ReadCode.HISTORY_WITHHELD.of(withheld));
+    }
+    return selected;
   }
 
   private Future<Query> query(Question.OfRows question) {

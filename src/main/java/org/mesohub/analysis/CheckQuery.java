@@ -31,7 +31,8 @@ import org.mesohub.statistics.Workspace;
 
 /**
  * A client's request for the checks. Each runs on its own thread and one snapshot, and reads
- * through the caller's view of the node, so it has no evidence from hidden networks.
+ * through the caller's view of the node, so it has no evidence from hidden networks. The snapshot
+ * covers only this cluster; peers are read as they are.
  *
  * @param rows the values to check, with the variables as the client named them
  * @param zone of the times in notices

@@ -3,6 +3,7 @@ package org.mesohub.analysis;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
@@ -34,6 +35,14 @@ public record CheckReads(Source source, Query options) implements Observations {
     void read(Query query, boolean selected, Consumer<ObservationBatch> rows);
 
     void aggregate(StatisticsOptions options, Consumer<StatisticsRow> rows);
+
+    /** See {@link Observations#hold}. */
+    default void holdSeries(long bytes) {}
+  }
+
+  @Override
+  public void hold(long bytes) {
+    source.holdSeries(bytes);
   }
 
   @Override
@@ -62,7 +71,7 @@ public record CheckReads(Source source, Query options) implements Observations {
     daily.from = range.firstDay().toString();
     daily.to = Day.of(range.toMicros()).toString();
     daily.variables = List.of(Subject.PRECIPITATION);
-    daily.statistics = List.of("sum");
+    daily.statistics = List.of("sum", "doubt", "doubt_first", "doubt_last");
     daily.units = "metric";
     daily.raw = options.rules() == RuleMode.RAW;
     daily.asOfCommit = options.asOfCommit();
@@ -73,7 +82,11 @@ public record CheckReads(Source source, Query options) implements Observations {
             double sum = Units.convert(row.values()[0], row.unit(), "mm");
             totals.accept(
                 new DailyTotal(
-                    row.station(), Day.of(row.range().fromMicros()), sum, row.coverage()));
+                    row.station(),
+                    Day.of(row.range().fromMicros()),
+                    sum,
+                    row.coverage(),
+                    steps(row)));
           }
         });
   }
@@ -83,6 +96,14 @@ public record CheckReads(Source source, Query options) implements Observations {
       Set<StationKey> stations, TimeRange range, Consumer<DailyTotal> totals) {
     new CheckReads(source, options.toBuilder().rules(RuleMode.RAW).build())
         .readTotals(stations, range, totals);
+  }
+
+  private static @Nullable DoubtfulSteps steps(StatisticsRow day) {
+    double[] values = day.values();
+    return Double.isNaN(values[1])
+        ? null
+        : new DoubtfulSteps(
+            Units.convert(values[1], day.unit(), "mm"), (long) values[2], (long) values[3]);
   }
 
   private Query query(Selection rows, Set<String> variables) {

@@ -5,7 +5,6 @@ import io.vertx.core.Future;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -24,7 +23,6 @@ import org.mesohub.concurrent.Futures;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.InvalidQueryException;
@@ -36,7 +34,6 @@ import org.mesohub.read.ReadContext;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Workspace;
-import org.mesohub.statistics.time.Micros;
 
 /**
  * The blocking reads of one check, on one snapshot of a node. It charges their heap, and records
@@ -109,7 +106,6 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
 
   @Override
   public void read(Query query, boolean selected, Consumer<ObservationBatch> rows) {
-    hold(series, query.selection().stations().stream().mapToLong(one -> bytes(one, query)).sum());
     Query sent = query.of(forPeers(query.selection()), 0);
     AnswerStream read =
         drain(selected ? reads : around, sent, selected ? rows.andThen(this::survey) : rows);
@@ -167,19 +163,9 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
     return canName ? rows : rows.withStations(List.of());
   }
 
-  /** The heap of the hourly series that the checks make of a station's rows. */
-  private long bytes(StationSelector named, Query query) {
-    StationInfo one =
-        Objects.requireNonNull(stations.get(new StationKey(named.network(), named.station())));
-    TimeRange range = query.selection().range();
-    long micros =
-        Math.min(one.lastMicros(), range.toMicros())
-            - Math.max(one.firstMicros(), range.fromMicros());
-    // Daily values take a slot every few hours.
-    long hours = Math.min(Math.max(0, micros) / Micros.HOUR, 6 * one.rows());
-    return hours
-        * Float.BYTES
-        * one.variables().stream().filter(query.variables()::contains).count();
+  @Override
+  public void holdSeries(long bytes) {
+    hold(series, bytes);
   }
 
   /** Charges the outcomes until the client has read them. */

@@ -76,8 +76,6 @@ final class CopiedColumns {
                 isAlone ? Target.ANY : copy.sensor(),
                 Target.of(rule).intervalSeconds())
             .toString();
-    return rule instanceof Change.Adjust adjust
-        ? new Change.Adjust(name, adjust.operation(), adjust.amount(), adjust.unit())
-        : new Change.Flag(name, ((Change.Flag) rule).grade());
+    return rule.of(name);
   }
 }

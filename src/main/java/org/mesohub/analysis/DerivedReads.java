@@ -53,7 +53,7 @@ public final class DerivedReads {
   static Future<PreparedRead> prepareResolved(
       ReadContext context, Query query, boolean latest, List<Derived> derived) {
     if (derived.isEmpty()) {
-      return context.prepare(query, latest);
+      return latest ? HeldReads.prepare(context, query, true) : context.prepare(query, false);
     }
     List<Condition> later = Derivation.conditions(query, derived);
     if (later.isEmpty()) {
@@ -111,8 +111,7 @@ public final class DerivedReads {
           Elevations elevations = elevations(stations);
           String variant =
               DependentRead.hash(Stream.of(query.variables(), derived, elevations, applied));
-          return context
-              .prepare(input, latest)
+          return HeldReads.prepare(context, input, latest)
               .map(
                   rows ->
                       new DependentRead(

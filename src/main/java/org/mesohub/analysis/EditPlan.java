@@ -37,6 +37,7 @@ import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
+import org.mesohub.station.GaugeKind;
 
 /**
  * Resolves the stations and variables of a client's edits against the stored data, so that a
@@ -125,10 +126,13 @@ public final class EditPlan {
 
   private Future<?> resolve(boolean oneSite) {
     var rules = new ArrayList<Edit>();
+    // A rule is ended by withdrawing it and entering it again, which must keep its meaning.
+    boolean entersAgain =
+        request.edits().stream().anyMatch(edit -> edit.change() instanceof Change.Withdraw);
     for (Edit asked : request.edits()) {
       Edit edit = asked.change() instanceof Change.Withdraw ? asked : asked.of(station(asked));
       if (edit.change() instanceof Change.Rule rule) {
-        List<Edit> named = named(edit, rule);
+        List<Edit> named = named(edit, entersAgain ? rule : withDays(edit, rule));
         rules.addAll(named);
         resolved.addAll(named);
       } else if (edit.change() instanceof Change.Rename rename) {
@@ -146,6 +150,7 @@ public final class EditPlan {
       } else if (edit.change() instanceof Change.Sensor sensor) {
         resolved.add(edit.with(named(sensor)));
       } else if (edit.change() instanceof Change.Describe fields) {
+        checkGauges(edit.station(), fields);
         resolved.add(oneSite ? atOneSite(edit, normalized(fields)) : edit.with(normalized(fields)));
       } else {
         resolved.add(edit);
@@ -158,9 +163,45 @@ public final class EditPlan {
       }
     }
     int asked = rules.size();
+    for (int i = 0; i < asked && !entersAgain; i++) {
+      int index = i;
+      compared =
+          compared
+              .compose(before -> BareDates.fit(context, rules.get(index)))
+              .map(fit -> resolved.set(resolved.indexOf(rules.set(index, fit)), fit));
+    }
     return compared
         .compose(before -> new RuleComparison(context, rules, hasPeers, warnings).run())
         .map(done -> resolved.addAll(rules.subList(asked, rules.size())));
+  }
+
+  private Change.Rule withDays(Edit edit, Change.Rule rule) {
+    StationInfo station = first(edit.station());
+    return station == null ? rule : RuleDays.decide(edit, rule, station, warnings::add);
+  }
+
+  /** A gauge is declared for a kind of report, so it has no effect at a station without that. */
+  private void checkGauges(StationKey key, Change.Describe fields) {
+    StationInfo station = first(key);
+    fields
+        .attributes()
+        .forEach(
+            (name, text) -> {
+              if (text.isEmpty() || !GaugeKind.isAttribute(name)) {
+                return;
+              }
+              GaugeKind kind;
+              try {
+                kind = GaugeKind.parse(name, text);
+              } catch (IllegalArgumentException e) {
+                throw invalid(String.valueOf(e.getMessage()));
+              }
+              if (station != null
+                  && station.rows() > 0
+                  && !station.variables().contains(kind.type().variable)) {
+                warnings.add(ChangeCode.GAUGE_WITHOUT_READINGS.of(key, kind.type().variable));
+              }
+            });
   }
 
   private Edit atOneSite(Edit edit, Change.Describe fields) {
@@ -326,12 +367,10 @@ public final class EditPlan {
   private static List<Edit> named(Edit edit, Change.Rule rule) {
     List<Target> targets = RuleNames.resolve(rule.variable());
     if (targets.isEmpty()) {
-      return List.of(edit);
+      return List.of(edit.with(rule));
     }
-    if (rule instanceof Change.Flag flag) {
-      return targets.stream()
-          .map(one -> edit.with(new Change.Flag(one.toString(), flag.grade())))
-          .toList();
+    if (rule instanceof Change.Flag) {
+      return targets.stream().map(one -> edit.with(rule.of(one.toString()))).toList();
     }
     if (targets.size() > 1) {
       throw invalid(
@@ -342,7 +381,11 @@ public final class EditPlan {
     return List.of(
         edit.with(
             new Change.Adjust(
-                targets.get(0).toString(), adjust.operation(), adjust.amount(), unit)));
+                targets.get(0).toString(),
+                adjust.operation(),
+                adjust.amount(),
+                unit,
+                rule.daysZone())));
   }
 
   private Future<StationEdits.Outcome> commit() {

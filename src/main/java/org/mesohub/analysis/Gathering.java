@@ -15,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.analysis.Owners.Owner;
+import org.mesohub.api.NetworkScope;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.SplitRead;
@@ -24,6 +25,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.overview.OverviewRequest;
 import org.mesohub.quality.check.Unchecked;
+import org.mesohub.query.Condition;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.read.ReadContext;
@@ -91,6 +93,7 @@ public final class Gathering {
               if (owners.isEmpty()) {
                 return Future.succeededFuture(Optional.empty());
               }
+              requireNoWithheldColumn(question, owners, answerer.context().caller().scope());
               if (question instanceof Question.Overview) {
                 requireNoRecentRules(owners, answerer.context().nowMicros());
               }
@@ -104,6 +107,22 @@ public final class Gathering {
                       Optional.of(
                           new Gathering(answerer, question, owners, rows, network -> network)));
             });
+  }
+
+  /**
+   * An owner computes with all its columns, and may know any other name than the dictionary's as
+   * the heading of an indoor sensor. The states of an overview are filtered when they arrive.
+   */
+  private static void requireNoWithheldColumn(
+      Question question, List<Owner> owners, NetworkScope scope) {
+    Stream<String> names =
+        Stream.concat(
+            question.variables().stream(),
+            question.selection().where().stream().map(Condition::variable));
+    if (owners.stream().flatMap(one -> one.networks().stream()).anyMatch(scope::withholdsIndoor)
+        && names.anyMatch(StoredNames::mayBeOwnColumn)) {
+      throw Owners.declined("it may name a column that is withheld from its caller");
+    }
   }
 
   /** An owner keeps one overview for all its readers. */

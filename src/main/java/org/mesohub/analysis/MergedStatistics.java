@@ -152,15 +152,15 @@ public final class MergedStatistics {
     }
     return StatisticsHashes.ofStations(plan, query.selection(), task.options().empty)
         .map(this::checkStations)
-        .compose(same -> plan.margin(query))
+        .compose(same -> plan.earlier(query))
         .compose(
-            margin -> {
-              if (margin.needsEarlierRows()) {
+            earlier -> {
+              if (earlier.hasSearched()) {
                 // The route, the edits and the cache's validator were checked only for the usual
                 // range.
                 throw SplitRead.declined("a gauge needs rows from before the range");
               }
-              return plan.prepare(margin);
+              return plan.prepare(query, earlier);
             })
         .compose(
             read -> {

@@ -26,6 +26,11 @@ public sealed interface Question {
     return 0;
   }
 
+  /** The variables whose rows it reads, as far as the client has named them. */
+  default List<String> variables() {
+    return List.of();
+  }
+
   /** The same question about other stations and networks. Shares no mutable state with this one. */
   Question selecting(Selection other);
 
@@ -47,6 +52,11 @@ public sealed interface Question {
     @Override
     default long asOfCommit() {
       return query().asOfCommit();
+    }
+
+    @Override
+    default List<String> variables() {
+      return query().variables();
     }
   }
 
@@ -104,6 +114,11 @@ public sealed interface Question {
     }
 
     @Override
+    public List<String> variables() {
+      return options.variables;
+    }
+
+    @Override
     public Statistics selecting(Selection other) {
       return new Statistics(Question.selecting(options, other), nowMicros);
     }
@@ -146,6 +161,11 @@ public sealed interface Question {
    */
   @Internal(shared = true)
   record Workbook(StatisticsOptions options, long nowMicros) implements Question {
+    @Override
+    public List<String> variables() {
+      return options.variables;
+    }
+
     @Override
     public Workbook selecting(Selection other) {
       return new Workbook(Question.selecting(options, other), nowMicros);

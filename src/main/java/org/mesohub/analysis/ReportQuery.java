@@ -194,7 +194,12 @@ final class ReportQuery implements ReportAnswer {
     private Report report(@Nullable List<Edit> rules, StationKey shown) {
       readPeers = statistics.peers();
       Notices notices = context.notices();
-      notices.addAll(statistics.notices());
+      // That notice is about the whole record, and the report names the doubtful days of its
+      // period.
+      notices.addAll(
+          statistics.notices().stream()
+              .filter(one -> !ReadCode.DOUBTFUL_RAIN.equals(one.code()))
+              .toList());
       notices.addAll(subject.findings.notices());
       var provenance =
           new Report.Provenance(

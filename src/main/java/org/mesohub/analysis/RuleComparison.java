@@ -16,6 +16,7 @@ import org.mesohub.notice.Argument;
 import org.mesohub.notice.ChangeCode;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Indoor;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.StationKey;
@@ -212,12 +213,19 @@ record RuleComparison(
 
   private static boolean mayBeCopies(Column one, Column other) {
     return !one.unit().isEmpty()
+        && !isOtherInstrument(one)
+        && !isOtherInstrument(other)
         && one.unit().equals(other.unit())
         && one.intervalSeconds() == other.intervalSeconds()
         && LoggedStatistic.of(one) == null
         && LoggedStatistic.of(other) == null
         && VariableDictionary.variable(one.variable()).isEmpty()
             != VariableDictionary.variable(other.variable()).isEmpty();
+  }
+
+  /** An indoor sensor, or a numbered one of a console, repeats no other column. */
+  private static boolean isOtherInstrument(Column column) {
+    return Indoor.is(column.variable()) || column.variable().matches("(channel|probe)\\d+_.*");
   }
 
   private boolean isCovered(Edit like, Column column) {

@@ -77,6 +77,7 @@ final class StatisticsHashes {
                     one.longitude(),
                     one.zoneChanged(),
                     one.intervals(),
+                    one.gauges(),
                     variables));
       }
     }

@@ -18,14 +18,14 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.read.ReadContext;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.station.RecordHistory;
 import org.mesohub.statistics.Assumptions;
 import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
-import org.mesohub.statistics.precipitation.OutageSearch;
-import org.mesohub.statistics.precipitation.Reports;
+import org.mesohub.statistics.precipitation.EarlierReadings;
 
 /**
  * A request with the stations that it needs. Statistics aggregate the rows of one ordinary read, so
@@ -92,7 +92,7 @@ record StatisticsReads(
   }
 
   /**
-   * A plan with the stations whose records say when they report, or when their rain counters reset.
+   * A plan with the stations whose records say when they report, or how their rain gauges work.
    * Listing is costly, so it is done only if a peer may have rows in the range, or if a local
    * record says either.
    */
@@ -101,8 +101,12 @@ record StatisticsReads(
     long commit = request.query().asOfCommit();
     TimeRange range = request.query().selection().range();
     boolean readsCounters = request.query().variables().contains(PlainNames.SINCE_LOCAL_MIDNIGHT);
+    boolean readsRain = request.totalsRain();
     Predicate<StationFacts> isScheduled =
-        one -> !one.intervals().isEmpty() || (readsCounters && hasCounterZone(one));
+        one ->
+            !one.intervals().isEmpty()
+                || (readsRain && !one.gauges().isEmpty())
+                || (readsCounters && hasCounterZone(one));
     Function<ReadContext, Future<StatisticsReads>> list =
         view ->
             SelectedStations.of(view, rows, commit, range)
@@ -117,7 +121,11 @@ record StatisticsReads(
                             described(all)));
     Function<Map<StationKey, RecordHistory>, Future<StatisticsReads>> own =
         histories ->
-            histories.values().stream().anyMatch(one -> hasSchedule(one, readsCounters))
+            histories.values().stream()
+                    .anyMatch(
+                        one ->
+                            hasSchedule(one, readsCounters)
+                                || (readsRain && !GaugeRecord.of(one).isEmpty()))
                 ? list.apply(context.local())
                 : Future.succeededFuture(
                     new StatisticsReads(context, request, List.of(), described(histories)));
@@ -178,12 +186,7 @@ record StatisticsReads(
     NodeApi.StationInfo station = entry.info();
     var rows = new TimeRange(station.firstMicros(), station.lastMicros() + 1);
     return StationZones.facts(
-        request,
-        station.key(),
-        entry.timeline(),
-        rows,
-        station.variables(),
-        station.history().intervals());
+        request, station.key(), entry.timeline(), rows, station.variables(), station.history());
   }
 
   /** The read of the rows to aggregate. Its name is that of the statistics. */
@@ -209,21 +212,21 @@ record StatisticsReads(
    * @param query from {@link #resolve}
    */
   Future<PreparedRead> prepare(Query query) {
-    return margin(query).compose(this::prepare);
+    return earlier(query).compose(earlier -> prepare(query, earlier));
   }
 
-  Future<OutageSearch> margin(Query query) {
-    TimeRange sufficient = request.query(false).selection().range();
-    boolean listsNoCounter =
+  Future<RainReads> earlier(Query query) {
+    boolean listsNoTotal =
         request.needsStations()
             && context.notices().isComplete()
-            && stations.stream().noneMatch(one -> Reports.hasCounter(one.variables()));
-    return listsNoCounter && query.asOfCommit() == 0
-        ? Future.succeededFuture(new OutageSearch(query.within(sufficient)))
-        : CounterMargin.fit(context, query, sufficient);
+            && query.asOfCommit() == 0
+            && stations.stream().noneMatch(one -> EarlierReadings.appliesTo(one.variables()));
+    return listsNoTotal || !request.totalsRain()
+        ? Future.succeededFuture(RainReads.NONE)
+        : RainReads.of(context, query);
   }
 
-  Future<PreparedRead> prepare(OutageSearch margin) {
+  Future<PreparedRead> prepare(Query query, RainReads earlier) {
     String variant =
         DependentRead.hash(
             Stream.concat(
@@ -237,8 +240,12 @@ record StatisticsReads(
                                 one.longitude(),
                                 one.zoneChanged(),
                                 one.intervals(),
+                                one.gauges(),
                                 one.variables()))));
-    return DerivedReads.prepareResolved(context, margin.query(), false, request.derived())
-        .map(rows -> new DependentRead(rows, variant, null));
+    Future<PreparedRead> read =
+        request.derived().isEmpty()
+            ? HeldReads.prepare(context, query, false)
+            : DerivedReads.prepareResolved(context, query, false, request.derived());
+    return read.map(rows -> new DependentRead(earlier.before(rows), variant, null));
   }
 }

@@ -4,6 +4,8 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
@@ -15,6 +17,7 @@ import org.mesohub.notice.ReadCode;
 import org.mesohub.notice.Severity;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.CustomNames;
+import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Condition;
@@ -44,7 +47,7 @@ public final class StoredNames {
    * their variables, unless the selection has a column of exactly that name.
    */
   public static Future<Query> resolveVariables(ReadContext context, Query query) {
-    if (query.variables().stream().allMatch(name -> meant(name).isEmpty())) {
+    if (query.variables().stream().allMatch(name -> meant(name).isEmpty() && !mayBeHeading(name))) {
       return Future.succeededFuture(query);
     }
     return inSequence(query.variables(), name -> variables(context, query, name))
@@ -74,6 +77,13 @@ public final class StoredNames {
       return Future.succeededFuture(name);
     }
     return variables(context, rows, name)
+        // The dictionary's name of a logger's extreme includes the own column.
+        .map(
+            ids ->
+                ids.size() == 2
+                        && LoggedStatistic.extremeNamed(name).equals(Optional.of(ids.get(1)))
+                    ? ids.subList(1, 2)
+                    : ids)
         .map(ids -> unambiguous(name, ids))
         .map(
             ids ->
@@ -84,12 +94,42 @@ public final class StoredNames {
 
   /** The variables of a name if no column has it; empty if it stands only for itself. */
   private static List<String> meant(String name) {
+
     String stored = CustomNames.of(name);
     return stored.equals(name) ? VariableNames.common(name) : List.of(stored);
   }
 
+  /** Whether a variable of a question may stand for a column outside the dictionary. */
+  static boolean mayBeOwnColumn(String name) {
+    return mayBeHeading(name.strip()) && Subject.ofElement(name.strip()).isEmpty();
+  }
+
+  private static boolean mayBeHeading(String name) {
+    return VariableNames.common(name).isEmpty()
+        && VariableNames.find(name).isEmpty()
+        && Derived.named(name).isEmpty();
+  }
+
+  /** As {@link #meant(String)}, with the variables in which a heading is stored. */
+  private static Future<List<String>> meant(ReadContext context, Query query, String name) {
+    if (!mayBeHeading(name)) {
+      return Future.succeededFuture(meant(name));
+    }
+    return context
+        .variablesOf(name, query.selection().namedNetworks())
+        .map(
+            recorded ->
+                recorded.isEmpty()
+                    ? LoggedStatistic.extremeNamed(name).map(List::of).orElse(meant(name))
+                    : recorded);
+  }
+
   private static Future<List<String>> variables(ReadContext context, Query query, String name) {
-    List<String> meant = meant(name);
+    return meant(context, query, name).compose(meant -> variables(context, query, name, meant));
+  }
+
+  private static Future<List<String>> variables(
+      ReadContext context, Query query, String name, List<String> meant) {
     if (meant.isEmpty()) {
       return Future.succeededFuture(List.of(name));
     }
@@ -97,7 +137,7 @@ public final class StoredNames {
         .compose(
             columns ->
                 has(columns, name)
-                    ? ownOrBoth(context, query, name)
+                    ? ownOrBoth(context, query, name, meant)
                     : Future.succeededFuture(meant))
         .recover(e -> isInvalid(e) ? Future.succeededFuture(meant) : Future.failedFuture(e));
   }
@@ -118,25 +158,74 @@ public final class StoredNames {
                 Derived.isTested(condition, derived)
                     ? Future.succeededFuture(condition)
                     : Conditions.isOwn(condition)
-                        ? own(context, query, condition)
+                        ? ofHeading(context, query, condition)
                         : known(context, query, condition))
         .map(where -> selection.filteredBy(selection.bbox(), where))
         .map(rows -> query.of(rows, query.limit()).hinting(query.hint()));
   }
 
   /** One station's own column must not hide the variables that its name means at the others. */
-  private static Future<List<String>> ownOrBoth(ReadContext context, Query query, String name) {
+  private static Future<List<String>> ownOrBoth(
+      ReadContext context, Query query, String name, List<String> meant) {
     Selection keys = query.selection().filteredBy(null, List.of()).withRange(TimeRange.ALL);
     return context
         .aside(cluster -> ReadCode.NAME_UNRESOLVED.of(cluster, name))
         .stations(keys)
-        .map(
-            listed ->
-                listed.stream()
-                    .map(NodeApi.StationInfo::variables)
-                    .filter(ids -> !ids.contains(name))
-                    .flatMap(ids -> meant(name).stream().filter(ids::contains)))
-        .map(hidden -> Stream.concat(Stream.of(name), hidden).distinct().toList());
+        .map(listed -> listed.stream().map(NodeApi.StationInfo::variables).toList())
+        .compose(
+            stored ->
+                moved(context, query, name)
+                    .map(
+                        recorded -> {
+                          List<String> present =
+                              recorded.stream()
+                                  .filter(id -> stored.stream().anyMatch(ids -> ids.contains(id)))
+                                  .toList();
+                          Stream<String> hidden =
+                              stored.stream()
+                                  .filter(ids -> mayBeHeading(name) || !ids.contains(name))
+                                  .flatMap(ids -> meant.stream().filter(ids::contains));
+                          if (present.isEmpty()) {
+                            return Stream.concat(Stream.of(name), hidden).distinct().toList();
+                          }
+                          return VariableNames.common(name).isEmpty() ? present : meant;
+                        }));
+  }
+
+  /** The recorded variables of a heading whose own column has no values, as after a correction. */
+  private static Future<List<String>> moved(ReadContext context, Query query, String name) {
+    // A value differs from at least one of two numbers, and a missing one satisfies no condition.
+    Function<String, Future<Boolean>> differs =
+        number ->
+            context
+                .tentative(ReadCode.NO_OWN_COLUMNS)
+                .query(
+                    Query.builder(
+                            query
+                                .selection()
+                                .filteredBy(
+                                    null,
+                                    List.of(
+                                        new Condition(name, Condition.Op.NE, List.of(number), ""))))
+                        .variables(List.of(name))
+                        .asOfCommit(query.asOfCommit())
+                        .limit(1)
+                        .build())
+                .compose(result -> result.next(batch -> true).andThen(done -> result.close()))
+                .map(Objects::nonNull);
+    return context
+        .variablesOf(name, query.selection().namedNetworks())
+        .compose(
+            recorded ->
+                recorded.isEmpty()
+                    ? Future.succeededFuture(recorded)
+                    : inSequence(List.of("0", "1"), differs)
+                        .recover(
+                            e ->
+                                isInvalid(e)
+                                    ? Future.succeededFuture(List.of(true))
+                                    : Future.failedFuture(e))
+                        .map(found -> found.contains(true) ? List.of() : recorded));
   }
 
   private static List<String> unambiguous(String name, List<String> ids) {
@@ -144,6 +233,11 @@ public final class StoredNames {
       throw ApiException.invalid(
           "'%1$s' is an own column of some selected stations, and means %2$s at others; write %2$s, or select only the stations with that column"
               .formatted(name, ids.get(1)));
+    }
+    if (ids.size() > 1 && mayBeHeading(name)) {
+      throw ApiException.invalid(
+          "the heading '%s' has several meanings: %s; write one of them"
+              .formatted(name, String.join(", ", ids)));
     }
     return ids;
   }
@@ -156,7 +250,49 @@ public final class StoredNames {
             .map(ids -> new Condition(ids.get(0), asked.op(), asked.values(), asked.unit()));
   }
 
-  /** A heading never becomes a dictionary id here, because the unit is already decided. */
+  /** A heading's values are compared as they were sent, whichever variable has them. */
+  private static Future<Condition> ofHeading(ReadContext context, Query query, Condition asked) {
+    String name = asked.variable();
+    return variables(context, query, name)
+        .compose(
+            ids -> {
+              boolean isOwn =
+                  ids.equals(meant(name))
+                      || ids.equals(List.of(name))
+                      || (ids.contains(name) && LoggedStatistic.extremeNamed(name).isPresent());
+              if (isOwn) {
+                return own(context, query, asked);
+              }
+              String id = unambiguous(name, ids).get(0);
+              return columns(context, query.toBuilder().units("source").build(), List.of(id))
+                  .compose(
+                      stored -> {
+                        List<Column> sensors =
+                            stored.stream()
+                                .filter(one -> one.variable().equals(id))
+                                .map(one -> one.withInterval(0))
+                                .distinct()
+                                .toList();
+                        if (sensors.isEmpty()) {
+                          return own(context, query, asked);
+                        }
+                        if (sensors.size() > 1) {
+                          throw ApiException.invalid(
+                              "condition on %s: its variable has several sensors or units; write %s, or the name of one of its columns"
+                                  .formatted(name, id));
+                        }
+                        Column column = sensors.get(0);
+                        return Future.succeededFuture(
+                            new Condition(
+                                VariableNames.of(column),
+                                asked.op(),
+                                asked.values(),
+                                asked.unit().isEmpty() ? column.unit() : asked.unit()));
+                      });
+            });
+  }
+
+  /** A condition on a column outside the dictionary, by its name or its heading. */
   private static Future<Condition> own(ReadContext context, Query query, Condition asked) {
     String name = asked.variable();
     var heading = new Condition(CustomNames.of(name), asked.op(), asked.values(), asked.unit());

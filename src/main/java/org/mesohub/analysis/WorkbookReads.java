@@ -14,6 +14,7 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.notice.ReadCode;
 import org.mesohub.quality.check.CheckSuite;
+import org.mesohub.quality.check.Event;
 import org.mesohub.quality.check.Finding;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Quality;
@@ -75,8 +76,18 @@ final class WorkbookReads {
         new CompletableFuture<Void>().completeOnTimeout(null, CHECK_SECONDS_MAX, TimeUnit.SECONDS);
     closed.whenComplete((value, failure) -> done.complete(null));
     Query.Builder values = Query.builder(request.statistics().selection).variables(CHECKED);
-    return readSuspects(values.quality(Quality.MARK).build(), into.suspects, done)
-        .compose(read -> ReportFindings.events(context, values, spaces, done))
+    Query marked = values.quality(Quality.MARK).build();
+    Supplier<Future<List<Event>>> check =
+        () -> ReportFindings.events(context, values, spaces, done);
+    String variant = "workbook " + context.view().key();
+    return readSuspects(marked, into.suspects, done)
+        .compose(read -> context.hasPeers())
+        .compose(
+            hasPeers ->
+                hasPeers
+                    ? check.get()
+                    : RecentFindings.of(context, marked.selection(), variant, check))
+        .andThen(ended -> done.complete(null))
         .map(into.events::addAll)
         .otherwise(e -> into.notices.add(ReportFindings.unchecked(e)))
         .map(into);

@@ -1,5 +1,7 @@
 package org.mesohub.api;
 
+import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import org.mesohub.Internal;
 import org.mesohub.routing.Grant;
@@ -10,7 +12,23 @@ import org.mesohub.station.NetworkDescription;
  *
  * @param network its name in this cluster
  * @param peer the peer that announces it, which may be a hub
+ * @param former the names that it had before its owner renamed it
  */
 @Internal(shared = true)
 public record AnnouncedNetwork(
-    String network, String peer, Set<Grant> grants, NetworkDescription description) {}
+    String network,
+    String peer,
+    Set<Grant> grants,
+    NetworkDescription description,
+    List<String> former) {
+  public AnnouncedNetwork {
+    // The stored announcements of 0.4.0 have none.
+    former = Objects.requireNonNullElse(former, List.of());
+  }
+
+  /** Creates a network that was never renamed. */
+  public AnnouncedNetwork(
+      String network, String peer, Set<Grant> grants, NetworkDescription description) {
+    this(network, peer, grants, description, List.of());
+  }
+}

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.mesohub.Internal;
 import org.mesohub.format.Answers;
+import org.mesohub.format.Question;
 
 /**
  * How a put treats the questions that its input raises.
@@ -11,12 +12,23 @@ import org.mesohub.format.Answers;
  * @param remember whether the cluster keeps the answers
  * @param given the sender's answers: mapping lines by the headings of their table
  * @param report whether a refusal with questions is returned as a {@link PutPreview}
+ * @param review whether a table with new headings raises the question {@link Question#COLUMNS}
  */
 @Internal(shared = true)
 public record Answering(
-    Answers.Mode mode, boolean remember, Map<List<String>, String> given, boolean report) {
+    Answers.Mode mode,
+    boolean remember,
+    Map<List<String>, String> given,
+    boolean report,
+    boolean review) {
   public static final Answering DEFAULT =
-      new Answering(Answers.Mode.DEFAULT, false, Map.of(), false);
+      new Answering(Answers.Mode.DEFAULT, false, Map.of(), false, false);
+
+  /** The sender's lines for a table: those for every table, then its own. */
+  public String lines(List<String> headings) {
+    String ofAll = headings.isEmpty() ? "" : given.getOrDefault(List.of(), "");
+    return (ofAll + "\n" + given.getOrDefault(headings, "")).strip();
+  }
 
   /** Adds the mode and the sender's answers to the remembered ones. */
   public Answers addTo(Answers known) {
@@ -24,6 +36,6 @@ public record Answering(
         .withMode(mode)
         .withLines(
             (network, headings) ->
-                (known.lines(network, headings) + "\n" + given.getOrDefault(headings, "")).strip());
+                (known.lines(network, headings) + "\n" + lines(headings)).strip());
   }
 }

@@ -26,6 +26,24 @@ public interface Backups {
     return copy();
   }
 
+  /** Starts a backup, which has the plain secrets of the settings on request. */
+  @Internal(shared = true)
+  default Future<Copy> copy(boolean skipsDamage, boolean withSecrets) {
+    return skipsDamage ? copySkippingDamage() : copy();
+  }
+
+  /** When the last backup of this cluster ended, in microseconds; 0 if it has had none. */
+  @Internal(shared = true)
+  default long lastBackupMicros() {
+    return 0;
+  }
+
+  /** Whether access that a restore has brought back waits for an administrator. */
+  @Internal(shared = true)
+  default boolean hasPausedAccess() {
+    return false;
+  }
+
   /** Repair of lost chunks. */
   default Repairs repairs() {
     throw ApiException.invalid("this node cannot repair lost chunks");
@@ -64,6 +82,18 @@ public interface Backups {
       return null;
     }
 
+    /** The secrets that were left out, one line for each kind. */
+    @Internal(shared = true)
+    default List<String> omittedSecrets() {
+      return List.of();
+    }
+
+    /** Records that the client has received all that it wants. Never fails. */
+    @Internal(shared = true)
+    default Future<Void> completed() {
+      return Future.succeededFuture();
+    }
+
     /** The encoded catalogue; the caller must not modify it. */
     byte[] catalogue();
 
@@ -86,6 +116,16 @@ public interface Backups {
     /** Accepts a cluster that holds other data, and keeps its rows; precedes the header. */
     @Internal(shared = true)
     default void allowMerge() {}
+
+    /** Leaves out the settings that let anybody read or write; precedes the header. */
+    @Internal(shared = true)
+    default void leaveAccessOut() {}
+
+    /** After {@link #finish}: the settings that have returned, are paused or are missing. */
+    @Internal(shared = true)
+    default List<String> settings() {
+      return List.of();
+    }
 
     /** Fails as INVALID if the backup has another format. */
     Future<Void> header(Header header);

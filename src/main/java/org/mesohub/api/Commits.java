@@ -204,9 +204,41 @@ public interface Commits {
       Selection rows,
       List<CopyHolder> copies,
       @Internal(shared = true) Repeated repeated,
-      @Internal(shared = true) long edits) {
+      @Internal(shared = true) long edits,
+      @Internal(shared = true) boolean endsCorrection) {
     @Internal(shared = true)
     public Reverted {}
+
+    @Internal(shared = true)
+    public Reverted(
+        long commit,
+        long basis,
+        boolean alreadyReverted,
+        RevertDiff.Counts counts,
+        long droppedDays,
+        Selection rows,
+        List<CopyHolder> copies,
+        Repeated repeated,
+        long edits) {
+      this(
+          commit,
+          basis,
+          alreadyReverted,
+          counts,
+          droppedDays,
+          rows,
+          copies,
+          repeated,
+          edits,
+          false);
+    }
+
+    /** The same for a correction of sensors, whose meaning the values of later puts keep. */
+    @Internal(shared = true)
+    public Reverted endingCorrection() {
+      return new Reverted(
+          commit, basis, alreadyReverted, counts, droppedDays, rows, copies, repeated, edits, true);
+    }
 
     public Reverted(
         long commit,
@@ -230,7 +262,16 @@ public interface Commits {
 
     public Reverted withCopies(List<CopyHolder> holders) {
       return new Reverted(
-          commit, basis, alreadyReverted, counts, droppedDays, rows, holders, repeated, edits);
+          commit,
+          basis,
+          alreadyReverted,
+          counts,
+          droppedDays,
+          rows,
+          holders,
+          repeated,
+          edits,
+          endsCorrection);
     }
   }
 

@@ -486,4 +486,22 @@ public interface FederationApi {
   default Map<String, String> frozenCopies() {
     return Map.of();
   }
+
+  /** The renames that the owners of other clusters' networks have announced. */
+  @Internal(shared = true)
+  default OwnerRenames ownerRenames() {
+    return OwnerRenames.NONE;
+  }
+
+  /** Whether a peer is known to run a release that follows the renames of this cluster. */
+  @Internal(shared = true)
+  default boolean followsRenames(String peer) {
+    return false;
+  }
+
+  /** The clusters that subscribe to this node's digests. */
+  @Internal(shared = true)
+  default Set<String> subscribers() {
+    return Set.of();
+  }
 }

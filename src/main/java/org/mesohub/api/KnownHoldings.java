@@ -1,7 +1,10 @@
 package org.mesohub.api;
 
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 
@@ -27,5 +30,17 @@ public record KnownHoldings(
     long silentMillis) {
   public boolean isDown() {
     return silentMillis >= 0;
+  }
+
+  /** Returns a copy that lacks some networks. */
+  public KnownHoldings without(Set<String> others) {
+    if (networks == null || Collections.disjoint(others, networks)) {
+      return this;
+    }
+    var rest = new TreeSet<>(networks);
+    rest.removeAll(others);
+    var ids = new HashMap<>(stations);
+    ids.keySet().retainAll(rest);
+    return new KnownHoldings(cluster, peer, hops, rest, ids, formerIds, silentMillis);
   }
 }

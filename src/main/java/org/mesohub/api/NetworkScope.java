@@ -11,15 +11,24 @@ import org.mesohub.notice.ChangeCode;
  *
  * @param networks the permitted ones, by their stored names; empty for no such limit
  * @param publicOnly whether networks that a sharing policy restricts are excluded
+ * @param withoutIndoor the networks whose indoor columns are withheld, by their stored names
  */
-public record NetworkScope(Set<String> networks, boolean publicOnly) {
+public record NetworkScope(
+    Set<String> networks, boolean publicOnly, @Internal(shared = true) Set<String> withoutIndoor) {
   public static final NetworkScope ALL = new NetworkScope(Set.of(), false);
 
   /** The scope of anonymous readers. */
   public static final NetworkScope PUBLIC = new NetworkScope(Set.of(), true);
 
+  @Internal(shared = true)
   public NetworkScope {
     networks = Collections.unmodifiableSortedSet(new TreeSet<>(networks));
+    withoutIndoor = Collections.unmodifiableSortedSet(new TreeSet<>(withoutIndoor));
+  }
+
+  /** With all columns. */
+  public NetworkScope(Set<String> networks, boolean publicOnly) {
+    this(networks, publicOnly, Set.of());
   }
 
   /** The scope of a token with this list of networks; an empty list does not limit it. */
@@ -28,7 +37,13 @@ public record NetworkScope(Set<String> networks, boolean publicOnly) {
   }
 
   public boolean isAll() {
-    return networks.isEmpty() && !publicOnly;
+    return networks.isEmpty() && !publicOnly && withoutIndoor.isEmpty();
+  }
+
+  /** Whether the indoor columns of a network do not exist for this caller. */
+  @Internal(shared = true)
+  public boolean withholdsIndoor(String network) {
+    return withoutIndoor.contains(network);
   }
 
   /** Whether this is an anonymous reader of only the networks that were made public. */

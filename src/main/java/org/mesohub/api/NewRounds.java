@@ -15,6 +15,8 @@ import org.mesohub.query.Selection;
 /**
  * A change feed: while a subscriber listens, polls once a second for changed days and reads their
  * new rows. Reading takes at most 5 % of the time. One caller at a time.
+ *
+ * <p>A subscriber resumes after its last complete round, so it may receive rows twice.
  */
 public final class NewRounds {
   /** Minimum interval between polls. */

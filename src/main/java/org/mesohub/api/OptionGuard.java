@@ -10,8 +10,20 @@ import org.mesohub.Internal;
 public final class OptionGuard {
   private static final String SHEET_MARK = "(--sheet needs a newer node)";
   private static final String ANSWERS_MARK = "(--accept and --remember need a newer node)";
+  private static final String COLUMNS_MARK = "(--column and --units need a newer node)";
+  private static final String NETWORKS_MARK = "(keeping other networks needs a newer node)";
 
   private OptionGuard() {}
+
+  /** The format to send with a replacement that keeps other networks. */
+  public static String markNetworks(String format) {
+    return format + NETWORKS_MARK;
+  }
+
+  /** The format to send with answers for every table. */
+  public static String markColumns(String format) {
+    return format + COLUMNS_MARK;
+  }
 
   /** The format to send with a choice of sheets, which may be empty, or with answers. */
   public static String mark(String format, String sheets, boolean answers) {
@@ -20,6 +32,10 @@ public final class OptionGuard {
 
   /** The format that the sender requires. */
   public static String unmark(String format) {
-    return format.replace(SHEET_MARK, "").replace(ANSWERS_MARK, "");
+    return format
+        .replace(SHEET_MARK, "")
+        .replace(ANSWERS_MARK, "")
+        .replace(COLUMNS_MARK, "")
+        .replace(NETWORKS_MARK, "");
   }
 }

@@ -30,6 +30,7 @@ import org.mesohub.format.ReadSettings;
  * @param series the series that the put belongs to; null for none
  * @param ownerCheck throws for a qualified network that must not be written here; null for none
  * @param answering how the questions about the input are treated
+ * @param keepOtherNetworks whether a replacement is limited to the networks of the input
  */
 public record PutOptions(
     @Nullable Token token,
@@ -46,7 +47,8 @@ public record PutOptions(
     @Internal(shared = true) boolean preview,
     @Internal(shared = true) @Nullable Series series,
     @Internal(shared = true) @Nullable Consumer<String> ownerCheck,
-    @Internal(shared = true) Answering answering) {
+    @Internal(shared = true) Answering answering,
+    @Internal(shared = true) boolean keepOtherNetworks) {
   @Internal
   public PutOptions {}
 
@@ -104,7 +106,8 @@ public record PutOptions(
         false,
         null,
         null,
-        Answering.DEFAULT);
+        Answering.DEFAULT,
+        false);
   }
 
   /** For any network. */
@@ -186,7 +189,8 @@ public record PutOptions(
         .preview(preview)
         .series(series)
         .ownerCheck(ownerCheck)
-        .answering(answering);
+        .answering(answering)
+        .keepOtherNetworks(keepOtherNetworks);
   }
 
   /**
@@ -217,6 +221,7 @@ public record PutOptions(
     private @Nullable Series series;
     private @Nullable Consumer<String> ownerCheck;
     private Answering answering = Answering.DEFAULT;
+    private boolean keepOtherNetworks;
 
     private Builder(String principal) {
       this.principal = principal;
@@ -302,6 +307,12 @@ public record PutOptions(
       return this;
     }
 
+    @Internal(shared = true)
+    public Builder keepOtherNetworks(boolean keep) {
+      this.keepOtherNetworks = keep;
+      return this;
+    }
+
     public PutOptions build() {
       return new PutOptions(
           token,
@@ -318,7 +329,8 @@ public record PutOptions(
           preview,
           series,
           ownerCheck,
-          answering);
+          answering,
+          keepOtherNetworks);
     }
   }
 

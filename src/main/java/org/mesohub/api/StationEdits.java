@@ -4,12 +4,14 @@ import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Predicate;
 import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -43,6 +45,16 @@ public interface StationEdits {
         public Future<String> digest(
             TimeRange range, long asOfCommit, boolean withRecords, Predicate<String> networks) {
           return Future.succeededFuture("");
+        }
+
+        @Override
+        public Future<List<String>> variablesOf(String heading, Predicate<String> networks) {
+          return Future.succeededFuture(List.of());
+        }
+
+        @Override
+        public Future<Map<StationKey, Set<Column>>> held(Predicate<String> networks) {
+          return Future.succeededFuture(Map.of());
         }
 
         private <T> Future<T> unsupported() {
@@ -92,6 +104,12 @@ public interface StationEdits {
                                 .getBytes(StandardCharsets.UTF_8))
                         .toString());
   }
+
+  /** The variables that the sensor records of some networks give a heading or field. */
+  Future<List<String>> variablesOf(String heading, Predicate<String> networks);
+
+  /** By station, the columns in which each value holds until the next one. Open to every reader. */
+  Future<Map<StationKey, Set<Column>>> held(Predicate<String> networks);
 
   /** The histories of the selected stations, by current id. Ignores kinds and times. */
   Future<SortedMap<StationKey, RecordHistory>> histories(Filter filter);

@@ -1,102 +1,120 @@
 package org.mesohub.backup;
 
 import com.google.protobuf.ByteString;
-import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.Registers;
-import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.catalog.SharedRows;
+import org.mesohub.proto.internal.v1.BackupNotes;
+import org.mesohub.proto.internal.v1.NameSetting;
 import org.mesohub.proto.internal.v1.PartnerSetting;
-import org.mesohub.proto.v1.AlertDefinition;
+import org.mesohub.proto.v1.PeerSettings;
 import org.mesohub.routing.AccessRules;
+import org.mesohub.settings.BackupPolicy;
+import org.mesohub.settings.BackupPolicy.Part;
+import org.mesohub.settings.ClusterKeys;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.RememberedAnswers;
 import org.mesohub.settings.Settings;
 import org.mesohub.settings.StoredAccess;
+import org.mesohub.settings.StoredConsoles;
+import org.mesohub.settings.StoredSite;
 
-/**
- * The fate of each kind of setting in a backup. A kind that is not listed here is left out: tokens,
- * the cluster's key and its name. In a restore, the target's own value of a setting prevails.
- */
+/** Selects the settings of a cluster for its backup, each kind by its {@link BackupPolicy}. */
 final class BackedUpSettings {
-  /** By prefix of the registers: what a backup holds of a value; empty for nothing. */
-  private static final Map<String, UnaryOperator<ByteString>> KEPT =
-      Map.of(
-          NameRegisters.FORMER,
-          UnaryOperator.identity(),
+  /** The register of the {@link BackupNotes}, which only a backup has. */
+  static final String NOTES = "backup/notes";
+
+  static final RegisterFamily<PartnerSetting> PARTNERS = RegisterFamily.of(Partner.KIND);
+
+  /** Every family that is backed up, in the order in which a restore lists them. */
+  static final List<RegisterFamily<?>> FAMILIES =
+      List.of(
+          RegisterFamily.of(StoredAccess.TOKEN),
+          RegisterFamily.of(StoredAccess.PAUSED_TOKEN),
+          RegisterFamily.of(StoredConsoles.KIND),
+          RegisterFamily.of(StoredAccess.PUBLISHED),
+          RegisterFamily.of(StoredAccess.PAUSED_PUBLISHED),
+          RegisterFamily.of(StoredAccess.OUTDOOR),
+          RegisterFamily.of(StoredAccess.PAUSED_OUTDOOR),
+          RegisterFamily.of(Settings.ALERT_RULES),
+          RegisterFamily.of(StoredSite.KIND),
+          RegisterFamily.of(RememberedAnswers.KIND),
+          new RegisterFamily<>(
+              NameRegisters.FORMER,
+              NameSetting.parser(),
+              BackupPolicy.of(
+                  Part.MEANING, "former names of networks", (former, current) -> former)),
+          PARTNERS,
+          RegisterFamily.of(ClusterKeys.KIND),
+          RegisterFamily.of(ClusterKeys.PAUSED),
+          new RegisterFamily<>(
+              StoredAccess.ADDED,
+              PeerSettings.parser(),
+              BackupPolicy.<PeerSettings>of(Part.ACCESS, "added peers", (name, peer) -> name)
+                  .withSecrets(peer -> null, "the added peers %s: add them again")));
+
+  /**
+   * Prefixes of the registers that mark other clusters. They give no access, and are kept whole.
+   */
+  private static final List<String> MARKS =
+      List.of(
           StoredAccess.REMOVED,
-          UnaryOperator.identity(),
-          AccessRules.REMOVED,
-          UnaryOperator.identity(),
           StoredAccess.TOKEN_HOLDER,
-          UnaryOperator.identity(),
-          RememberedAnswers.KIND.register(""),
-          UnaryOperator.identity(),
-          Partner.KIND.register(""),
-          BackedUpSettings::partnerName,
-          Settings.ALERT_RULES.register(""),
-          BackedUpSettings::ruleWithoutDestinations);
+          AccessRules.REMOVED,
+          SharedRows.PULLED_FROM);
+
+  /**
+   * The settings of a backup.
+   *
+   * @param registers by name, with the notes
+   * @param omitted the secrets that were left out, one line for each kind
+   */
+  record Saved(Map<String, ByteString> registers, List<String> omitted) {}
 
   private BackedUpSettings() {}
 
-  /** Without shares and link, a partner reads nothing, and its networks still stay apart. */
-  private static ByteString partnerName(ByteString value) {
-    try {
-      PartnerSetting partner = PartnerSetting.parseFrom(value);
-      return partner.hasInvitation()
-          ? ByteString.EMPTY
-          : PartnerSetting.newBuilder().setCluster(partner.getCluster()).build().toByteString();
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("the register of a partner is damaged", e);
+  static Saved of(Registers all, ServiceAccess service, boolean withSecrets) {
+    SortedMap<String, ByteString> kept = selected(all);
+    PARTNERS.replaceIn(kept, BackedUpSettings::withoutInvitation);
+    if (PARTNERS.in(kept).values().stream().noneMatch(PartnerSetting::hasLink)) {
+      // No partner knows the key. It may have served the invitation of a member.
+      kept.remove(ClusterKeys.KIND.register(ClusterKeys.NAME));
     }
+    List<String> omitted =
+        withSecrets
+            ? List.of()
+            : FAMILIES.stream().flatMap(family -> family.removeSecrets(kept).stream()).toList();
+    var notes =
+        BackupNotes.newBuilder()
+            .setClusterName(service.clusterName())
+            .addAllConfiguredTokens(service.configuredTokens())
+            .addAllOmitted(omitted)
+            .setWithSecrets(withSecrets);
+    kept.put(NOTES, notes.build().toByteString());
+    return new Saved(kept, omitted);
   }
 
-  /** A URL is a secret, and a recipient may have been removed since. */
-  private static ByteString ruleWithoutDestinations(ByteString value) {
-    try {
-      var rule = AlertDefinition.newBuilder().mergeFrom(value);
-      return rule.clearWebhook().clearBody().clearMail().build().toByteString();
-    } catch (InvalidProtocolBufferException e) {
-      throw new IllegalStateException("the register of an alert rule is damaged", e);
-    }
+  /** The registers of a cluster or a backup that are settings to be backed up, by name. */
+  static SortedMap<String, ByteString> selected(Registers all) {
+    var prefixes = new ArrayList<>(MARKS);
+    FAMILIES.forEach(family -> prefixes.add(family.prefix()));
+    var selected = new TreeMap<String, ByteString>();
+    all.only(prefixes).byName().forEach((name, value) -> selected.put(name, value.bytes()));
+    return selected;
   }
 
-  /** The registers of settings as a backup has them. */
-  static Map<String, Registers.Value> of(Registers all) {
-    var kept = new TreeMap<String, Registers.Value>();
-    for (var kind : KEPT.entrySet()) {
-      all.startingWith(kind.getKey())
-          .forEach(
-              (name, value) ->
-                  kept.put(
-                      name,
-                      new Registers.Value(value.version(), kind.getValue().apply(value.bytes()))));
-    }
-    kept.values().removeIf(value -> value.bytes().isEmpty());
-    return kept;
-  }
-
-  /** The entries that add the settings of a backup which the target lacks. */
-  static List<Entry.Builder> entries(Registers here, Registers backup) {
-    var entries = new ArrayList<Entry.Builder>();
-    Map<String, Registers.Value> missing = of(backup);
-    missing.keySet().removeAll(here.byName().keySet());
-    missing.forEach(
-        (name, value) -> {
-          Entry.Builder entry = Registers.entry(name, 0, value.bytes());
-          entries.add(
-              name.startsWith(Registers.SETTINGS)
-                  ? entry.setSetSetting(entry.getSetRegister())
-                  : entry);
-        });
-    return entries;
+  /** An invitation may be used after the backup, and must not work a second time. */
+  private static @Nullable PartnerSetting withoutInvitation(PartnerSetting partner) {
+    return partner.hasInvitation() ? null : partner.toBuilder().clearRenewal().build();
   }
 
   /** Fails as INVALID if a former name in one catalogue would hide a network of the other. */

@@ -4,8 +4,10 @@ import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -25,6 +27,7 @@ import org.mesohub.store.ChunkStore;
 import org.mesohub.store.StoreException;
 import org.mesohub.upkeep.Inventory;
 import org.mesohub.upkeep.damage.DropPlan;
+import org.pcollections.TreePMap;
 
 /**
  * A pinned snapshot being backed up: the serialized catalogue and the chunks that it references.
@@ -38,8 +41,8 @@ final class BackupSnapshot implements Backups.Copy {
   private final byte[] catalogue;
   private final Map<ChunkId, Integer> chunks;
   private final ChunkStore store;
-  private final IntConsumer given;
-  private final Runnable unpin;
+  private final Observer observer;
+  private final List<String> omittedSecrets;
   private final AtomicBoolean open = new AtomicBoolean(true);
 
   /**
@@ -52,28 +55,31 @@ final class BackupSnapshot implements Backups.Copy {
           NotedDays.OVERFLOW,
           Sharing.CLOSED,
           Sharing.GIVEN,
-          SharedRows.PULLED_BY);
+          SharedRows.PULLED_BY,
+          SharedRows.EDITS_PULLED_BY);
+
+  /**
+   * @param given receives the length of each chunk that is read
+   * @param completed records a complete backup
+   * @param closed runs once, when the copy is closed
+   */
+  record Observer(IntConsumer given, Supplier<Future<Void>> completed, Runnable closed) {}
 
   /**
    * Reads every manifest; blocks.
    *
    * @param plan drops the content of lost chunks from the copy; null when nothing is lost
-   * @param given receives the length of each chunk that is read
-   * @param unpin run once when the copy is closed
+   * @param observer receives the progress and the end
    */
   BackupSnapshot(
       CatalogueState source,
       @Nullable DropPlan plan,
       ChunkSource manifests,
       ChunkStore store,
-      IntConsumer given,
-      Runnable unpin) {
+      BackedUpSettings.Saved settings,
+      Observer observer) {
     CatalogueState state = plan == null ? source : plan.state();
-    Registers all = state.registers();
-    var kept = all.only(OF_ROWS).byName().plusAll(BackedUpSettings.of(all));
-    this.catalogue =
-        Snapshots.encode(
-            state.withRegisters(new Registers(kept.isEmpty() ? 0 : all.epoch(), kept)));
+    this.catalogue = Snapshots.encode(state.withRegisters(registers(state.registers(), settings)));
     if (catalogue.length > Restores.BYTES_MAX) {
       throw ApiException.invalid(
           "the catalogue takes "
@@ -98,8 +104,28 @@ final class BackupSnapshot implements Backups.Copy {
     this.plan = plan;
     this.chunks = Map.copyOf(chunks);
     this.store = store;
-    this.given = given;
-    this.unpin = unpin;
+    this.observer = observer;
+    this.omittedSecrets = settings.omitted();
+  }
+
+  /** A restore gives every register a new version, so those of a backup carry no meaning. */
+  private static Registers registers(Registers all, BackedUpSettings.Saved settings) {
+    var kept = new TreeMap<String, Registers.Value>();
+    all.only(OF_ROWS)
+        .byName()
+        .forEach((name, value) -> kept.put(name, new Registers.Value(1, value.bytes())));
+    settings.registers().forEach((name, bytes) -> kept.put(name, new Registers.Value(1, bytes)));
+    return new Registers(1, TreePMap.from(kept));
+  }
+
+  @Override
+  public List<String> omittedSecrets() {
+    return omittedSecrets;
+  }
+
+  @Override
+  public Future<Void> completed() {
+    return observer.completed.get();
   }
 
   @Override
@@ -144,14 +170,14 @@ final class BackupSnapshot implements Backups.Copy {
   }
 
   private byte[] counted(byte[] chunk) {
-    given.accept(chunk.length);
+    observer.given.accept(chunk.length);
     return chunk;
   }
 
   @Override
   public void close() {
     if (open.compareAndSet(true, false)) {
-      unpin.run();
+      observer.closed.run();
     }
   }
 }

@@ -1,7 +1,9 @@
 package org.mesohub.backup;
 
+import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
@@ -12,22 +14,35 @@ import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Backups;
 import org.mesohub.api.Damage;
 import org.mesohub.api.Repairs;
+import org.mesohub.catalog.Registers;
+import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.ingest.Committer;
 import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.Space;
+import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.retrieval.Pins;
+import org.mesohub.settings.PausedAccess;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.upkeep.damage.DamageMonitor;
 import org.mesohub.upkeep.damage.DropPlan;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Backs up and restores this node's cluster. */
 public final class LocalBackups implements Backups {
   /** Copies made at once: each holds a whole catalogue as bytes, and the names of all chunks. */
   private static final int COPIES_MAX = 2;
+
+  private static final Logger LOG = LoggerFactory.getLogger(LocalBackups.class);
+
+  /** The register with the end of the last backup: microseconds, as decimal text. */
+  private static final String LAST = "backup/last";
+
+  private static final long RECORD_TIMEOUT_MS = 2_000;
 
   /** What copies and restores are made with. */
   public record Parts(
@@ -48,6 +63,7 @@ public final class LocalBackups implements Backups {
   private final AtomicInteger copies = new AtomicInteger();
   private final LongAdder givenBytes = new LongAdder();
   private final AtomicBoolean restoring = new AtomicBoolean();
+  private volatile ServiceAccess service = ServiceAccess.NONE;
 
   public LocalBackups(Parts parts, LocalRepairs repairs, DamageMonitor monitor) {
     this(parts, new QueryEngine(parts.chunks), repairs, monitor);
@@ -86,15 +102,17 @@ public final class LocalBackups implements Backups {
 
   @Override
   public Future<Copy> copy() {
-    return copy(false);
+    return copy(false, false);
   }
 
   @Override
   public Future<Copy> copySkippingDamage() {
-    return copy(true);
+    return copy(true, false);
   }
 
-  private Future<Copy> copy(boolean skipDamage) {
+  @Override
+  @Internal(shared = true)
+  public Future<Copy> copy(boolean skipDamage, boolean withSecrets) {
     if (copies.incrementAndGet() > COPIES_MAX) {
       copies.decrementAndGet();
       return Future.failedFuture(
@@ -102,11 +120,14 @@ public final class LocalBackups implements Backups {
               COPIES_MAX + " backups are already in progress; try again when one has finished"));
     }
     Future<Copy> opened =
-        parts.catalogue.linearizable().compose(ignored -> repairs.run(() -> pinned(skipDamage)));
+        parts
+            .catalogue
+            .linearizable()
+            .compose(ignored -> repairs.run(() -> pinned(skipDamage, withSecrets)));
     return ApiErrors.translated(opened.onFailure(failure -> copies.decrementAndGet()));
   }
 
-  private Copy pinned(boolean skipDamage) {
+  private Copy pinned(boolean skipDamage, boolean withSecrets) {
     Damage damage = skipDamage ? monitor.checkReadingAll() : monitor.check();
     if (!skipDamage && !damage.isEmpty()) {
       throw new ApiException(
@@ -131,15 +152,55 @@ public final class LocalBackups implements Backups {
                         : DropPlan.of(pinned.state(), parts.chunks, damage, damage.ids()),
                     parts.chunks,
                     parts.store,
-                    givenBytes::add,
-                    () -> {
-                      pinned.pin().close();
-                      copies.decrementAndGet();
-                    }));
+                    BackedUpSettings.of(pinned.state().registers(), service, withSecrets),
+                    new BackupSnapshot.Observer(
+                        givenBytes::add,
+                        this::recordBackup,
+                        () -> {
+                          pinned.pin().close();
+                          copies.decrementAndGet();
+                        })));
+  }
+
+  /** A backup must also succeed on a cluster that can commit nothing more. */
+  private Future<Void> recordBackup() {
+    if (parts.featureLevel.getAsInt() < Snapshots.WITH_REGISTERS
+        && parts.catalogue.state().registers().epoch() == 0) {
+      return Future.succeededFuture();
+    }
+    var now = ByteString.copyFromUtf8(Long.toString(service.nowMicros()));
+    var entry =
+        Entry.newBuilder().setSetRegister(parts.catalogue.state().registers().change(LAST, now));
+    return parts
+        .catalogue
+        .submit(entry)
+        .timeout(RECORD_TIMEOUT_MS, TimeUnit.MILLISECONDS)
+        .onFailure(e -> LOG.warn("the time of a backup was not recorded: {}", e.toString()))
+        .<Void>mapEmpty()
+        .otherwiseEmpty();
+  }
+
+  @Override
+  @Internal(shared = true)
+  public long lastBackupMicros() {
+    Registers.Value last = parts.catalogue.state().registers().get(LAST);
+    return last == null ? 0 : Long.parseLong(last.bytes().toStringUtf8());
+  }
+
+  @Override
+  @Internal(shared = true)
+  public boolean hasPausedAccess() {
+    return !PausedAccess.describe(parts.catalogue.state().registers()).isEmpty();
+  }
+
+  /** Call it before the ports open. */
+  @Internal(shared = true)
+  public void serve(ServiceAccess access) {
+    service = access;
   }
 
   @Override
   public Restore restore() {
-    return new LocalRestore(parts, queries, restoring);
+    return new LocalRestore(parts, queries, restoring, service);
   }
 }

@@ -2,6 +2,7 @@ package org.mesohub.backup;
 
 import io.vertx.core.Future;
 import java.io.ByteArrayOutputStream;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
@@ -48,6 +49,7 @@ final class LocalRestore implements Backups.Restore {
 
   private final LocalBackups.Parts parts;
   private final QueryEngine queries;
+  private final ServiceAccess service;
 
   /** Whether any restore runs. */
   private final AtomicBoolean restoring;
@@ -61,11 +63,21 @@ final class LocalRestore implements Backups.Restore {
 
   private @Nullable CatalogueState copied;
   private boolean mergeAllowed;
+  private boolean withAccess = true;
+
+  /** Those of the first attempt to commit; a later one finds them stored. */
+  private volatile @Nullable RestoredSettings restoredSettings;
+
   private boolean entered;
   private boolean finishing;
   private boolean closed;
 
-  LocalRestore(LocalBackups.Parts parts, QueryEngine queries, AtomicBoolean restoring) {
+  LocalRestore(
+      LocalBackups.Parts parts,
+      QueryEngine queries,
+      AtomicBoolean restoring,
+      ServiceAccess service) {
+    this.service = service;
     this.parts = parts;
     this.queries = queries;
     this.restoring = restoring;
@@ -74,6 +86,17 @@ final class LocalRestore implements Backups.Restore {
   @Override
   public void allowMerge() {
     mergeAllowed = true;
+  }
+
+  @Override
+  public void leaveAccessOut() {
+    withAccess = false;
+  }
+
+  @Override
+  public List<String> settings() {
+    RestoredSettings restored = restoredSettings;
+    return restored == null ? List.of() : restored.report(parts.catalogue().state().registers());
   }
 
   @Override
@@ -139,12 +162,18 @@ final class LocalRestore implements Backups.Restore {
     }
     BackedUpSettings.requireSameNames(here, backup);
     int level = here.commit() == 0 ? 0 : RestoreOverlay.FEATURE_LEVEL;
-    if (parts.featureLevel().getAsInt() < Math.max(level, Snapshots.levelOf(backup))) {
+    int ofSettings = settings(here, backup).needsSettings() ? Snapshots.WITH_SETTINGS : 0;
+    if (parts.featureLevel().getAsInt()
+        < Math.max(Math.max(level, ofSettings), Snapshots.levelOf(backup))) {
       throw ApiException.unavailable(
           "a node is unreachable, or runs a release that cannot read this backup"
               + (level == 0 ? "" : " into a catalogue that is not empty")
               + "; nothing was changed: try again when all run this release");
     }
+  }
+
+  private RestoredSettings settings(CatalogueState here, CatalogueState backup) {
+    return new RestoredSettings(here.registers(), service, backup.registers(), withAccess);
   }
 
   @Override
@@ -187,8 +216,17 @@ final class LocalRestore implements Backups.Restore {
             parts
                 .vertx()
                 .executeBlocking(() -> named(state), false)
-                .compose(inventory -> replace(state, bytes, inventory, 1)))
+                .compose(inventory -> replace(state, bytes, inventory, 1))
+                .compose(restored -> awaitTokens().map(restored)))
         .onComplete(ended -> ended(ended.cause()));
+  }
+
+  /** Never fails, because the restore is committed. */
+  private Future<Void> awaitTokens() {
+    RestoredSettings restored = restoredSettings;
+    return restored != null && restored.hasTokens()
+        ? blocking(service::awaitTokens).otherwiseEmpty()
+        : Future.succeededFuture();
   }
 
   /** What the copied catalogue names, all of which has come. */
@@ -267,7 +305,13 @@ final class LocalRestore implements Backups.Restore {
     try (Pins.Pinned pinned = parts.pins().pin(parts.catalogue()::state)) {
       CatalogueState here = pinned.state();
       requireRestorable(here, backup);
-      List<Entry.Builder> entries = notes(backup);
+      RestoredSettings settings = settings(here, backup);
+      if (restoredSettings == null) {
+        restoredSettings = settings;
+      }
+      // The tokens precede the rows, which are therefore never open.
+      List<Entry.Builder> entries = settings.entries();
+      entries.addAll(notes(backup));
       if (here.commit() == 0) {
         return new Outcome(propose(entries, bytes, epoch), backup);
       }
@@ -299,7 +343,7 @@ final class LocalRestore implements Backups.Restore {
   /** What is to be known of the rows before they are here. */
   private List<Entry.Builder> notes(CatalogueState state) {
     Registers here = parts.catalogue().state().registers();
-    List<Entry.Builder> notes = BackedUpSettings.entries(here, state.registers());
+    List<Entry.Builder> notes = new ArrayList<>();
     state
         .registers()
         .only(BackupSnapshot.OF_ROWS)

@@ -20,10 +20,7 @@ import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
 import org.mesohub.tls.PeerTls;
 
-/**
- * Makes the clustered Vert.x of a node. The figures behind the settings:
- * docs/development/design/006.
- */
+/** Makes the clustered Vert.x of a node. See docs/development/design/consensus.md#transport. */
 public final class ClusteredBus {
 
   /** A dead connection is detected and replaced within this plus {@link #PING_REPLY_MS}. */

@@ -17,6 +17,9 @@ import org.mesohub.placement.Membership;
  * member ids, and an address leads to the member's host and bus port even while Hazelcast's maps
  * are split, merging or lost. Other addresses are refused, except those of {@link IdentityProbe}:
  * the bus carries the log's messages only.
+ *
+ * <p>Those maps recover too slowly: after a partition of 80 s they took 197 s with Hazelcast's
+ * defaults, and 5 s when tuned.
  */
 final class MemberClusterManager extends HazelcastClusterManager {
   private final String clusterId;

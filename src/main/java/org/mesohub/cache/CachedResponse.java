@@ -9,7 +9,8 @@ import org.mesohub.cache.ComputedResponse.Position;
 
 /**
  * Replays a cache hit, prefetching the next part while one is read. If a part has been evicted, the
- * rest of the response is computed.
+ * rest of the response is computed. So it is if a part is from another execution, since another
+ * node may split or compress the same response differently.
  */
 final class CachedResponse implements Pages {
   private final LongFunction<Future<byte @Nullable []>> parts;

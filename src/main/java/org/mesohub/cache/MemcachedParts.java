@@ -33,6 +33,8 @@ public final class MemcachedParts implements PartStore {
   private static final long PUT_BYTES_MAX = 8 << 20;
 
   private static final int IDLE_SECONDS = 30;
+
+  /** Responding servers are probed too, so that an idle node reports an outage. */
   private static final long PROBE_MS = 500;
 
   private final List<MemcachedServer> servers;

@@ -39,8 +39,8 @@ import org.pcollections.TreePVector;
  * The catalogue's transition function: (state, time, entry) → (state, answer). Deterministic,
  * without side effects.
  *
- * <p>A commit number is given to every entry that a reader can notice (rows, deletions); compaction
- * and collection leave it alone.
+ * <p>Every entry that changes what readers see gets a commit number. Compaction and garbage
+ * collection get none.
  */
 public final class Catalogue {
   /** Entry format this release writes and the only one it reads. */
@@ -54,8 +54,8 @@ public final class Catalogue {
   /**
    * Applies an entry.
    *
-   * @param timeMicros leader-stamped time; before the state's, which only a restored state can be
-   *     ahead of, it stands still
+   * @param timeMicros the leader's time stamp. The state's time never decreases; only a restored
+   *     state can be ahead of the stamp.
    */
   public static Transition apply(CatalogueState state, long timeMicros, Entry entry) {
     if (entry.getFormat() != FORMAT) {
@@ -121,6 +121,10 @@ public final class Catalogue {
     };
   }
 
+  /**
+   * Commits rows and edits. Returns a conflict if a day, the edits or the garbage collection epoch
+   * has changed since the commit was prepared.
+   */
   private static Transition commitRows(
       CatalogueState state, CommitRows command, CommitRecord record) {
     Set<String> names = new HashSet<>();
@@ -250,10 +254,13 @@ public final class Catalogue {
   /**
    * The runs of a day without some of them.
    *
-   * @param place where the first of those was; 0 without any
+   * @param place the position of the first removed run; 0 if none was removed
    */
   private record Rest(PVector<RunRef> runs, int place) {
-    /** Null when one is not there. In one pass: a busy day has thousands. */
+    /**
+     * Removes {@code taken} from {@code runs}; null if one of them is missing. It takes one pass,
+     * because a busy day has thousands of runs.
+     */
     static @Nullable Rest of(List<RunRef> runs, List<RunRef> taken) {
       var missing = new HashSet<>(taken);
       Map<RunRef, Integer> times = new HashMap<>();
@@ -272,6 +279,10 @@ public final class Catalogue {
     }
   }
 
+  /**
+   * Replaces the inputs of a compaction by its output. Returns a conflict if an input is no longer
+   * listed.
+   */
   private static Transition replaceRuns(CatalogueState state, ReplaceRuns command) {
     if (command.getCondemnEpoch() != state.condemnEpoch()) {
       return conflict(state, "chunks were concurrently marked for garbage collection");
@@ -364,7 +375,10 @@ public final class Catalogue {
                 + "; give the node another data folder");
   }
 
-  /** The answer for a put whose token stops it, null when it may run. */
+  /**
+   * Checks a put's idempotency key. Returns the replay or refusal that it causes, or null if the
+   * put may proceed.
+   */
   static @Nullable Transition stopOnToken(CatalogueState state, Token token, int put) {
     TokenWindow.Verdict verdict =
         state
@@ -390,6 +404,10 @@ public final class Catalogue {
     return null;
   }
 
+  /**
+   * Describes the first day whose version is not the one that the commit was prepared on; null if
+   * there is none.
+   */
   static @Nullable String movedDay(CatalogueState state, List<DayDelta> deltas) {
     for (DayDelta delta : deltas) {
       var day = new Day(delta.getEpochDay());

@@ -38,17 +38,19 @@ import org.pcollections.TreePVector;
  * @param timeMicros leader-stamped time of the last entry
  * @param days days with rows
  * @param tombstones deletions in commit order
- * @param tokens put tokens still remembered
+ * @param tokens the idempotency keys of recent puts, with their outcomes
  * @param condemned chunks that are being removed; no commit may name one
- * @param condemnEpoch rises with every condemnation
- * @param runsEpoch rises whenever references to chunks come or go
+ * @param condemnEpoch increases whenever chunks are marked for garbage collection. A commit that
+ *     was prepared in an earlier epoch conflicts, because its chunks may be among them.
+ * @param runsEpoch increases whenever references to chunks change. A mark that was computed in an
+ *     earlier epoch conflicts, because its chunks may be in use again.
  * @param retention how far back states can be read
  * @param stationPages stored pages with station descriptions, and those of {@code edits}
- * @param restore what has come of a snapshot that is to take the place of an empty catalogue
+ * @param restore the parts of a backup's catalogue that a restore in progress has delivered
  * @param roster members of the cluster
  * @param registers small values that the members agree on
- * @param objects what is known here of objects
- * @param inline chunks inside the days' references
+ * @param objects the stored objects and their uploads in progress
+ * @param inline the chunks of small puts that are held in the catalogue itself
  */
 public record CatalogueState(
     String clusterId,
@@ -232,13 +234,15 @@ public record CatalogueState(
     return days.values().stream().mapToLong(DayEntry::rows).sum();
   }
 
-  /** The same references as before in days that say other things. */
+  /** Replaces the days, which must hold the same run references as before. */
   CatalogueState withDays(TreePMap<Day, DayEntry> newDays) {
     return withDays(newDays, new InlineChunks.Change());
   }
 
   /**
-   * @param references what came and went
+   * Replaces the days.
+   *
+   * @param references the run references that were added and removed
    */
   CatalogueState withDays(TreePMap<Day, DayEntry> newDays, InlineChunks.Change references) {
     return with(
@@ -272,8 +276,8 @@ public record CatalogueState(
   }
 
   /**
-   * The same without the tokens of puts. Readers of rows need none, and one that holds a state for
-   * long would keep tokens on the heap that the catalogue has let go.
+   * Returns this state without idempotency keys. Readers need none, and a long read would otherwise
+   * keep expired keys on the heap.
    */
   public CatalogueState withoutTokens() {
     return withTokens(TokenWindow.EMPTY);
@@ -325,7 +329,10 @@ public record CatalogueState(
     return next.withEdits(changed);
   }
 
-  /** See {@link Edits#withGuests}. Only for reads. */
+  /**
+   * Returns a view for one request of a partner, in which that partner's rules apply too. Only for
+   * reads.
+   */
   @Internal(shared = true)
   public CatalogueState withGuests(List<Edit> rules) {
     return with(next -> next.edits = edits.withGuests(rules));
@@ -351,7 +358,10 @@ public record CatalogueState(
     return with(next -> next.registers = newRegisters);
   }
 
-  /** Objects name chunks, in their manifests and in their index. */
+  /**
+   * Replaces the objects. Their manifests and index refer to chunks, so this increases {@link
+   * #runsEpoch}.
+   */
   CatalogueState withObjects(StoredObjects newObjects) {
     return with(
         next -> {
@@ -360,7 +370,7 @@ public record CatalogueState(
         });
   }
 
-  /** With the next commit, made at the state's time. */
+  /** Returns this state with the next commit number, stamped with the state's time. */
   CatalogueState committed() {
     return committedAs(commit + 1);
   }
@@ -383,9 +393,9 @@ public record CatalogueState(
   }
 
   /**
-   * What another cluster's catalogue says, as the next state of this one: it keeps its own name and
-   * what it is removing, its members and registers, its time does not go back, and its epochs rise
-   * above both.
+   * Returns a restored catalogue as the successor of this state. The cluster keeps its id,
+   * condemned chunks, members and registers. Time does not go back, and both epochs exceed those of
+   * either state, so that all work prepared earlier conflicts.
    */
   CatalogueState replacedBy(CatalogueState other) {
     return other.with(
@@ -408,7 +418,7 @@ public record CatalogueState(
     return next.state();
   }
 
-  /** The fields of a state in the making. */
+  /** A mutable copy of a state's fields, from which the next state is built. */
   private static final class Next {
     String clusterId;
     long commit;

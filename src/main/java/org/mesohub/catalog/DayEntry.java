@@ -9,13 +9,13 @@ import org.pcollections.PVector;
 /**
  * What the catalogue knows of a UTC day.
  *
- * @param version commit of the last change that a reader can notice
+ * @param version the last commit that changed the day's rows; compaction leaves it unchanged
  * @param runs references with rows in the day, in commit order
  * @param rows distinct keys put and not known to be deleted
- * @param networks networks with rows, deleted ones among them
+ * @param networks the networks with rows in the runs, including deleted rows
  * @param superseded commits that superseded values still in the runs
- * @param emptied those of the networks whose rows were deleted, all at once, and that got none
- *     since
+ * @param emptied the networks that lost all their rows of the day in one deletion, and have
+ *     received none since
  */
 public record DayEntry(
     long version,
@@ -38,7 +38,7 @@ public record DayEntry(
     this(version, runs, rows, networks, superseded, Collections.emptySortedSet());
   }
 
-  /** Networks whose rows were not all deleted at once. */
+  /** The networks that may still have visible rows: {@link #networks} without {@link #emptied}. */
   public SortedSet<String> present() {
     return emptied.isEmpty() ? networks : without(networks, emptied);
   }

@@ -59,6 +59,9 @@ public final class EditCodec {
             .setIndex(edit.index());
     bounds(edit.period(), message::setFromUs, message::setToUs);
     Change change = edit.change();
+    if (change instanceof Change.Rule rule) {
+      message.setDaysZone(rule.daysZone());
+    }
     if (change instanceof Change.Describe describe) {
       return message.setDescribe(write(describe));
     } else if (change instanceof Change.Sensor sensor) {
@@ -98,8 +101,8 @@ public final class EditCodec {
                   message.getRename(), message.hasJoin() ? read(message.getJoin()) : null);
           case RELEASE_FROM_US -> new Change.Release(message.getReleaseFromUs());
           case REMOVE -> removal(message.getRemove());
-          case FLAG -> read(message.getFlag());
-          case ADJUST -> read(message.getAdjust());
+          case FLAG -> read(message.getFlag()).inDaysOf(message.getDaysZone());
+          case ADJUST -> read(message.getAdjust()).inDaysOf(message.getDaysZone());
           case WITHDRAW -> new Change.Withdraw(message.getWithdraw());
           case CHANGE_NOT_SET ->
               throw new IllegalArgumentException(

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -62,19 +63,29 @@ public final class NameRegisters {
 
   /** The changes that record a rename as the last commit of a state. */
   static List<SetRegister> changes(CatalogueState state, NetworkRename rename) {
-    ByteString current = NameSetting.newBuilder().setName(rename.to()).build().toByteString();
     var values = new TreeMap<String, ByteString>();
-    former(state.registers()).entrySet().stream()
-        .filter(earlier -> earlier.getValue().equals(rename.from()))
-        .forEach(earlier -> values.put(FORMER + earlier.getKey(), current));
     if (!rename.isOfCopy()) {
-      values.put(FORMER + rename.from(), current);
+      values.putAll(aliases(state.registers(), rename));
     }
     values.put(FORMER + rename.to(), ByteString.EMPTY);
     values.put(RENAMED, ByteString.copyFromUtf8(Long.toString(state.commit())));
     return values.entrySet().stream()
         .map(one -> state.registers().change(one.getKey(), one.getValue()))
         .toList();
+  }
+
+  /**
+   * The values of the registers by which all earlier names of a network mean its new one. The old
+   * name comes last, because its alias marks the change as complete.
+   */
+  public static Map<String, ByteString> aliases(Registers registers, NetworkRename rename) {
+    ByteString current = NameSetting.newBuilder().setName(rename.to()).build().toByteString();
+    var values = new LinkedHashMap<>(Map.of(FORMER + rename.to(), ByteString.EMPTY));
+    former(registers).entrySet().stream()
+        .filter(earlier -> earlier.getValue().equals(rename.from()))
+        .forEach(earlier -> values.putIfAbsent(FORMER + earlier.getKey(), current));
+    values.put(FORMER + rename.from(), current);
+    return values;
   }
 
   private static String name(Registers.Value value) {

@@ -6,9 +6,11 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
 import org.mesohub.Internal;
 import org.mesohub.catalog.Catalogue.Transition;
 import org.mesohub.observation.QualifiedName;
@@ -30,15 +32,31 @@ import org.pcollections.TreePVector;
 /**
  * The part of the catalogue's transition function that renames a network. It swaps the two names,
  * so that an old deletion that names the unused one cannot cover the renamed rows.
+ *
+ * @param followsOwner whether it repeats the owner's rename of a partner's network. The new name
+ *     may be in use already, so the names are not swapped.
  */
 @Internal(shared = true)
-public record NetworkRename(String from, String to) {
+public record NetworkRename(String from, String to, boolean followsOwner) {
+  public NetworkRename(String from, String to) {
+    this(from, to, false);
+  }
+
   /**
    * Whether it archives the copy of a partner's network, whose name stays in use, with this
    * cluster's own rules.
    */
   boolean isOfCopy() {
-    return !QualifiedName.owner(from).isEmpty();
+    return !followsOwner && QualifiedName.isQualified(from);
+  }
+
+  /** Whether a state has rows of a network, or rules that were made in its own cluster. */
+  public static boolean hasContent(CatalogueState state, String network) {
+    return state.days().values().stream().anyMatch(day -> day.networks().contains(network))
+        || state.edits().batches().stream()
+            .filter(batch -> batch.stamp().cluster().isEmpty())
+            .flatMap(batch -> batch.inline().stream())
+            .anyMatch(edit -> edit.station().network().equals(network));
   }
 
   /** The runs of the days that have the network, in the order of the log entry. */
@@ -48,6 +66,14 @@ public record NetworkRename(String from, String to) {
         .flatMap(day -> day.runs().stream())
         .distinct()
         .toList();
+  }
+
+  /** The pages that stay as they are: for a copy, those of this cluster's own edits. */
+  public Set<ChunkId> keptPages(CatalogueState state) {
+    return state.edits().batches().stream()
+        .filter(batch -> isOfCopy() && batch.stamp().cluster().isEmpty())
+        .flatMap(batch -> batch.pages().stream())
+        .collect(Collectors.toSet());
   }
 
   /** A stored page of descriptions or edits after the rename. */
@@ -65,7 +91,8 @@ public record NetworkRename(String from, String to) {
         || command.getCondemnEpoch() != state.condemnEpoch()) {
       return Catalogue.conflict(state, "references to chunks changed concurrently");
     }
-    var rename = new NetworkRename(command.getNetwork(), command.getNewName());
+    var rename =
+        new NetworkRename(command.getNetwork(), command.getNewName(), command.getFollowsOwner());
     CatalogueState next = state.committed();
     var settings = new ArrayList<>(command.getSettingsList());
     settings.addAll(NameRegisters.changes(next, rename));
@@ -171,7 +198,10 @@ public record NetworkRename(String from, String to) {
   }
 
   private String name(String network) {
-    return network.equals(from) ? to : network.equals(to) ? from : network;
+    if (network.equals(from)) {
+      return to;
+    }
+    return network.equals(to) && !followsOwner ? from : network;
   }
 
   private static <T> PVector<T> map(List<T> items, UnaryOperator<T> change) {

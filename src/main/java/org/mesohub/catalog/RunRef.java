@@ -3,11 +3,12 @@ package org.mesohub.catalog;
 import org.mesohub.segment.ChunkId;
 
 /**
- * The runs that one commit added, as the catalogue names them. A day lists every reference with
- * rows in that day; read for a day, only the rows of that day count.
+ * A reference to the runs that one commit added. Each day lists the references that have rows in
+ * it. A run may span several days, but its rows count only on the days that list it.
  *
- * @param commit commit that introduced the runs: fills the {@link org.mesohub.segment.Origin#OWN}
- *     placeholders
+ * @param commit the commit that added the runs. Chunks are encoded before their commit is known, so
+ *     this replaces their {@link org.mesohub.segment.Origin#OWN} placeholders. After a compaction,
+ *     it is the newest commit of the inputs.
  * @param commitTimeMicros leader-stamped time of that commit
  */
 public record RunRef(long commit, long commitTimeMicros, Body body) {

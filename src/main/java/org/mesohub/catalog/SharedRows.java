@@ -19,6 +19,14 @@ public final class SharedRows {
   /** Prefix of the registers of clusters that pull from this one. */
   public static final String PULLED_BY = "pulled-by/";
 
+  /** Prefix of the registers of those among them that store edits. */
+  @Internal(shared = true)
+  public static final String EDITS_PULLED_BY = "edits-pulled-by/";
+
+  /** Prefix of the registers with the identity of the peer from which rows were last pulled. */
+  @Internal(shared = true)
+  public static final String PULLED_FROM = "pull-from/";
+
   /** Register of the last epoch day that retention has dropped, as decimal text. */
   private static final String EXPIRED = "expired";
 

@@ -33,9 +33,10 @@ public final class Snapshots {
    * members; level 5 from when it has registers, level 6 from when it has objects. Entries of
    * levels 7 to 9 and 12 leave a state that older releases can read. Level 10 is used once there
    * are deletions of other clusters, level 11 while there are reverts, level 13 once there are
-   * edits of stations, level 14 once stations are joined or ids released.
+   * edits of stations, level 14 once stations are joined or ids released, level 17 once there is a
+   * rule of whole days.
    */
-  public static final int FEATURE_LEVEL = 16;
+  public static final int FEATURE_LEVEL = 18;
 
   /** Level that every voter must know before the catalogue names the members. */
   public static final int WITH_MEMBERS = 4;
@@ -80,6 +81,17 @@ public final class Snapshots {
   /** Level that every voter must know before a checkpoint has format 2. No snapshot uses it. */
   @Internal(shared = true)
   public static final int WITH_JOURNAL_PAGES = 16;
+
+  /** Level that every voter must know before a flag or an adjustment covers whole days. */
+  @Internal(shared = true)
+  public static final int WITH_DAY_RULES = 17;
+
+  /**
+   * Level that every voter must know before the log has the shared configuration. No snapshot uses
+   * it.
+   */
+  @Internal(shared = true)
+  public static final int WITH_SHARED_CONFIGURATION = 18;
 
   private static final int WITH_PARTS = 3;
   private static final int WITHOUT_PARTS = 2;
@@ -152,14 +164,13 @@ public final class Snapshots {
 
   /** Level that a release must know to read a state. */
   public static int levelOf(CatalogueState state) {
+    int ofEdits =
+        state.edits().batches().stream().mapToInt(batch -> levelOf(batch.inline())).max().orElse(0);
     if (!state.registers().startingWith(Registers.SETTINGS).isEmpty()) {
-      return WITH_SETTINGS;
+      return Math.max(ofEdits, WITH_SETTINGS);
     }
     if (!state.edits().isEmpty()) {
-      return state.edits().batches().stream()
-          .mapToInt(batch -> levelOf(batch.inline()))
-          .max()
-          .orElseThrow();
+      return ofEdits;
     }
     if (!state.retention().reversals().list().isEmpty()
         || state.tombstones().stream().anyMatch(Tombstone::retracts)) {
@@ -183,12 +194,17 @@ public final class Snapshots {
   /** Level that a release must know to store some edits. */
   @Internal(shared = true)
   public static int levelOf(List<Edit> edits) {
-    return edits.stream()
-            .map(Edit::change)
-            .anyMatch(
-                change ->
-                    change instanceof Change.Release
-                        || (change instanceof Change.Rename rename && rename.join() != null))
+    return edits.stream().mapToInt(edit -> levelOf(edit.change())).max().orElse(WITH_EDITS);
+  }
+
+  /** The same for one change. */
+  @Internal(shared = true)
+  public static int levelOf(Change change) {
+    if (change instanceof Change.Rule rule && rule.isOfDays()) {
+      return WITH_DAY_RULES;
+    }
+    return change instanceof Change.Release
+            || (change instanceof Change.Rename rename && rename.join() != null)
         ? WITH_DATED_IDS
         : WITH_EDITS;
   }

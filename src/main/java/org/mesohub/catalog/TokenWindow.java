@@ -26,9 +26,10 @@ public final class TokenWindow {
   public static final long KEPT_MICROS = 24L * 3600 * 1_000_000;
 
   /**
-   * How long a client's mark is kept after its token at most, microseconds: many clients are a
-   * command that runs once and never again. The leader has the oldest forgotten earlier when there
-   * are many: see {@link #marksToForget}.
+   * How long a client's mark is kept after its token at most, microseconds: marks must expire too,
+   * because each run of the command line without a client name is a new client. If there are many,
+   * the leader drops the oldest earlier, but none within a day of its put: see {@link
+   * #marksToForget}.
    */
   public static final long MARKS_KEPT_MICROS = 30 * KEPT_MICROS;
 

@@ -15,7 +15,7 @@ final class Arguments {
    * Moves connection options behind the command and its subcommand. No arguments mean {@code
    * serve}.
    */
-  static List<String> commandFirst(String[] args, Set<String> commands) {
+  static List<String> commandFirst(String[] args) {
     if (args.length == 0) {
       return List.of("serve");
     }
@@ -34,6 +34,6 @@ final class Arguments {
     }
     int end = ordered.indexOf("--"); // no options come after it
     ordered.addAll(end < 0 ? ordered.size() : end, moved);
-    return commands.contains(ordered.get(0)) ? ordered : List.of(args);
+    return ordered;
   }
 }

@@ -5,6 +5,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -47,6 +48,7 @@ import org.mesohub.cli.report.ReportCommand;
 import org.mesohub.cli.report.WorkbookCommand;
 import org.mesohub.cli.station.AdjustCommand;
 import org.mesohub.cli.station.FlagCommand;
+import org.mesohub.cli.station.SensorsCommand;
 import org.mesohub.cli.station.StationCommand;
 import org.mesohub.cli.statistics.IndicesCommand;
 import org.mesohub.cli.statistics.StatsCommand;
@@ -58,6 +60,7 @@ import org.mesohub.cli.write.PutCommand;
 import org.mesohub.cli.write.RevertCommand;
 import org.mesohub.cli.write.WatchCommand;
 import org.mesohub.config.UsageException;
+import org.mesohub.disk.NativeLibraries;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -96,6 +99,7 @@ public final class Cli {
     commands.put("workbook", WorkbookCommand::new);
     commands.put("stations", StationsCommand::new);
     commands.put("overview", OverviewCommand::new);
+    commands.put("sensors", SensorsCommand::new);
     commands.put("answers", AnswersCommand::new);
     commands.put("console", ConsoleCommand::new);
     commands.put("alerts", AlertsCommand::new);
@@ -124,14 +128,17 @@ public final class Cli {
     commands.put("restore", RestoreCommand::new);
     commands.put("recover", RecoverCommand::new);
     commands.put("cert", CertCommand::new);
+    commands.put("help", HelpCommand::new);
     return commands;
   }
 
   /** Runs one command line; returns the exit code or {@link #STILL_RUNNING}. */
   public static int run(String[] args, Console console) {
-    List<String> ordered = Arguments.commandFirst(args, COMMANDS.keySet());
+    List<String> ordered = Arguments.commandFirst(args);
     if (!ordered.get(0).equals("serve")) {
       QuietLogging.install();
+      NativeLibraries.fallBackTo(
+          Path.of(System.getProperty("user.home"), ".cache", "mesohub", NativeLibraries.FOLDER));
     }
     if (SHORT_READS.contains(ordered.get(0))) {
       ClientPreload.start();
@@ -172,9 +179,12 @@ public final class Cli {
   }
 
   private static int wrongUsage(ParameterException e, Console console) {
-    console.message(text(e));
-    CommandLine.UnmatchedArgumentException.printSuggestions(
-        e, new PrintWriter(console.err(), true));
+    console.message(
+        e instanceof CommandLine.UnmatchedArgumentException unmatched
+                && !unmatched.getUnmatched().isEmpty()
+            ? UnknownWords.explain(
+                e.getCommandLine().getCommandSpec(), unmatched.getUnmatched().get(0))
+            : text(e));
     console.message("see: " + e.getCommandLine().getCommandSpec().qualifiedName() + " --help");
     return ExitCode.USAGE;
   }

@@ -16,7 +16,35 @@ final class Help {
   /** Where the text of an option begins. */
   private static final int TEXT_COLUMN = 26;
 
+  /** The commands of the first screen, in the order in which a new user needs them. */
+  private static final List<String> COMMON =
+      List.of(
+          "serve",
+          "put",
+          "watch",
+          "get",
+          "latest",
+          "stats",
+          "report",
+          "stations",
+          "overview",
+          "check",
+          "status",
+          "backup");
+
   private Help() {}
+
+  /** All commands by task, and the exit codes. */
+  static String allCommands() {
+    return section("all").group(2).stripTrailing() + "\n";
+  }
+
+  private static String commonCommands() {
+    List<String> lines = allCommands().lines().toList();
+    return COMMON.stream()
+        .flatMap(name -> lines.stream().filter(line -> line.startsWith("  " + name + " ")))
+        .collect(Collectors.joining("\n", "", "\n"));
+  }
 
   static String page(CommandLine.Help help) {
     CommandSpec command = help.commandSpec();
@@ -31,6 +59,7 @@ final class Help {
     int width = command.usageMessage().width();
     String description = String.join(" ", command.usageMessage().description());
     return ("Usage: " + help.abbreviatedSynopsis() + wrap(description, 0, width))
+        + part("Common commands:\n", command.parent() == null ? commonCommands() : "")
         + part("", section.group(2).stripTrailing() + "\n")
         + part("Commands:\n", command.parent() == null ? "" : help.commandList())
         + part("Arguments:\n", arguments(help, width))

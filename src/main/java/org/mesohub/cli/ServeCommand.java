@@ -13,6 +13,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.cli.option.ConfigOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.concurrent.NameResolution;
 import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigSource;
 import org.mesohub.config.EffectiveConfig;
@@ -64,7 +65,8 @@ final class ServeCommand implements Callable<Integer> {
   @Option(
       names = "--listen",
       paramLabel = "HOST:PORT",
-      description = "Address for clients. Off loopback, first run token create.")
+      description =
+          "Address for clients. Off loopback, a new node prints an administrator's token, or takes MESOHUB_ADMIN_TOKEN.")
   @Nullable String listen;
 
   @Option(
@@ -86,6 +88,7 @@ final class ServeCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException, InterruptedException {
+    NameResolution.followChanges();
     if (training) {
       TrainingRun.play(Path.of(System.getProperty("java.io.tmpdir")));
       return ExitCode.OK;
@@ -138,6 +141,8 @@ final class ServeCommand implements Callable<Integer> {
       Logging.apply("info", source.own("log.format").equals("json"));
       return notStarted(denied.get());
     }
+    FirstStart first =
+        invitation.isEmpty() ? FirstStart.begin(source, console.environment()) : null;
     try (NodeJoin joining = invitation.isEmpty() ? null : NodeJoin.of(source, invitation)) {
       Future<Node> started =
           joining == null
@@ -151,6 +156,9 @@ final class ServeCommand implements Callable<Integer> {
         LOG.info("{}", node.listening());
       } else {
         console.err().println(node.listening());
+      }
+      if (first != null) {
+        first.finish(console, node.port());
       }
       IdleMemory.watch();
       return Cli.STILL_RUNNING;

@@ -5,6 +5,7 @@ import io.vertx.core.Future;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import org.mesohub.Internal;
 import org.mesohub.catalog.Catalogue;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.proto.internal.v1.Applied;
@@ -70,18 +71,29 @@ public final class CatalogueLog {
   public Future<Applied> submit(Entry.Builder entry) {
     byte[] bytes = entry.setFormat(Catalogue.FORMAT).build().toByteArray();
     if (bytes.length > ReplicatedLog.ENTRY_BYTES_MAX) {
-      return Future.failedFuture(
-          new LogException(
-              LogException.Reason.TOO_LARGE,
-              "the request touches too many days, networks or stations for one commit (an entry"
-                  + " of "
-                  + bytes.length
-                  + " bytes, at most "
-                  + ReplicatedLog.ENTRY_BYTES_MAX
-                  + "); nothing was changed: split it into parts, such as a year at a time",
-              null));
+      return Future.failedFuture(tooLarge(bytes.length));
     }
     return log.submit(bytes).map(CatalogueLog::parse);
+  }
+
+  /** For a dry run: throws the TOO_LARGE with which {@link #submit} would fail. */
+  @Internal(shared = true)
+  public static void requireFits(Entry.Builder entry) {
+    int bytes = entry.setFormat(Catalogue.FORMAT).build().getSerializedSize();
+    if (bytes > ReplicatedLog.ENTRY_BYTES_MAX) {
+      throw tooLarge(bytes);
+    }
+  }
+
+  private static LogException tooLarge(int bytes) {
+    return new LogException(
+        LogException.Reason.TOO_LARGE,
+        "the request touches too many days, networks or stations for one commit (an entry of "
+            + bytes
+            + " bytes, at most "
+            + ReplicatedLog.ENTRY_BYTES_MAX
+            + "); nothing was changed: split it into parts, such as a year at a time",
+        null);
   }
 
   /**

@@ -79,6 +79,11 @@ public record RaftConfig(
    *     election
    */
   public record Election(Duration timeoutMin, Duration timeoutMax) {
+
+    /**
+     * With timeouts of 200 to 400 ms, GC pauses of half a second caused 200 elections in 25
+     * minutes.
+     */
     public static final Election DEFAULT =
         new Election(Duration.ofMillis(500), Duration.ofMillis(1_000));
 

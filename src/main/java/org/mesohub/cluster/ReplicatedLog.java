@@ -8,6 +8,10 @@ import io.vertx.core.Future;
  * after its deadline at the latest.
  */
 public interface ReplicatedLog {
+  /**
+   * Largest entry, in bytes. The log's batches and buffers are sized from it, so that one entry
+   * always fits.
+   */
   int ENTRY_BYTES_MAX = 1 << 20;
 
   /**

@@ -12,7 +12,7 @@ import org.mesohub.placement.Members;
 import org.mesohub.tls.PublicTls;
 
 /** The keys, their defaults and their bounds: turns sections of the file into records. */
-record ConfigReader(Path folder) {
+record ConfigReader(Path folder, boolean getsFirstToken) {
   private static final int NODE_NUMBER_MAX = 1_000_000;
   private static final int URI_CHARS_MAX = 4_096;
   private static final long MIB = 1L << 20;
@@ -42,6 +42,10 @@ record ConfigReader(Path folder) {
                   : Optional.empty(),
           true);
 
+  ConfigReader(Path folder) {
+    this(folder, false);
+  }
+
   NodeConfig read(Section root) {
     Section node = root.section("node");
     String nodeId = nodeId(node);
@@ -60,7 +64,7 @@ record ConfigReader(Path folder) {
     List<String> allowedHosts = List.copyOf(security.values("allowedHosts", ALLOWED_HOST));
     security.end();
     Path data = root.value("data", Path.of("data"), ValueSyntax.PATH);
-    boolean hasStoredTokens = Files.exists(ConfigFile.tokenMarker(data));
+    boolean hasStoredTokens = getsFirstToken || Files.exists(ConfigFile.tokenMarker(data));
     boolean closed = !tokens.isEmpty() || access.anonymousRead() || hasStoredTokens;
     NodeConfig.Cluster cluster =
         new ClusterReader(folder, nodeId, nodeNumber, closed)

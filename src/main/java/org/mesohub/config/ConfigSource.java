@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.placement.Member;
@@ -44,7 +45,7 @@ public record ConfigSource(
   private static final int CONSOLE_PORT_STEP = 100;
 
   /**
-   * @param shared what other members inherit from this one
+   * @param shared its shared keys; original if they are from the file, not from a local copy
    */
   public record Loaded(NodeConfig config, SharedConfiguration shared) {}
 
@@ -72,6 +73,37 @@ public record ConfigSource(
   private static boolean listsMembers(Node own) {
     return YamlTrees.get(own, "cluster.members") instanceof SequenceNode list
         && !list.getValue().isEmpty();
+  }
+
+  /**
+   * Whether the node may be given a {@link FirstToken}: its folder is new, and its configuration
+   * says nothing about access or members.
+   */
+  public boolean allowsFirstToken() throws ConfigException, IOException {
+    return allowsFirstToken(ownTree());
+  }
+
+  private static boolean allowsFirstToken(Node own) throws IOException {
+    return Stream.of("security.tokens", "security.anonymous", "cluster.members")
+            .noneMatch(
+                key ->
+                    YamlTrees.get(own, key) instanceof SequenceNode list
+                        && !list.getValue().isEmpty())
+        && new FirstToken(member(own).data()).isPossible();
+  }
+
+  /** Whether the node must get one, because other machines can reach it or a start has failed. */
+  public boolean needsFirstToken() throws ConfigException, IOException {
+    return needsFirstToken(ownTree());
+  }
+
+  private static boolean needsFirstToken(Node own) throws IOException {
+    boolean isExposed =
+        Stream.of("listen", "plain")
+            .flatMap(key -> HostPort.parse(YamlTrees.text(YamlTrees.get(own, key))).stream())
+            .anyMatch(address -> !address.isLoopback());
+    return (isExposed || new FirstToken(member(own).data()).hash().isPresent())
+        && allowsFirstToken(own);
   }
 
   public MemberFolder member() throws ConfigException {
@@ -108,22 +140,33 @@ public record ConfigSource(
 
   /** Reads the layers, and changes nothing. */
   public Loaded read() throws ConfigException {
-    return read(false);
+    return read(false, null);
+  }
+
+  /**
+   * Like {@link #read()}, as if the member had inherited other keys. It adds only their files to
+   * the member's folder.
+   */
+  public Loaded readWith(SharedConfiguration shared) throws ConfigException {
+    return read(false, shared);
   }
 
   /** Like {@link #read()}, but first gives an invited member a certificate for its current host. */
   public Loaded readForStart() throws ConfigException {
-    return read(true);
+    return read(true, null);
   }
 
-  private Loaded read(boolean starting) throws ConfigException {
+  private Loaded read(boolean starting, @Nullable SharedConfiguration instead)
+      throws ConfigException {
     Node tree = ownTree();
     MemberFolder folder = member(tree);
     String name = toString();
     try {
       MemberRecord record = listsMembers(tree) ? null : folder.read();
-      SharedConfiguration copy = folder.shared();
-      Node inherited = ConfigFile.compose(copy.getYaml());
+      if (instead != null) {
+        folder.writeFiles(instead);
+      }
+      Node inherited = ConfigFile.compose(instead == null ? folder.shared() : instead.getYaml());
       Node local = YamlTrees.of(Map.of());
       if (record != null) {
         if (starting) {
@@ -145,17 +188,14 @@ public record ConfigSource(
           ConfigFile.interpret(
               name,
               record == null ? tree : YamlTrees.merge(tree, local),
-              new ConfigReader(base)::read);
+              new ConfigReader(base, needsFirstToken(tree))::read);
       return new Loaded(
           config,
           // Without TLS, any local process could request the secrets.
           config.cluster().members() == null || config.cluster().tls() == null
               ? SharedConfiguration.getDefaultInstance()
-              : SharedKeys.export(tree, base)
-                  .setOriginal(inherited == null)
-                  .setChangedMs(
-                      inherited == null ? System.currentTimeMillis() : copy.getChangedMs())
-                  .build());
+              : SharedKeys.export(tree, base).setOriginal(inherited == null).build());
+
     } catch (UncheckedIOException e) {
       throw new ConfigException(
           name, List.of(new ConfigProblem(0, "", String.valueOf(e.getMessage()))));
@@ -227,7 +267,7 @@ public record ConfigSource(
   /** The keys of the file that are ignored, because the node inherits them. */
   public List<String> overridden() throws ConfigException, IOException {
     Node own = ownTree();
-    return member(own).shared().getYaml().isEmpty()
+    return member(own).shared().isEmpty()
         ? List.of()
         : SharedKeys.ALL.stream().filter(key -> YamlTrees.get(own, key) != null).toList();
   }

@@ -1,30 +1,30 @@
 package org.mesohub.config;
 
 import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.Rosters;
 import org.mesohub.cluster.RosterFile;
 import org.mesohub.disk.DurableFile;
-import org.mesohub.hash.Sha256;
+import org.mesohub.disk.Platform;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Roster;
+import org.mesohub.proto.internal.v1.AppliedConfiguration;
 import org.mesohub.proto.internal.v1.MemberRecord;
 import org.mesohub.proto.internal.v1.SharedConfiguration;
 import org.mesohub.tls.Authority;
 import org.mesohub.tls.Certified;
 import org.mesohub.tls.PeerTls;
+import org.mesohub.tls.Validity;
 
 /**
  * The private folder {@code member} of a node that has invited members or joined by an invitation.
@@ -39,6 +39,10 @@ public record MemberFolder(Path data) {
 
   static final String SHARED = "shared.yaml";
   private static final String RECORD = "record";
+  private static final String APPLIED = "applied";
+
+  /** The hash of the shared keys in a founder's own file, as release 0.4.0 has recorded it. */
+  private static final String PUBLISHED = "published";
 
   public Path file(String name) {
     return data.toAbsolutePath().resolve("member").resolve(name);
@@ -111,48 +115,62 @@ public record MemberFolder(Path data) {
     return new PeerTls(file("node.pem"), file("node-key.pem"), file("authority.pem"));
   }
 
-  /** The inherited keys, without their files; empty on the node that has founded the cluster. */
-  public SharedConfiguration shared() throws IOException {
-    var shared = SharedConfiguration.newBuilder();
-    if (Files.exists(file(SHARED))) {
-      shared
-          .setChangedMs(Files.getLastModifiedTime(file(SHARED)).toMillis())
-          .setYaml(Files.readString(file(SHARED)));
-    }
-    return shared.build();
+  /** When the current certificate was issued. */
+  public Instant certificateIssued() {
+    return Validity.end(tls().certificate()).minus(CERTIFICATE_VALIDITY);
   }
 
-  /** Since when the founding member's own file has had these shared keys, in epoch milliseconds. */
-  public long unchangedSince(String yaml) throws IOException {
-    Path file = file("published");
-    byte[] hash = Sha256.of(yaml);
-    long former = file.toFile().lastModified();
-    if (former == 0 || !Arrays.equals(hash, Files.readAllBytes(file))) {
-      write("published", ByteString.copyFrom(hash));
-      Files.setLastModifiedTime(
-          file, FileTime.fromMillis(Math.max(former + 1_000, System.currentTimeMillis())));
-    }
-    return file.toFile().lastModified();
+  /** The local copy of the shared keys; empty on a founder that reads them from its own file. */
+  public String shared() throws IOException {
+    return Files.exists(file(SHARED)) ? Files.readString(file(SHARED)) : "";
   }
 
+  /** Replaces the local copy of the shared keys; empty YAML removes it. */
   public void writeShared(SharedConfiguration shared) throws IOException {
+    writeFiles(shared);
+    if (shared.getYaml().isEmpty()) {
+      Files.deleteIfExists(file(SHARED));
+    } else {
+      write(SHARED, shared.getYamlBytes());
+    }
+  }
+
+  /** Adds the files that a configuration names. Their paths differ from those of other content. */
+  void writeFiles(SharedConfiguration shared) throws IOException {
     for (var named : shared.getFilesMap().entrySet()) {
       if (!Path.of(named.getKey()).normalize().startsWith(SharedKeys.FILES)) {
         throw new IOException("the inherited file " + named.getKey() + " has an invalid path");
       }
       write(named.getKey(), named.getValue());
     }
-    write(SHARED, shared.getYamlBytes());
-    Files.setLastModifiedTime(file(SHARED), FileTime.fromMillis(shared.getChangedMs()));
+  }
+
+  /** The shared configuration that this member has last published or applied; null if unknown. */
+  public @Nullable AppliedConfiguration applied() throws IOException {
+    if (Files.exists(file(APPLIED))) {
+      try {
+        var stored = AppliedConfiguration.parseFrom(Files.readAllBytes(file(APPLIED)));
+        return stored.equals(AppliedConfiguration.getDefaultInstance()) ? null : stored;
+      } catch (InvalidProtocolBufferException damaged) {
+        return null; // the member then follows the log
+      }
+    }
+    return shared().isEmpty() && Files.exists(file(PUBLISHED))
+        ? AppliedConfiguration.newBuilder()
+            .setHash(ByteString.copyFrom(Files.readAllBytes(file(PUBLISHED))))
+            .build()
+        : null;
+  }
+
+  public void writeApplied(AppliedConfiguration applied) throws IOException {
+    write(APPLIED, applied.toByteString());
   }
 
   /** Replaces a file durably. */
   public void write(String name, ByteString content) throws IOException {
     Path folder = file("");
     if (!Files.exists(folder)) {
-      Files.createDirectories(
-          folder,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+      Platform.createPrivateFolder(folder);
       DurableFile.syncFolder(data);
     }
     Files.createDirectories(file(name).getParent());

@@ -1,12 +1,10 @@
 package org.mesohub.config;
 
 import java.util.Collection;
-import java.util.Comparator;
-import java.util.Locale;
 import java.util.Optional;
 import org.mesohub.query.Suggestions;
 
-/** Finds the known name closest to a misspelled one, for "did you mean" suggestions. */
+/** Finds the known name closest to a misspelled one. Delegates to {@link Suggestions}. */
 public final class Nearest {
   private Nearest() {}
 
@@ -15,16 +13,11 @@ public final class Nearest {
    * 2) differs.
    */
   public static Optional<String> to(String word, Collection<String> known) {
-    return to(word, known, Math.max(2, word.length() / 3));
+    return Suggestions.closest(word, known);
   }
 
   /** The same, if at most so many letters differ. */
   public static Optional<String> to(String word, Collection<String> known, int distanceMax) {
-    String wanted = word.toLowerCase(Locale.ROOT);
-    return known.stream()
-        .min(
-            Comparator.comparingInt(
-                k -> Suggestions.editDistance(wanted, k.toLowerCase(Locale.ROOT))))
-        .filter(k -> Suggestions.editDistance(wanted, k.toLowerCase(Locale.ROOT)) <= distanceMax);
+    return Suggestions.closest(word, known, distanceMax);
   }
 }

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.query.Suggestions;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
 import org.yaml.snakeyaml.nodes.NodeTuple;
@@ -144,7 +145,7 @@ final class Section {
                 lines.getOrDefault(key, line), child(name), "expected a space after the colon"));
       } else if (!asked.contains(key)) {
         String hint =
-            Nearest.to(key, asked)
+            Suggestions.closest(key, asked)
                 .map(near -> "did you mean " + near + "?")
                 .orElse("valid keys: " + String.join(", ", asked));
         problem(key, "unknown key; " + hint);

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.mesohub.Internal;
 import org.mesohub.format.profile.Profiles;
 import org.mesohub.hash.Sha256;
 import org.mesohub.proto.internal.v1.SharedConfiguration;
@@ -21,11 +22,12 @@ import org.yaml.snakeyaml.nodes.Node;
 /**
  * The configuration keys that invited members inherit, because any member may become the leader.
  */
-final class SharedKeys {
+@Internal
+public final class SharedKeys {
   /** The folder of inherited files. */
   static final String FILES = "files";
 
-  static final List<String> ALL =
+  public static final List<String> ALL =
       List.of(
           "cluster.replication",
           "cluster.deadAfter",

@@ -55,8 +55,6 @@ public final class DurableFile {
 
   /** Makes the names in a folder durable. */
   public static void syncFolder(Path folder) throws IOException {
-    try (FileChannel channel = FileChannel.open(folder)) {
-      channel.force(true);
-    }
+    Platform.syncFolder(folder);
   }
 }

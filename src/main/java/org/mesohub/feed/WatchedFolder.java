@@ -5,7 +5,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -18,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.mesohub.Internal;
 import org.mesohub.disk.FolderListing;
+import org.mesohub.disk.Platform;
 import org.mesohub.segment.ChunkId;
 
 /**
@@ -131,7 +131,6 @@ public final class WatchedFolder {
     if (!Files.isDirectory(done)) {
       return List.of();
     }
-    boolean unix = done.getFileSystem().supportedFileAttributeViews().contains("unix");
     var stored = new ArrayList<Stored>();
     for (var file : FolderListing.of(done, Set.of(), true, this::reportUnreadable).entrySet()) {
       Path at = file.getKey();
@@ -139,9 +138,9 @@ public final class WatchedFolder {
         Path path = Path.of(done.relativize(at).toString().replaceFirst("~[0-9]+$", ""));
         long changed = file.getValue().lastModifiedTime().to(TimeUnit.MICROSECONDS);
         long moved =
-            unix
-                ? ((FileTime) Files.getAttribute(at, "unix:ctime")).to(TimeUnit.MICROSECONDS)
-                : Long.MAX_VALUE;
+            Platform.statusChanged(at)
+                .map(time -> time.to(TimeUnit.MICROSECONDS))
+                .orElse(Long.MAX_VALUE);
         stored.add(new Stored(new Found(path, file.getValue().size(), changed), at, moved));
       }
     }

@@ -15,6 +15,9 @@ import org.mesohub.observation.ObservationBatch;
 /**
  * Spools an input, reads it on trial until no proposal is new, and then reads it with the proposals
  * as answers.
+ *
+ * <p>If the input has several tables, no time format, station or zone is accepted, nor a proposal
+ * on which tables with equal headings disagree.
  */
 final class AcceptingReader implements FormatReader {
   /** A refusal ends a trial, so each table of an archive may need its own. */

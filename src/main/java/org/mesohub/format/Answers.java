@@ -15,14 +15,17 @@ public record Answers(
     BiFunction<String, List<String>, String> given,
     BiPredicate<StationSelector, Column> stored,
     Function<String, ColumnWriters> writers,
-    Function<List<String>, Recall> recall) {
+    SensorRecords records) {
   public static final Answers NONE =
       new Answers(
           Mode.DEFAULT,
           (network, headings) -> "",
           (station, column) -> false,
           network -> new ColumnWriters(),
-          headings -> Recall.NONE);
+          SensorRecords.NONE);
+
+  /** Stands for every column in {@link #isStored}. */
+  public static final Column ANY_COLUMN = Column.text("");
 
   /** What happens to a column whose meaning is only likely. */
   @Internal(shared = true)
@@ -58,23 +61,23 @@ public record Answers(
   }
 
   public Answers withMode(Mode other) {
-    return new Answers(other, given, stored, writers, recall);
+    return new Answers(other, given, stored, writers, records);
   }
 
   public Answers withLines(BiFunction<String, List<String>, String> lines) {
-    return new Answers(mode, lines, stored, writers, recall);
+    return new Answers(mode, lines, stored, writers, records);
   }
 
   public Answers withStored(BiPredicate<StationSelector, Column> isStored) {
-    return new Answers(mode, given, isStored, writers, recall);
+    return new Answers(mode, given, isStored, writers, records);
   }
 
   /** Gives, by network, what earlier puts have recorded; by default each put starts empty. */
   public Answers withWriters(Function<String, ColumnWriters> byNetwork) {
-    return new Answers(mode, given, stored, byNetwork, recall);
+    return new Answers(mode, given, stored, byNetwork, records);
   }
 
-  public Answers withRecall(Function<List<String>, Recall> byHeadings) {
-    return new Answers(mode, given, stored, writers, byHeadings);
+  public Answers withRecords(SensorRecords others) {
+    return new Answers(mode, given, stored, writers, others);
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.format;
 
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Instant;
@@ -9,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -21,24 +21,27 @@ import org.mesohub.Internal;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.format.table.layout.columns.LoneHeading;
+import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.text.DecimalParser;
 import org.mesohub.observation.BatchBuilder;
+import org.mesohub.observation.ClockReading;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
-import org.mesohub.observation.Horizon;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 
 /**
  * One report of a weather console, in the protocol of Weather Underground, Ecowitt or Ambient.
  *
  * @param row the report; without columns if it names no value
- * @param hasWrongClock whether the report's time is impossible, so that it has that of its arrival
+ * @param usesArrival whether the row has the time of its arrival
+ * @param hasWrongClock whether that is because the report's time is impossible
  */
 @Internal(shared = true)
-public record ConsoleReport(ObservationBatch row, boolean hasWrongClock) {
+public record ConsoleReport(ObservationBatch row, boolean usesArrival, boolean hasWrongClock) {
   private static final String CONSOLE = "console";
   private static final String STATION_PRESSURE = "surface_air_pressure";
   private static final String SEA_LEVEL_PRESSURE = "air_pressure_at_mean_sea_level";
@@ -46,9 +49,6 @@ public record ConsoleReport(ObservationBatch row, boolean hasWrongClock) {
   private static final Pattern TIME =
       Pattern.compile(
           "([0-9]{4})-([0-9]{1,2})-([0-9]{1,2})[ T+]?([0-9]{1,2}):([0-9]{1,2})(?::([0-9]{1,2}))?(?:\\.[0-9]+)?Z?");
-
-  /** A clock that was never set counts from 1970, 2000 or 2007. */
-  private static final long EARLIEST_MICROS = Timestamps.parse("2010-01-01");
 
   private static final long SECOND_MICROS = 1_000_000;
   private static final long MINUTE_MICROS = 60 * SECOND_MICROS;
@@ -67,26 +67,73 @@ public record ConsoleReport(ObservationBatch row, boolean hasWrongClock) {
   private static final int OWN_NAMES_MAX = 64;
 
   /**
+   * @param value empty if it is missing
+   */
+  private record Cell(String name, Optional<Decimal> value) {}
+
+  /**
    * @param fields the decoded parameters of the request, without its key
    */
-  public static ConsoleReport read(Map<String, String> fields, StationKey station, long nowMicros) {
+  public static ConsoleReport read(
+      Map<String, String> fields, StationKey station, ClockReading now, SensorRecords records) {
     String stated = fields.getOrDefault("dateutc", "").strip();
     boolean isNow = stated.isEmpty() || stated.equalsIgnoreCase("now");
     long micros = isNow ? Timestamps.INVALID : micros(stated);
-    boolean isPossible = micros >= EARLIEST_MICROS && micros < Horizon.at(nowMicros);
+    boolean isPossible = now.isPlausible(micros);
     // AcuRite sends a request for each sensor; those of a minute form one row.
     long step = fields.containsKey("mt") ? MINUTE_MICROS : SECOND_MICROS;
     var batch = new BatchBuilder(1);
-    batch.addRow(batch.station(station), (isPossible ? micros : nowMicros) / step * step);
+    long time = (isPossible ? micros : now.micros()) / step * step;
+    batch.addRow(batch.station(station), time);
+    FieldChanges changes = records.fields(station.network()).at(station.station(), time);
+    Map<Column, Optional<Decimal>> stored = new TreeMap<>();
     values(fields)
         .forEach(
-            (column, value) -> {
-              int index = batch.column(ofSensor(column, fields));
-              value.ifPresentOrElse(
-                  number -> batch.decimal(index, number.unscaled(), number.state()),
-                  () -> batch.missing(index));
+            (column, cell) -> {
+              Column named = ofSensor(column, fields);
+              SensorRecord sensor =
+                  changes.resolve(
+                      answered(
+                          cell.name, named, records.consoleAnswer(station.network(), cell.name)),
+                      true);
+              Column target = sensor.column();
+              Optional<Decimal> value =
+                  cell.value.map(
+                      number -> sensor.isScaled() ? number.times(sensor.scale()) : number);
+              // A field that was given a column goes before one that has it by its name.
+              if (target != null
+                  && target.kind() == ValueKind.DECIMAL
+                  && (!target.equals(named)
+                      || stored.keySet().stream().noneMatch(target::supersedes))) {
+                stored.keySet().removeIf(target::supersedes);
+                stored.put(target, value);
+              }
             });
-    return new ConsoleReport(batch.build(), !isNow && !isPossible);
+    stored.forEach(
+        (column, value) -> {
+          int index = batch.column(column);
+          value.ifPresentOrElse(
+              number -> batch.decimal(index, number.unscaled(), number.state()),
+              () -> batch.missing(index));
+        });
+    return new ConsoleReport(batch.build(), !isPossible, !isNow && !isPossible);
+  }
+
+  /** A field under the network's answer. The protocol's unit goes before the answer's. */
+  private static SensorRecord answered(String name, Column named, String lines) {
+    var read = SensorRecord.of(name, named, BigDecimal.ONE, SensorRecord.Basis.DEFINED);
+    if (lines.isBlank()) {
+      return read;
+    }
+    ColumnMapping answer = ColumnMapping.parse(lines + "\ncolumns : detected");
+    Column target =
+        answer.source().ignored().isEmpty()
+            ? answer.values().values().stream().findFirst().orElse(named)
+            : null;
+    SensorRecord sensor =
+        read.withMeaning(
+            target, answer.scales().values().stream().findFirst().orElse(BigDecimal.ONE));
+    return sensor.isScaled() ? sensor : sensor.inUnit(named.unit());
   }
 
   private static long micros(String text) {
@@ -108,10 +155,10 @@ public record ConsoleReport(ObservationBatch row, boolean hasWrongClock) {
     }
   }
 
-  /** By column, its value; empty for a missing one. */
-  private static Map<Column, Optional<Decimal>> values(Map<String, String> fields) {
+  /** The fields by the columns that their names give them. */
+  private static Map<Column, Cell> values(Map<String, String> fields) {
     Map<String, String> open = new TreeMap<>(fields);
-    Map<Column, Optional<Decimal>> values = new TreeMap<>();
+    Map<Column, Cell> values = new TreeMap<>();
     Set<String> matched = new HashSet<>();
     for (SenderNames.Rule rule : rules(fields)) {
       for (String name : List.copyOf(open.keySet())) {
@@ -119,7 +166,7 @@ public record ConsoleReport(ObservationBatch row, boolean hasWrongClock) {
         if (column != null) {
           matched.add(name);
           if (values.keySet().stream().noneMatch(column::supersedes)) {
-            values.put(column, number(column, open.remove(name)));
+            values.put(column, new Cell(name, number(column, open.remove(name))));
           }
         }
       }
@@ -131,7 +178,8 @@ public record ConsoleReport(ObservationBatch row, boolean hasWrongClock) {
             name -> {
               Column own = own(name);
               number(own, open.get(name))
-                  .ifPresent(number -> values.putIfAbsent(own, Optional.of(number)));
+                  .ifPresent(
+                      number -> values.putIfAbsent(own, new Cell(name, Optional.of(number))));
             });
     dropUnreducedPressure(values);
     return values;
@@ -165,7 +213,7 @@ public record ConsoleReport(ObservationBatch row, boolean hasWrongClock) {
   }
 
   /** The column of an unknown name, which no query takes for a variable. */
-  private static Column own(String name) {
+  static Column own(String name) {
     LoneHeading alone = LoneHeading.of(name);
     return alone.isKnown()
             || VariableDictionary.named(name).isPresent()
@@ -184,12 +232,13 @@ public record ConsoleReport(ObservationBatch row, boolean hasWrongClock) {
   }
 
   /** A console whose owner has set no offset repeats the absolute pressure as the relative one. */
-  private static void dropUnreducedPressure(Map<Column, Optional<Decimal>> values) {
-    for (Column column : List.copyOf(values.keySet())) {
-      if (column.variable().equals(SEA_LEVEL_PRESSURE)
-          && Objects.equals(
-              values.get(column), values.get(Column.decimal(STATION_PRESSURE, 0, column.unit())))) {
-        values.remove(column);
+  private static void dropUnreducedPressure(Map<Column, Cell> values) {
+    for (Map.Entry<Column, Cell> one : Map.copyOf(values).entrySet()) {
+      Cell absolute = values.get(Column.decimal(STATION_PRESSURE, 0, one.getKey().unit()));
+      if (one.getKey().variable().equals(SEA_LEVEL_PRESSURE)
+          && absolute != null
+          && absolute.value.equals(one.getValue().value)) {
+        values.remove(one.getKey());
       }
     }
   }

@@ -7,6 +7,8 @@ import org.mesohub.Internal;
  * Keeps spreadsheets from executing text cells of CSV and TSV files (CWE-1236) by a leading
  * apostrophe. A formula that already has apostrophes gets one more, so {@link #remove} is the exact
  * inverse of {@link #apply}.
+ *
+ * <p>NCCSV escapes the first character instead. Messages of the 2018 contract are not guarded.
  */
 public enum FormulaGuard {
   ON,

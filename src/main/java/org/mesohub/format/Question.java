@@ -24,6 +24,9 @@ public record Question(
     String column,
     String proposal,
     List<String> headings) {
+  /** The option of the question that offers a look at the columns. Nothing answers it. */
+  public static final String COLUMNS = "columns";
+
   /** A value of the option, and its meaning. */
   @Internal(shared = true)
   public record Choice(String value, Notice notice) {

@@ -1,15 +1,52 @@
 package org.mesohub.format;
 
 import java.util.List;
+import java.util.Map;
 import org.mesohub.Internal;
 
 /**
- * What earlier puts contribute to a table, once {@link Answers#lines} was called for it. Their
- * answers were given for other files, so evidence in this one can reopen them.
+ * What earlier puts and curators contribute to one table. They spoke of other files, so evidence in
+ * this one can reopen it.
  */
 @Internal(shared = true)
 public interface Recall {
   Recall NONE = new Recall() {};
+
+  /** Subject of the setting for the order of day and month, which is no line of a mapping. */
+  String DATE_ORDER = "#dates";
+
+  /** Before the name of a logger's table: subject of the setting for its interval in seconds. */
+  String INTERVAL = "#interval ";
+
+  /** The records by which the table is read. Some may name columns that it lacks. */
+  default List<SensorRecord> sensors() {
+    return List.of();
+  }
+
+  /** By subject: lines of a mapping, and for a subject that begins with # what a file has shown. */
+  default Map<String, String> settings() {
+    return Map.of();
+  }
+
+  /** How rows of other stations and times differ from {@link #sensors}. */
+  default FieldChanges changes() {
+    return FieldChanges.NONE;
+  }
+
+  /** Whether the put has its own answer for a column, which goes before every record. */
+  default boolean isOverruled(String reference) {
+    return false;
+  }
+
+  /** Whether the sender wants to look at the columns of a table with new headings. */
+  default boolean wantsReview() {
+    return false;
+  }
+
+  /** Whether a heading has no record. */
+  default boolean isNew(String heading) {
+    return true;
+  }
 
   /** Whether a decisive contradiction concerns a remembered line, and was never answered. */
   default boolean reopens(Question contradiction) {
@@ -20,8 +57,12 @@ public interface Recall {
     return false;
   }
 
-  /** The distinct answers for this heading in the network's other tables, as mapping lines. */
-  default List<String> related(String heading, String reference) {
+  /**
+   * The distinct readings of a heading elsewhere, as mapping lines.
+   *
+   * @param isOpen whether detection has left the heading open
+   */
+  default List<String> related(String heading, String reference, boolean isOpen) {
     return List.of();
   }
 }

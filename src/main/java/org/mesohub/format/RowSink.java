@@ -32,6 +32,14 @@ public interface RowSink {
   @Internal(shared = true)
   default void table(Supplier<InputTable> table) {}
 
+  /** How the columns of a table with headings are read. */
+  @Internal(shared = true)
+  default void sensors(TableSensors table) {}
+
+  /** A field whose values hold. It may be reported repeatedly. */
+  @Internal(shared = true)
+  default void held(HeldField field) {}
+
   /** The names of all sheets of a workbook, before any of them is read. */
   @Internal(shared = true)
   default void sheets(List<String> names) {}

@@ -2,6 +2,7 @@ package org.mesohub.format;
 
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 
 /**
  * What the sender says of a file that does not say it itself.
@@ -15,6 +16,7 @@ import org.jspecify.annotations.Nullable;
  *     none
  * @param networkGiven whether the default network is the sender's choice rather than the node's
  * @param settings the sender's other settings
+ * @param isArrivalKnown false if the file may have come much later than {@code arrivalMicros}
  */
 public record SourceHints(
     String name,
@@ -23,9 +25,25 @@ public record SourceHints(
     @Nullable ZoneId zone,
     String mapping,
     boolean networkGiven,
-    ReadSettings settings) {
+    ReadSettings settings,
+    @Internal(shared = true) boolean isArrivalKnown) {
   /** Nothing is known, and the file came in 1970. */
   public static final SourceHints NONE = new SourceHints("", null, 0, null, "");
+
+  @Internal(shared = true)
+  public SourceHints {}
+
+  /** With a known time of arrival. */
+  public SourceHints(
+      String name,
+      @Nullable Long aboutMicros,
+      long arrivalMicros,
+      @Nullable ZoneId zone,
+      String mapping,
+      boolean networkGiven,
+      ReadSettings settings) {
+    this(name, aboutMicros, arrivalMicros, zone, mapping, networkGiven, settings, true);
+  }
 
   /** Without further settings. */
   public SourceHints(
@@ -39,29 +57,31 @@ public record SourceHints(
 
   public SourceHints withName(String newName) {
     return new SourceHints(
-        newName, aboutMicros, arrivalMicros, zone, mapping, networkGiven, settings);
+        newName, aboutMicros, arrivalMicros, zone, mapping, networkGiven, settings, isArrivalKnown);
   }
 
   public SourceHints withAbout(long micros) {
-    return new SourceHints(name, micros, arrivalMicros, zone, mapping, networkGiven, settings);
+    return new SourceHints(
+        name, micros, arrivalMicros, zone, mapping, networkGiven, settings, isArrivalKnown);
   }
 
   public SourceHints withArrival(long micros) {
-    return new SourceHints(name, aboutMicros, micros, zone, mapping, networkGiven, settings);
+    return new SourceHints(
+        name, aboutMicros, micros, zone, mapping, networkGiven, settings, isArrivalKnown);
   }
 
   public SourceHints withZone(ZoneId newZone) {
     return new SourceHints(
-        name, aboutMicros, arrivalMicros, newZone, mapping, networkGiven, settings);
+        name, aboutMicros, arrivalMicros, newZone, mapping, networkGiven, settings, isArrivalKnown);
   }
 
   public SourceHints withMapping(String newMapping) {
     return new SourceHints(
-        name, aboutMicros, arrivalMicros, zone, newMapping, networkGiven, settings);
+        name, aboutMicros, arrivalMicros, zone, newMapping, networkGiven, settings, isArrivalKnown);
   }
 
   public SourceHints withSettings(ReadSettings newSettings) {
     return new SourceHints(
-        name, aboutMicros, arrivalMicros, zone, mapping, networkGiven, newSettings);
+        name, aboutMicros, arrivalMicros, zone, mapping, networkGiven, newSettings, isArrivalKnown);
   }
 }

@@ -37,6 +37,9 @@ import org.mesohub.station.RecordHistory;
 /**
  * Writes the {@link Wis2boxTemplate}. Identifiers, positions and sensor heights that a row lacks
  * come from the station's record of that time. Rows must come in key order.
+ *
+ * <p>A trace is written as BUFR's -0.1, or -0.01 for snow. The template has no seconds, so two rows
+ * of a station in one minute are an error.
  */
 @Internal(shared = true)
 public final class Wis2boxWriter implements BatchWriter {

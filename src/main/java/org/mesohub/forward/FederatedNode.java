@@ -48,6 +48,7 @@ import org.mesohub.forward.query.FanOutPlan;
 import org.mesohub.forward.query.RedirectedResult;
 import org.mesohub.forward.query.RouteCounts;
 import org.mesohub.notice.Notice;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -617,6 +618,16 @@ record FederatedNode(
       @Override
       public Future<SortedMap<StationKey, RecordHistory>> histories(Filter filter) {
         return resolved(filter.selection()).map(filter::selecting).compose(localEdits::histories);
+      }
+
+      @Override
+      public Future<List<String>> variablesOf(String heading, Predicate<String> networks) {
+        return localEdits.variablesOf(heading, networks);
+      }
+
+      @Override
+      public Future<Map<StationKey, Set<Column>>> held(Predicate<String> networks) {
+        return localEdits.held(networks);
       }
 
       @Override

@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,6 +40,7 @@ import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.Overflow;
+import org.mesohub.api.OwnerRenames;
 import org.mesohub.api.PeerDeletions;
 import org.mesohub.api.Reach;
 import org.mesohub.api.RelayedList;
@@ -68,6 +70,7 @@ import org.mesohub.forward.peer.InboundPeerGuard;
 import org.mesohub.forward.peer.NetworkOwners;
 import org.mesohub.forward.peer.OverflowLocations;
 import org.mesohub.forward.peer.PeerListClient;
+import org.mesohub.forward.peer.PeerRoutes;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.ReplicatedDays;
 import org.mesohub.forward.peer.SharingPolicies;
@@ -92,6 +95,7 @@ import org.mesohub.routing.Choice;
 import org.mesohub.routing.HeartbeatPace;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.PassCursor;
+import org.mesohub.routing.Routes;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Sharing;
 import org.mesohub.segment.VersionBatch;
@@ -295,6 +299,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     localWarnings.addAll(
         overflowLocations.removedPeerWarnings(
             current.stream().map(PeerTracker::cluster).collect(Collectors.toSet())));
+    localWarnings.addAll(LeftPartners.endGrants(commits.now().registers(), current));
     edits.notices().forEach(localWarnings::add);
     resultWarnings.notices().forEach(localWarnings::add);
     warnings.update(about.get(), current, localWarnings);
@@ -313,6 +318,12 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   InboundReplication replication() {
     return started(replication);
+  }
+
+  /** Serves and requests the return of archived copies, with the current peers. */
+  @Internal(shared = true)
+  public CopyReturns copyReturns() {
+    return new CopyReturns(vertx, settings, commits, workers, clockMicros, reads().clients());
   }
 
   /** The peers that store puts while this cluster is full. */
@@ -476,6 +487,13 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     return digestPublisher != null && digestPublisher.hasListeners();
   }
 
+  @Override
+  @Internal(shared = true)
+  public Set<String> subscribers() {
+    DigestPublisher digestPublisher = publisher.get();
+    return digestPublisher == null ? Set.of() : digestPublisher.subscribers();
+  }
+
   /** Names of the peers that speak only the 2018 contract. */
   List<String> contractPeers() {
     return trackers().stream()
@@ -487,7 +505,9 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   @Internal(shared = true)
   public List<KnownHoldings> holdings() {
-    return trackers().stream().flatMap(peer -> peer.holdings().stream()).toList();
+    List<PeerTracker> current = trackers();
+    Routes chosen = PeerRoutes.ofOwnUsers(current);
+    return current.stream().flatMap(peer -> peer.holdings(chosen).stream()).toList();
   }
 
   boolean hasPeers() {
@@ -711,5 +731,17 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Internal(shared = true)
   public Map<String, String> frozenCopies() {
     return resultWarnings.frozenCopies();
+  }
+
+  @Override
+  @Internal(shared = true)
+  public OwnerRenames ownerRenames() {
+    return policies.confirmedRenames();
+  }
+
+  @Override
+  @Internal(shared = true)
+  public boolean followsRenames(String peer) {
+    return trackers().stream().anyMatch(one -> one.cluster().equals(peer) && one.followsRenames());
   }
 }

@@ -35,6 +35,11 @@ public record InviterClient(Vertx vertx, Invitation invitation, PartnerLink link
         key, RedeemRequest.newBuilder().setDryRun(dryRun), ", also with --address or --proxy");
   }
 
+  /** Reports that this cluster has removed the inviter. Blocks, and fails as {@link #redeem}. */
+  public void leave(PinnedKey key) throws InterruptedException {
+    call(key, RedeemRequest.newBuilder().setLeave(true).setDryRun(true), "");
+  }
+
   /** Runs a step of joining as a member. Blocks, and fails as {@link #redeem}. */
   public JoinProgress join(PinnedKey key, JoinStep step) throws InterruptedException, IOException {
     var request =

@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.config.HostPort;
+import org.mesohub.feed.fetch.Proxies;
 import org.mesohub.feed.fetch.WebAddress;
 import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.proto.internal.v1.PartnerLink;
@@ -90,16 +91,12 @@ public record LinkRoute(
     if (text.isEmpty()) {
       return null;
     }
-    WebAddress url =
-        WebAddress.tryParse(WebAddress.isUrl(text) ? text : "http://" + text)
-            .filter(at -> !at.isSecure())
-            .orElseThrow(
-                () ->
-                    ApiException.invalid(
-                        "the proxy of --proxy or https_proxy is not supported: expected http://[user:password@]host:port, or --proxy none"));
-    var options = new ProxyOptions().setHost(url.host()).setPort(url.port());
-    String[] login = url.userInfo().split(":", 2);
-    return login.length < 2 ? options : options.setUsername(login[0]).setPassword(login[1]);
+    return Proxies.tryParse(text)
+        .map(Proxies::options)
+        .orElseThrow(
+            () ->
+                ApiException.invalid(
+                    "the proxy of --proxy or https_proxy is not supported: expected http://[user:password@]host:port, or --proxy none"));
   }
 
   /** Omits the key and the proxy's password. */

@@ -64,6 +64,10 @@ public interface LocalCommits {
     throw ApiException.unavailable("this store does not apply deletions of other clusters");
   }
 
+  /** Sets the copies of a partner's networks aside, because its history has changed; blocks. */
+  @Internal(shared = true)
+  default void archiveCopies(String partner) {}
+
   /** The edits that were committed after a commit, in {@link Edit#ORDER}; blocks. */
   @Internal(shared = true)
   default List<Edit> editsAfter(long commit) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.mesohub.api.AnswerStream;
@@ -115,15 +116,33 @@ record OutboundReads(
       NodeApi from, Query query, Order order, Reach reach, Consumer<FanOutPlan> observer) {
     Forwarder.OwnFilter filter = publisher::filter;
     Supplier<Future<PreparedRead>> replan =
-        () -> forwarder.replan(newRequest(from, query, order, reach), filter, observer);
+        () ->
+            planned(
+                newRequest(from, query, order, reach),
+                request -> forwarder.replan(request, filter, observer));
     return endQuiet(query.selection(), reach)
         .compose(
-            fresh -> forwarder.prepare(newRequest(from, query, order, reach), filter, observer))
+            fresh ->
+                planned(
+                    newRequest(from, query, order, reach),
+                    request -> forwarder.prepare(request, filter, observer)))
         .compose(
             read ->
                 mayInvolvePeers(query.selection())
                     ? confirmed.of(read, reach.deadlineNanos(), replan)
                     : Future.succeededFuture(read));
+  }
+
+  /** Digests that follow an owner's rename would rule out the former name without a word. */
+  private Future<PreparedRead> planned(
+      Request request, Function<Request, Future<PreparedRead>> planner) {
+    Future<PreparedRead> read = planner.apply(request);
+    return read.map(
+            prepared -> {
+              lister.policies().requireFollowed(request.query().selection().namedNetworks());
+              return prepared;
+            })
+        .onFailure(e -> read.onSuccess(PreparedRead::close));
   }
 
   private Request newRequest(NodeApi from, Query query, Order order, Reach reach) {

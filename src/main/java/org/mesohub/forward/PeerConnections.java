@@ -30,6 +30,7 @@ import org.mesohub.forward.peer.OverflowLocations;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerDirectory;
 import org.mesohub.forward.peer.PeerTracker;
+import org.mesohub.forward.peer.PendingRenames;
 import org.mesohub.forward.peer.SharingPolicies;
 import org.mesohub.forward.peer.SingleResponseCalls;
 import org.mesohub.forward.sync.DeletionExchange;
@@ -70,6 +71,7 @@ final class PeerConnections implements PeerDirectory {
   private final SharingPolicies policies;
   private final DeletionExchange deletions;
   private final EditExchange edits;
+  private final PendingRenames pendingRenames;
   final NetworkOwners owners;
 
   /** The connections by cluster name, in configuration order. */
@@ -77,8 +79,8 @@ final class PeerConnections implements PeerDirectory {
 
   private final Map<String, TunnelServer> tunnelServers = new ConcurrentHashMap<>();
 
-  /** The names with which the connections were made. */
-  private @Nullable Names names;
+  /** The name of this cluster and the former names of its networks, when it last connected. */
+  private List<?> names = List.of();
 
   private Future<?> lastUpdate = Future.succeededFuture();
   private volatile List<PeerTracker> trackers = List.of();
@@ -110,6 +112,7 @@ final class PeerConnections implements PeerDirectory {
       EditExchange edits) {
     this.edits = edits;
     this.owners = new NetworkOwners(settings, commits, this::trackers);
+    this.pendingRenames = new PendingRenames(commits, policies::renames);
     this.deletions = deletions;
     this.policies = policies;
     this.about = about;
@@ -129,7 +132,8 @@ final class PeerConnections implements PeerDirectory {
   }
 
   private Future<?> change(List<Peer> peers) {
-    Names current = settings.names().get();
+    Names named = settings.names().get();
+    List<?> current = List.of(named.cluster(), named.former());
     Map<String, Connection> next = new LinkedHashMap<>();
     Map<String, Connection> removed = new HashMap<>(connections);
     Future<?> connected = Future.succeededFuture();
@@ -318,6 +322,7 @@ final class PeerConnections implements PeerDirectory {
   /** Subscribes to a peer and starts replication; {@code dialled} may have a tunnel's address. */
   private Subscribed subscribe(Peer peer, Peer dialled, IntSupplier tunnelCount) {
     var tracker = new PeerTracker(peer, tunnelCount);
+    tracker.registerRenames(pendingRenames);
     tracker.registerNames(() -> owners.link(tracker));
     tracker.registerFormer(() -> settings.names().get().former().keySet());
     var client = new PeerClient(vertx, dialled, settings.identity());

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Supplier;
@@ -26,6 +27,7 @@ import org.mesohub.forward.query.Forwarder;
 import org.mesohub.forward.sync.CopyLedger;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.Severity;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Wanted;
@@ -115,6 +117,7 @@ record ReadWarnings(
           down && wanted != null
               ? trackers.stream()
                   .filter(tracker -> tracker.cluster().equals(peer.cluster()))
+                  .filter(tracker -> !needsOtherRoute(tracker))
                   .mapToLong(
                       tracker ->
                           CopyLedger.completeMicros(
@@ -128,6 +131,23 @@ record ReadWarnings(
       }
     }
     return copies;
+  }
+
+  /** Whether the read may need a network of a peer that only a hub passes on, and no copy has. */
+  private boolean needsOtherRoute(PeerTracker peer) {
+    Set<String> named = selection.namedNetworks();
+    Set<String> direct = peer.remembered().networks();
+    return trackers.stream()
+        .filter(
+            hub ->
+                hub.names().partners().containsKey(peer.cluster())
+                    && hub.remembered().clusters().containsKey(peer.cluster()))
+        .flatMap(
+            hub ->
+                hub.remembered().networks().stream()
+                    .filter(network -> !QualifiedName.owner(network).equals(hub.cluster())))
+        .anyMatch(
+            network -> !direct.contains(network) && (named.isEmpty() || named.contains(network)));
   }
 
   /** The age of a copy is stored when its peer goes down, which may be during the read. */

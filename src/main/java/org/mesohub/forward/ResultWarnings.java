@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
@@ -24,7 +23,6 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.Reach;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.forward.listing.PositionConflict;
-import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.sync.CopyLedger;
 import org.mesohub.forward.sync.PartnerCopies;
 import org.mesohub.forward.sync.PartnerCopies.Frozen;
@@ -39,8 +37,8 @@ import org.mesohub.routing.Grant;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Ticket;
+import org.mesohub.settings.ArchivedCopy;
 import org.mesohub.station.Change;
-import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
 import org.mesohub.station.Renames;
 import org.slf4j.Logger;
@@ -48,8 +46,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds to the outcomes of clients' reads the age of a copy that stands in for a peer, and warnings
- * of unshared networks, frozen copies, lost rules and position conflicts. The last three are found
- * in the background. Thread-safe.
+ * of unshared networks, frozen copies and position conflicts. The last two are found in the
+ * background. Thread-safe.
  */
 final class ResultWarnings {
   private static final Logger LOG = LoggerFactory.getLogger(ResultWarnings.class);
@@ -70,11 +68,6 @@ final class ResultWarnings {
   private volatile List<Frozen> frozen = List.of();
 
   private volatile List<PositionConflict> conflicts = List.of();
-
-  /**
-   * Partners' stations whose id has own rules in a network that the same partner no longer shares.
-   */
-  private volatile List<StationKey> withoutRules = List.of();
 
   /** The station lists that were last compared, by cluster. */
   private volatile Map<String, List<StationInfo>> lists = Map.of();
@@ -148,44 +141,12 @@ final class ResultWarnings {
     var current = new LinkedHashMap<>(Map.of(federation.cluster(), own));
     federation.trackers().forEach(peer -> current.put(peer.cluster(), peer.stations()));
     idleIntervals.set(current.values().stream().mapToInt(List::size).sum() / STATIONS_PER_INTERVAL);
-    withoutRules = findLostRules();
+
     if (!current.equals(lists)) {
       conflicts = PositionConflict.among(current);
     }
     lists = current; // even if equal: the same instances compare in constant time
     return null;
-  }
-
-  private List<StationKey> findLostRules() {
-    List<StationKey> orphans =
-        copies.commits().now().edits().ledger().inForce().stream()
-            .filter(
-                edit -> edit.change() instanceof Change.Rule && edit.stamp().cluster().isEmpty())
-            .map(Edit::station)
-            .distinct()
-            .filter(station -> federation.owners().isUnshared(station.network()))
-            .toList();
-    var found = new TreeSet<StationKey>();
-    for (StationKey orphan : orphans) {
-      for (PeerTracker peer : federation.trackers()) {
-        peer.remembered()
-            .stations()
-            .forEach(
-                (network, ids) -> {
-                  if (ids.contains(orphan.station())
-                      && QualifiedName.owner(network)
-                          .equals(QualifiedName.owner(orphan.network()))) {
-                    found.add(new StationKey(network, orphan.station()));
-                  }
-                });
-      }
-    }
-    return List.copyOf(found);
-  }
-
-  private static String lostRules(StationKey station) {
-    return "this cluster's flags or adjustments of station %s do not apply to %s: they are for a network that was renamed or unshared; repeat and withdraw them (flag --list, adjust --list)"
-        .formatted(station.station(), station);
   }
 
   Map<String, String> frozenCopies() {
@@ -233,15 +194,13 @@ final class ResultWarnings {
   }
 
   boolean exist() {
-    return !ended.isEmpty() || !withoutRules.isEmpty() || !conflicts.isEmpty();
+    return !ended.isEmpty() || !conflicts.isEmpty();
   }
 
   /** The warnings for the status and the log. */
   Stream<String> notices() {
     return Stream.concat(
-        Stream.concat(
-            frozen.stream().map(Frozen::text),
-            withoutRules.stream().map(ResultWarnings::lostRules)),
+        frozen.stream().map(Frozen::text),
         PositionConflict.warnings(conflicts.stream()).values().stream());
   }
 
@@ -259,6 +218,7 @@ final class ResultWarnings {
         reach.anonymous() && exist()
             ? federation.accessOf(Ticket.ANONYMOUS, false)
             : NetworkAccess.ALL;
+    Set<String> hidden = ArchivedCopy.hidden(state.registers(), selection.namedNetworks());
     var stale = new TreeMap<String, List<Notice>>();
     BiConsumer<String, Notice> add =
         (peer, notice) -> stale.computeIfAbsent(peer, absent -> new ArrayList<>()).add(notice);
@@ -266,7 +226,9 @@ final class ResultWarnings {
         (peer, text) -> add.accept(peer, Notice.plain(Severity.WARNING, text));
     for (Frozen copy : frozen) {
       // Even while the owner shares the network, stations edited here have the records of the copy.
-      if (access.allows(copy.network()) && selects(selection, copy.network())) {
+      if (access.allows(copy.network())
+          && selects(selection, copy.network())
+          && !hidden.contains(copy.network())) {
         warn.accept(copy.peer(), copy.text());
       }
     }
@@ -291,12 +253,6 @@ final class ResultWarnings {
                 .formatted(copy.network()));
       }
     }
-    withoutRules.stream()
-        .filter(
-            station -> federated && access.allows(station.network()) && selection.covers(station))
-        .findFirst()
-        .ifPresent(
-            station -> warn.accept(QualifiedName.owner(station.network()), lostRules(station)));
     Stream<PositionConflict> merged =
         conflicts.stream()
             .filter(one -> federated && selection.covers(one.station()))

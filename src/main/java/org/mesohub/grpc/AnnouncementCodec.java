@@ -1,5 +1,6 @@
 package org.mesohub.grpc;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import org.mesohub.Internal;
@@ -18,6 +19,8 @@ public final class AnnouncementCodec {
     var message = Announcement.newBuilder();
     for (AnnouncedNetwork one : networks) {
       message.addShares(Partner.share(one.network(), one.grants()));
+      one.former()
+          .forEach(name -> message.addFormerNamesBuilder().setName(name).setNetwork(one.network()));
       if (!one.description().equals(NetworkDescription.NONE)) {
         message.addDescriptions(write(one.network(), one.description()));
       }
@@ -28,6 +31,14 @@ public final class AnnouncementCodec {
   public static List<AnnouncedNetwork> read(String peer, Announcement message) {
     var descriptions = new HashMap<String, NetworkDescription>();
     message.getDescriptionsList().forEach(one -> descriptions.put(one.getNetwork(), read(one)));
+    var former = new HashMap<String, List<String>>();
+    message
+        .getFormerNamesList()
+        .forEach(
+            one ->
+                former
+                    .computeIfAbsent(one.getNetwork(), absent -> new ArrayList<>())
+                    .add(one.getName()));
     return message.getSharesList().stream()
         .map(
             share ->
@@ -35,7 +46,8 @@ public final class AnnouncementCodec {
                     share.getNetwork(),
                     peer,
                     Partner.grants(share),
-                    descriptions.getOrDefault(share.getNetwork(), NetworkDescription.NONE)))
+                    descriptions.getOrDefault(share.getNetwork(), NetworkDescription.NONE),
+                    former.getOrDefault(share.getNetwork(), List.of())))
         .toList();
   }
 

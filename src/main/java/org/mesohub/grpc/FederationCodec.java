@@ -187,9 +187,10 @@ public final class FederationCodec {
             .setPatienceMs(forwarded.patienceMillis())
             .setAlone(forwarded.alone())
             .setKnowsMoves(forwarded.knowsMoves())
+            .setForTotals(forwarded.query().rules() == RuleMode.FOR_TOTALS)
             .setRules(
                 forwarded.knowsEdits()
-                    ? Rules.valueOf(forwarded.query().rules().name())
+                    ? Rules.valueOf(forwarded.query().rules().general().name())
                     : Rules.RULES_UNSPECIFIED);
     Query query = forwarded.query();
     VersionRead versions = query.versions();
@@ -288,7 +289,8 @@ public final class FederationCodec {
     return switch (message.getRules()) {
       case RULES_UNSPECIFIED ->
           message.hasSums() || message.hasVersions() ? RuleMode.WITHOUT_BAD : RuleMode.APPLY;
-      case APPLY, WITHOUT_BAD, RAW -> RuleMode.valueOf(message.getRules().name());
+      case WITHOUT_BAD -> message.getForTotals() ? RuleMode.FOR_TOTALS : RuleMode.WITHOUT_BAD;
+      case APPLY, RAW -> RuleMode.valueOf(message.getRules().name());
       case UNRECOGNIZED ->
           throw invalid("rules: the mode is of a newer release; upgrade this cluster");
     };
@@ -332,17 +334,21 @@ public final class FederationCodec {
 
   @Internal(shared = true)
   public static org.mesohub.proto.v1.Ticket write(Ticket ticket) {
-    var id = ByteBuffer.allocate(ID_BYTES);
-    id.putLong(ticket.requestId().high());
-    id.putLong(ticket.requestId().low());
+
     return org.mesohub.proto.v1.Ticket.newBuilder()
-        .setRequestId(ByteString.copyFrom(id.array()))
+        .setRequestId(write(ticket.requestId()))
         .setOrigin(ticket.origin())
         .addAllPath(ticket.path())
         .addAllAsked(ticket.asked())
         .setHopsLeft(ticket.hopsLeft())
         .setCallsLeft(ticket.callsLeft())
         .build();
+  }
+
+  @Internal(shared = true)
+  public static ByteString write(RequestId id) {
+    return ByteString.copyFrom(
+        ByteBuffer.allocate(ID_BYTES).putLong(id.high()).putLong(id.low()).array());
   }
 
   @Internal(shared = true)

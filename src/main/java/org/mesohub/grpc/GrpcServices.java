@@ -17,6 +17,7 @@ import org.mesohub.api.Alerts;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.Sensors;
 import org.mesohub.api.SharedPeers;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.grpc.call.Authenticator;
@@ -39,6 +40,7 @@ import org.mesohub.grpc.service.OverviewApi;
 import org.mesohub.grpc.service.QuestionCall;
 import org.mesohub.grpc.service.Reflection;
 import org.mesohub.grpc.service.ReportApi;
+import org.mesohub.grpc.service.SensorApi;
 import org.mesohub.grpc.service.StationApi;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.http.Readiness;
@@ -74,6 +76,7 @@ public record GrpcServices(
     @Internal(shared = true) Supplier<List<String>> problems,
     @Internal(shared = true) NetworkDescriptions networks,
     @Internal(shared = true) @Nullable RememberedAnswers answers,
+    @Internal(shared = true) @Nullable Sensors sensors,
     @Internal(shared = true) @Nullable ConsoleApi consoles) {
   @Internal(shared = true)
   public GrpcServices {}
@@ -103,6 +106,7 @@ public record GrpcServices(
         List::of,
         List::of,
         NetworkDescriptions.NONE,
+        null,
         null,
         null);
   }
@@ -184,6 +188,9 @@ public record GrpcServices(
     services.add(LegacyService.of(context, node, policies, results, legacyPolicy(), limiter));
     if (answers != null) {
       services.add(new AnswerApi(vertx, answers).service(context));
+    }
+    if (sensors != null) {
+      services.add(new SensorApi(vertx, sensors).service(context));
     }
     if (consoles != null) {
       services.add(consoles.service(context));

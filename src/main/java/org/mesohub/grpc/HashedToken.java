@@ -58,10 +58,7 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
     all.replaceAll(
         token -> {
           Principal holder = token.principal;
-          Set<String> networks =
-              holder.scope().networks().stream()
-                  .map(name -> aliases.getOrDefault(name, name))
-                  .collect(Collectors.toSet());
+          Set<String> networks = current(holder.scope().networks(), aliases);
           List<Set<?>> grant = List.of(holder.rights(), networks);
           boolean overridden =
               !grants.computeIfAbsent(holder.name(), first -> grant).equals(grant)
@@ -78,17 +75,31 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
     return all;
   }
 
-  /** A caller without a token, who reads only the networks that were made public. */
-  static Principal visitor(StoredAccess stored, Map<String, String> aliases) {
-    var networks = new HashSet<String>();
-    stored.published().forEach(name -> networks.add(aliases.getOrDefault(name, name)));
-    if (networks.isEmpty()) { // an empty scope would permit all
+  /**
+   * A caller without a token. A member that does not know what is withheld from it does not know
+   * its credential either, and so refuses it.
+   *
+   * @param readsAll whether the configuration allows it more than the networks that were published
+   */
+  static Principal visitor(StoredAccess stored, Map<String, String> aliases, boolean readsAll) {
+    Set<String> networks = readsAll ? Set.of() : current(stored.published(), aliases);
+    Set<String> withoutIndoor = current(stored.withoutIndoor(), aliases);
+    if (readsAll && withoutIndoor.isEmpty()) {
+      return Principal.PUBLIC;
+    }
+    if (!readsAll && networks.isEmpty()) { // an empty scope would permit all
       return Principal.STRANGER;
     }
-    var scope = new NetworkScope(networks, true);
+    var scope = new NetworkScope(networks, true, withoutIndoor);
     Set<Right> rights = Principal.PUBLIC.rights();
     return new Principal(
         Principal.PUBLIC.name(), rights, scope, REPLICATED + credential("", rights, scope));
+  }
+
+  private static Set<String> current(Set<String> networks, Map<String, String> aliases) {
+    return networks.stream()
+        .map(name -> aliases.getOrDefault(name, name))
+        .collect(Collectors.toSet());
   }
 
   /** Another grant is another credential, so that the calls under the former one end. */
@@ -102,7 +113,8 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
   }
 
   private static String credential(String secret, Set<Right> rights, NetworkScope scope) {
-    byte[] grant = Sha256.of(secret + " " + new TreeSet<>(rights) + scope.networks());
+    String withheld = scope.withoutIndoor().isEmpty() ? "" : " " + scope.withoutIndoor();
+    byte[] grant = Sha256.of(secret + " " + new TreeSet<>(rights) + scope.networks() + withheld);
     return HexFormat.of().formatHex(grant, 0, CREDENTIAL_BYTES);
   }
 

@@ -20,6 +20,7 @@ import org.mesohub.Internal;
 import org.mesohub.grpc.call.KeepAlive;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Membership;
+import org.mesohub.proto.internal.v1.ConfigurationProposal;
 import org.mesohub.proto.internal.v1.MemberServiceGrpcClient;
 import org.mesohub.proto.internal.v1.NodeInfoRequest;
 import org.mesohub.proto.internal.v1.NodeInfoResponse;
@@ -29,6 +30,7 @@ import org.mesohub.proto.internal.v1.PinsResponse;
 import org.mesohub.proto.internal.v1.PrepareRequest;
 import org.mesohub.proto.internal.v1.ProbeRequest;
 import org.mesohub.proto.internal.v1.ProbeResponse;
+import org.mesohub.proto.internal.v1.ProposalOutcome;
 import org.mesohub.proto.internal.v1.ReadIndexRequest;
 import org.mesohub.proto.internal.v1.ReadIndexResponse;
 import org.mesohub.proto.internal.v1.SharedConfiguration;
@@ -99,6 +101,12 @@ public final class NodePeers implements AutoCloseable {
   @Internal(shared = true)
   public Future<SharedConfiguration> configuration(Member member, SharedConfiguration known) {
     return new Peer(member).call(REJECTS_TIMEOUT_MS, MemberServiceGrpcClient.Configuration, known);
+  }
+
+  /** Asks the leader to store a shared configuration. */
+  @Internal(shared = true)
+  public Future<ProposalOutcome> propose(Member leader, ConfigurationProposal proposal) {
+    return new Peer(leader).call(REJECTS_TIMEOUT_MS, MemberServiceGrpcClient.Propose, proposal);
   }
 
   private static Rejected rejected(Reject reject) {

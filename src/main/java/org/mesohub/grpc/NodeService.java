@@ -4,11 +4,13 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.mesohub.Internal;
 import org.mesohub.grpc.call.ProxiedCallers;
 import org.mesohub.grpc.call.RawServiceBuilder;
 import org.mesohub.grpc.wire.ResponseCodec;
+import org.mesohub.proto.internal.v1.ConfigurationProposal;
 import org.mesohub.proto.internal.v1.MemberServiceGrpcService;
 import org.mesohub.proto.internal.v1.NodeInfoRequest;
 import org.mesohub.proto.internal.v1.NodeInfoResponse;
@@ -18,6 +20,7 @@ import org.mesohub.proto.internal.v1.PinsResponse;
 import org.mesohub.proto.internal.v1.PrepareRequest;
 import org.mesohub.proto.internal.v1.PrepareResponse;
 import org.mesohub.proto.internal.v1.ProbeRequest;
+import org.mesohub.proto.internal.v1.ProposalOutcome;
 import org.mesohub.proto.internal.v1.ReadIndexRequest;
 import org.mesohub.proto.internal.v1.ReadIndexResponse;
 import org.mesohub.proto.internal.v1.SharedConfiguration;
@@ -57,7 +60,10 @@ public final class NodeService {
   /** Serves {@code mesohub.internal.v1.MemberService}. */
   @Internal(shared = true)
   public static Service configuration(
-      Vertx vertx, GrpcMetrics metrics, UnaryOperator<SharedConfiguration> shared) {
+      Vertx vertx,
+      GrpcMetrics metrics,
+      UnaryOperator<SharedConfiguration> shared,
+      Function<ConfigurationProposal, Future<ProposalOutcome>> propose) {
     return new RawServiceBuilder(
             vertx,
             new ProxiedCallers(Principals.of(List.of())),
@@ -68,6 +74,11 @@ public final class NodeService {
             null,
             SharedConfiguration.parser(),
             (principal, known) -> Future.succeededFuture(shared.apply(known)))
+        .unary(
+            "Propose",
+            null,
+            ConfigurationProposal.parser(),
+            (principal, proposal) -> propose.apply(proposal))
         .build();
   }
 

@@ -27,6 +27,7 @@ import org.mesohub.tls.PinnedKey;
 final class PartnerListener extends VerticleBase {
   private static final String REDEEM = "/mesohub.v1.LinkService/Redeem";
   private static final String MEMBERS = "/mesohub.v1.LinkService/Members";
+  private static final String RECLAIM = "/mesohub.v1.LinkService/Reclaim";
   private static final String FEDERATION = "/mesohub.v1.FederationService/";
 
   /** How long a key that is no partner's may begin calls. */
@@ -110,7 +111,10 @@ final class PartnerListener extends VerticleBase {
     String fingerprint = PinnedKey.fingerprint(request.connection().sslSession());
     if (!GrpcHandler.isGrpc(request)
         || ProxyHeaders.forged(request.headers()) != null
-        || !(path.equals(REDEEM) || path.equals(MEMBERS) || path.startsWith(FEDERATION))) {
+        || !(path.equals(REDEEM)
+            || path.equals(MEMBERS)
+            || path.equals(RECLAIM)
+            || path.startsWith(FEDERATION))) {
       refuse(
           request,
           new ApiException(

@@ -4,6 +4,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.core.internal.VertxInternal;
 import io.vertx.core.net.NetClient;
 import io.vertx.grpc.server.Service;
@@ -22,6 +23,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.Right;
 import org.mesohub.concurrent.WorkerPools;
 import org.mesohub.grpc.call.Call;
+import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.peer.TunnelCall;
@@ -30,6 +32,7 @@ import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.proto.v1.LinkMembers;
 import org.mesohub.proto.v1.LinkMembersRequest;
 import org.mesohub.proto.v1.LinkServiceGrpcService;
+import org.mesohub.proto.v1.ReclaimRequest;
 import org.mesohub.proto.v1.RedeemRequest;
 import org.mesohub.proto.v1.RedeemResponse;
 import org.mesohub.retrieval.ApiErrors;
@@ -66,6 +69,7 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
   private final BiFunction<String, RedeemRequest, RedeemResponse> redeem;
   private final Supplier<LinkMembers> members;
   private final Shares links = new Shares(LINKS_MAX);
+  private volatile @Nullable BiFunction<String, ReclaimRequest, ReclaimParts> returns;
   private @Nullable Function<PinnedKey, PartnerListener> factory;
   private final Map<PinnedKey, Future<PartnerListener>> listeners = new HashMap<>();
 
@@ -91,6 +95,11 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
     this.clockMicros = clockMicros;
     this.redeeming =
         WorkerPools.closedWith(vertx, vertx.createSharedWorkerExecutor("mesohub-redeem", 1));
+  }
+
+  /** Serves {@code Reclaim}; the function gets the caller's name, and blocks. */
+  public void returnCopies(BiFunction<String, ReclaimRequest, ReclaimParts> open) {
+    returns = open;
   }
 
   /** Allows the listener to open. On a single node, {@code relay} is null. */
@@ -144,6 +153,7 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
             Right.PEER,
             LinkMembersRequest.parser(),
             (principal, request) -> Future.succeededFuture(members.get()))
+        .serverStream("Reclaim", Right.PEER, ReclaimRequest.parser(), this::reclaim)
         .build();
   }
 
@@ -151,10 +161,12 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
     long expected = 0;
     long expiresMicros = 0;
     for (PartnerSetting one : partners.get()) {
-      expiresMicros = Math.max(expiresMicros, one.getInvitation().getExpiresUs());
-      if (one.hasInvitation()
-          ? clockMicros.getAsLong() <= one.getInvitation().getExpiresUs()
-          : one.hasLink() && one.getLink().getAddressesCount() == 0) {
+      long expiry =
+          (one.hasRenewal() ? one.getRenewal().getInvitation() : one.getInvitation())
+              .getExpiresUs();
+      expiresMicros = Math.max(expiresMicros, expiry);
+      if (clockMicros.getAsLong() <= expiry
+          || (one.hasLink() && one.getLink().getAddressesCount() == 0)) {
         expected++;
       }
     }
@@ -184,12 +196,33 @@ public final class PartnerPort implements Function<ServiceContext, Service> {
             .compose(port -> sockets.connect(port, HOST)));
   }
 
+  private void reclaim(Call call, ReclaimRequest request) {
+    String partner = call.principal().authenticatedName();
+    var open = returns;
+    if (partner == null || open == null) {
+      throw ApiException.invalid("Reclaim is served only inside Connect: use mesohub peer reclaim");
+    }
+    call.audit().include(request);
+    ApiErrors.translated(vertx.executeBlocking(() -> open.apply(partner, request), false))
+        .onComplete(
+            parts -> {
+              call.cleanup(parts::close);
+              Outbound.pumpLater(
+                  call,
+                  () ->
+                      parts
+                          .next()
+                          .map(part -> part == null ? null : Buffer.buffer(part.toByteArray())));
+            },
+            call::fail);
+  }
+
   private void redeem(Call call, RedeemRequest request) {
     String fingerprint = call.request().headers().get(ProxyHeaders.PARTNER);
     if (fingerprint == null) {
       throw ApiException.invalid("Redeem is served only inside Connect: use mesohub peer join");
     }
-    if (!request.getDryRun()) {
+    if (!request.getDryRun() || request.getLeave()) {
       call.audit().include(request);
     }
     ApiErrors.translated(redeeming.executeBlocking(() -> redeem.apply(fingerprint, request), false))

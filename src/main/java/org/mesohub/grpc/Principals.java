@@ -1,5 +1,6 @@
 package org.mesohub.grpc;
 
+import com.google.protobuf.ByteString;
 import io.vertx.core.MultiMap;
 import java.security.MessageDigest;
 import java.util.EnumSet;
@@ -8,9 +9,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.access.AddressLimiter;
@@ -25,6 +28,7 @@ import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.hash.Sha256;
 import org.mesohub.http.Credentials;
 import org.mesohub.notice.FailureCode;
+import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.proto.v1.TokenInfo;
 import org.mesohub.settings.StoredAccess;
 
@@ -168,7 +172,7 @@ public final class Principals implements Authenticator {
       }
     }
     access.invited().keySet().forEach(key -> valid.add(HashedToken.REPLICATED + key));
-    Principal visitor = anonymous != null ? Principal.PUBLIC : HashedToken.visitor(access, names);
+    Principal visitor = HashedToken.visitor(access, names, anonymous != null);
     if (visitor.isAnonymous()) {
       valid.add(visitor.credential());
     }
@@ -207,6 +211,20 @@ public final class Principals implements Authenticator {
   @Internal(shared = true)
   public List<TokenInfo> tokens() {
     return rules().hashedTokens.stream().map(HashedToken::info).toList();
+  }
+
+  /** The tokens of the configuration file, in the form in which tokens are stored. */
+  @Internal(shared = true)
+  public List<TokenSetting> configuredTokens() {
+    return rules().hashedTokens.stream()
+        .filter(token -> token.origin().getConfigured())
+        .map(
+            token ->
+                TokenSetting.newBuilder()
+                    .setInfo(token.info())
+                    .setHash(ByteString.copyFrom(token.hash()))
+                    .build())
+        .toList();
   }
 
   @Internal(shared = true)
@@ -448,6 +466,9 @@ public final class Principals implements Authenticator {
     if (credential.startsWith(HashedToken.REPLICATED)) {
       return !validity.getOrDefault(credential, false);
     }
+    if (principal.equals(Principal.PUBLIC)) { // was admitted with all columns
+      return !access.withoutIndoor().isEmpty();
+    }
     if (credential.isEmpty() && principal.rights().equals(CLUSTER_RIGHTS)) {
       return certificateRefusal(principal.name()) != null;
     }
@@ -492,5 +513,30 @@ public final class Principals implements Authenticator {
         .map(holder -> holder.scope().permits(network))
         .reduce(Boolean::logicalOr)
         .orElse(true);
+  }
+
+  /** The clusters that hold a token with the right {@code peer}, and some further rights. */
+  @Internal(shared = true)
+  public Set<String> peerTokenHolders(Right... further) {
+    return rules().hashedTokens.stream()
+        .map(HashedToken::principal)
+        .filter(
+            holder ->
+                holder.rights().contains(Right.PEER)
+                    && holder.rights().containsAll(List.of(further)))
+        .map(Principal::name)
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
+
+  /**
+   * The clusters that can read here, although this cluster does not query them.
+   *
+   * @param subscribers those that subscribe to its digests now, which may need no token
+   */
+  @Internal(shared = true)
+  public Set<String> readers(Set<String> subscribers) {
+    Set<String> callers = peerTokenHolders();
+    callers.addAll(subscribers);
+    return stored().peers().readers(callers);
   }
 }

@@ -115,7 +115,8 @@ public final class QuestionCodec {
             message.hasLimit() ? Integer.toUnsignedLong(message.getLimit()) : -1,
             message.hasWaitMs() ? Integer.toUnsignedLong(message.getWaitMs()) : -1,
             message.getScope() == Scope.SCOPE_ALL,
-            false));
+            false,
+            Set.of()));
   }
 
   /**

@@ -8,8 +8,8 @@ import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationEdit.ChangeCase;
 import org.mesohub.proto.v1.StationHistory;
 import org.mesohub.quality.check.Check;
-import org.mesohub.quality.check.Dismissal;
 import org.mesohub.station.Change;
+import org.mesohub.station.Dismissal;
 import org.mesohub.station.Maintenance;
 
 /** Converts the fields of an edit for maintenance and dismissals to and from their stored notes. */

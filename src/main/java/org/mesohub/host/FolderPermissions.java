@@ -10,6 +10,7 @@ import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Set;
+import org.mesohub.disk.Platform;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,7 +32,7 @@ public final class FolderPermissions {
 
   /** Blocks. What cannot be changed is logged: some volumes have fixed owners and modes. */
   public static void restrict(Path data) {
-    if (!data.getFileSystem().supportedFileAttributeViews().contains("posix")) {
+    if (!Platform.hasModes(data)) {
       return;
     }
     try {

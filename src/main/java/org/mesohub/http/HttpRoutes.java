@@ -123,8 +123,10 @@ public final class HttpRoutes {
       router.route().handler(HttpRoutes::screen);
       INTERFACES.forEach(one -> one.mount(vertx, router, web, caches));
       var assets = new StaticAssets(vertx, web);
-      getOrHead(router, "/pages/:file").handler(assets::file);
-      getOrHead(router, "/pages/:version/:file").handler(assets::file);
+      for (String path :
+          List.of("/:file", "/:version/:file", "/:folder/:file", "/:version/:folder/:file")) {
+        getOrHead(router, "/pages" + path).handler(assets::file);
+      }
       for (String path : List.of("/help", "/help/:page", "/help/:section/:page")) {
         getOrHead(router, path).handler(assets::help);
       }

@@ -4,6 +4,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.access.NetworkDescriptions;
@@ -16,6 +17,7 @@ import org.mesohub.api.Refusal;
 import org.mesohub.api.Right;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.heap.HeapPlan;
+import org.mesohub.proto.v1.SiteSetting;
 
 /**
  * The services that HTTP routes share. Create one with {@link #builder}: new components get no
@@ -45,7 +47,8 @@ public record Web(
     boolean partialAllowed,
     MapTiles mapTiles,
     @Internal(shared = true) NetworkDescriptions networks,
-    @Internal(shared = true) Owners owners) {
+    @Internal(shared = true) Owners owners,
+    @Internal(shared = true) Supplier<SiteSetting> site) {
   /** The header in which a proxying node passes the client's address to the leader. */
   public static final String CALLER_HOST = "mesohub-host";
 
@@ -78,7 +81,8 @@ public record Web(
         partialAllowed,
         mapTiles,
         NetworkDescriptions.NONE,
-        Owners.NONE);
+        Owners.NONE,
+        SiteSetting::getDefaultInstance);
   }
 
   /** Without map tiles. */
@@ -155,6 +159,7 @@ public record Web(
     private MapTiles mapTiles = MapTiles.NONE;
     private NetworkDescriptions networks = NetworkDescriptions.NONE;
     private Owners owners = Owners.NONE;
+    private Supplier<SiteSetting> site = SiteSetting::getDefaultInstance;
 
     private Builder(Web base) {
       this.base = base;
@@ -202,6 +207,11 @@ public record Web(
       return this;
     }
 
+    public Builder site(Supplier<SiteSetting> site) {
+      this.site = site;
+      return this;
+    }
+
     public Web build() {
       return new Web(
           base.node,
@@ -216,7 +226,8 @@ public record Web(
           partialAllowed,
           mapTiles,
           networks,
-          owners);
+          owners,
+          site);
     }
   }
 

@@ -104,7 +104,7 @@ public final class Committer implements AutoCloseable {
     return featureLevel.getAsInt();
   }
 
-  /** Whether queries lack CPU now. */
+  /** Whether queries are currently waiting for CPU time. */
   public boolean queriesWait() {
     return queryDelayNanos.getAsLong() > 0;
   }

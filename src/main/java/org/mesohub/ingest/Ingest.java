@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.WeakHashMap;
 import java.util.concurrent.CompletableFuture;
@@ -34,6 +35,7 @@ import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
+import org.mesohub.api.Sensors;
 import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Journal;
@@ -61,6 +63,8 @@ import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.ingest.commit.PutJob;
 import org.mesohub.ingest.commit.SourceCleanup;
 import org.mesohub.ingest.commit.StationPut;
+import org.mesohub.ingest.sensor.SensorService;
+import org.mesohub.ingest.sensor.ValueCorrector;
 import org.mesohub.ingest.session.FairScheduler;
 import org.mesohub.ingest.session.LargePutLimiter;
 import org.mesohub.ingest.session.OverflowPut;
@@ -76,12 +80,13 @@ import org.mesohub.ingest.station.EditCopies;
 import org.mesohub.ingest.station.EditReverts;
 import org.mesohub.ingest.station.EditService;
 import org.mesohub.ingest.station.EditWriter;
+import org.mesohub.ingest.station.FileNames;
 import org.mesohub.ingest.undo.CommitService;
 import org.mesohub.ingest.undo.OtherReadings;
 import org.mesohub.ingest.undo.Reverter;
+import org.mesohub.observation.ClockReading;
 import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.TableReading;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.IdleThreads;
@@ -164,6 +169,7 @@ public final class Ingest implements AutoCloseable {
   private final SpellingCheck spellings;
   private volatile @Nullable StationSpellings stationSpellings;
   private volatile @Nullable RememberedAnswers remembered;
+  private volatile @Nullable SensorService sensors;
   private volatile Answers answers = Answers.NONE;
   private final ReplacingPut replacing;
   private final FollowerCacheWarmer cacheWarmer;
@@ -304,15 +310,32 @@ public final class Ingest implements AutoCloseable {
   @Internal(shared = true)
   public Answers answerFrom(RememberedAnswers store, StoredColumns columns) {
     remembered = store;
+    sensors =
+        new SensorService(
+            store,
+            columns,
+            new ValueCorrector(editWriter, reverter.engine(), reverter.uploads(), committer, space),
+            settings.networks,
+            putIds::next);
     var writers = new ColumnWriters();
     answers =
         Answers.NONE
             .withLines(store::lines)
+            .withRecords(store.records())
             .withWriters(network -> writers)
             .withStored(
                 (of, column) ->
-                    columns.has(settings.networks.network(of.network()), of.station(), column));
+                    columns.has(
+                        settings.networks.network(of.network()),
+                        of.station(),
+                        column.equals(Answers.ANY_COLUMN) ? null : column));
     return answers;
+  }
+
+  /** Call it after {@link #answerFrom}. */
+  @Internal(shared = true)
+  public Sensors sensors() {
+    return Objects.requireNonNull(sensors);
   }
 
   /** Returns the descriptions of the user's own format profiles, by name. */
@@ -339,20 +362,24 @@ public final class Ingest implements AutoCloseable {
             encoders,
             clockMicros);
     collector.compareIds(stationSpellings, options.dryRun());
+    var now = new ClockReading(clockMicros.getAsLong(), catalogue.state().timeMicros());
     var hints =
         new SourceHints(
             options.source(),
             options.hints().aboutMicros(),
-            clockMicros.getAsLong(),
+            now.bestMicros(),
             options.hints().zone(),
             options.hints().mapping(),
             !options.defaultNetwork().isEmpty(),
-            options.hints().settings());
+            options.hints().settings(),
+            !now.isBehind());
     if (options.answering().mode() == Answers.Mode.ACCEPT) {
       collector.listVariables();
     }
     PutAnswers own =
-        remembered == null ? null : new PutAnswers(remembered, options, collector, this::currentId);
+        remembered == null
+            ? null
+            : new PutAnswers(remembered, options, collector, new FileNames(editWriter));
     var readerOptions =
         new ReaderOptions(BATCH_ROWS, network, settings.limits.putBytesMax())
             .withTemporary(settings.spillFolder)
@@ -467,13 +494,26 @@ public final class Ingest implements AutoCloseable {
    */
   public Commits commits(IntSupplier featureLevel) {
     return new CommitService(
-        vertx, reverter, new EditReverts(editWriter), reverts, settings.networks, featureLevel);
+        vertx,
+        reverter,
+        new EditReverts(editWriter),
+        reverts,
+        settings.networks,
+        featureLevel,
+        sensors);
   }
 
   @Internal(shared = true)
   public StationEdits edits(Retrieval reads) {
     return new EditService(
-        vertx, editWriter, reverter.engine(), reverter::rerank, reads, editors, settings.networks);
+        vertx,
+        editWriter,
+        reverter.engine(),
+        reverter::rerank,
+        reads,
+        editors,
+        settings.networks,
+        () -> remembered == null ? null : remembered.records());
   }
 
   /** The edits that were committed after a commit, for other clusters. Blocks. */
@@ -706,14 +746,5 @@ public final class Ingest implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("cannot prepare the spill folder " + folder, e);
     }
-  }
-
-  private StationKey currentId(StationKey id) {
-    return catalogue
-        .state()
-        .edits()
-        .ledger()
-        .renames()
-        .current(new StationKey(settings.networks.network(id.network()), id.station()));
   }
 }

@@ -1,8 +1,6 @@
 package org.mesohub.ingest;
 
 import java.util.HashMap;
-import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -12,8 +10,6 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.NameRegisters;
 import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.observation.StationKey;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.query.Selection;
 
 /**
@@ -65,14 +61,7 @@ public record NetworkRules(
 
   /** Returns the selection with its network aliases resolved, and its ids in each Unicode form. */
   public Selection canonical(Selection selection) {
-    var stations = new LinkedHashSet<>(selection.stations());
-    boolean added = false;
-    for (StationSelector one : selection.stations()) {
-      for (String id : StationKey.unicodeForms(one.station())) {
-        added |= stations.add(new StationSelector(one.network(), id));
-      }
-    }
-    Selection all = added ? selection.withStations(List.copyOf(stations)) : selection;
+    Selection all = selection.withUnicodeForms();
     return allAliases.get().isEmpty() ? all : all.mapNetworks(this::network);
   }
 

@@ -30,6 +30,9 @@ import org.mesohub.store.ChunkStore;
  * Adds the rows and station descriptions of a catalogue to a backup whose chunks are stored. Rows
  * keep their source, licence and commit time, so the later value of a cell prevails. Blocks, and
  * leases the new chunks until {@link #release}.
+ *
+ * <p>The merge changes the cluster's commit numbers, so peers that replicate from it compare all
+ * its rows again.
  */
 @Internal(shared = true)
 public final class RestoreMerge {

@@ -18,6 +18,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,7 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Reach;
+import org.mesohub.catalog.CatalogueState;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.monitor.Survey.Entry;
 import org.mesohub.monitor.Survey.Route;
@@ -298,20 +300,27 @@ final class PeerReads {
    * names no stations reads the peers' networks.
    */
   PinnedReads extend(PinnedReads own, Survey survey) {
-    Set<String> held = survey.reachableNetworks();
     return new PinnedReads(
         own.state(),
-        (state, asked) -> {
-          Selection rows = asked.selection();
-          Query query =
-              rows.stations().isEmpty() ? asked.of(networks(held, rows.range()), 0) : asked;
-          return Collections.disjoint(held, query.selection().namedNetworks())
-              ? own.engine().apply(state, query)
-              : open(survey, reads -> reads.query(query));
-        },
+        extend(own.engine(), ReadContext::query, survey),
+        extend(own.latest(), ReadContext::latest, survey),
         own.directory(),
         e -> e instanceof Incomplete ? ApiException.unavailable("a peer") : own.errors().apply(e),
         () -> {});
+  }
+
+  private BiFunction<CatalogueState, Query, Answer> extend(
+      BiFunction<CatalogueState, Query, Answer> own,
+      BiFunction<ReadContext, Query, Future<AnswerStream>> remote,
+      Survey survey) {
+    Set<String> held = survey.reachableNetworks();
+    return (state, asked) -> {
+      Selection rows = asked.selection();
+      Query query = rows.stations().isEmpty() ? asked.of(networks(held, rows.range()), 0) : asked;
+      return Collections.disjoint(held, query.selection().namedNetworks())
+          ? own.apply(state, query)
+          : open(survey, reads -> remote.apply(reads, query));
+    };
   }
 
   private Answer open(Survey known, Function<ReadContext, Future<AnswerStream>> read) {

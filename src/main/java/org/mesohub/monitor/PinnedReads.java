@@ -36,14 +36,14 @@ import org.mesohub.statistics.HeapWorkspace;
 import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
-import org.mesohub.statistics.precipitation.OutageSearch;
-import org.mesohub.statistics.precipitation.Reports;
+import org.mesohub.statistics.precipitation.EarlierReadings;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * The reads of one pinned state of this cluster. They block.
  *
+ * @param latest reads each station's latest row
  * @param directory lists the stations of a state
  * @param errors classifies a failure
  * @param pin releases the state
@@ -52,6 +52,7 @@ import org.slf4j.LoggerFactory;
 public record PinnedReads(
     CatalogueState state,
     BiFunction<CatalogueState, Query, Answer> engine,
+    BiFunction<CatalogueState, Query, Answer> latest,
     BiFunction<CatalogueState, Selection, NodeApi.ReadableStations> directory,
     Function<Throwable, ApiException> errors,
     Runnable pin)
@@ -187,37 +188,41 @@ public record PinnedReads(
       List<StationFacts> stations,
       Consumer<ObservationBatch> input,
       BiConsumer<StatisticsRow, List<Column>> results) {
-    boolean counters = stations.stream().anyMatch(one -> Reports.hasCounter(one.variables()));
-    Query usual = request.query(counters);
-    boolean gauges =
-        OutageSearch.appliesTo(usual.variables())
-            && stations.stream().anyMatch(one -> OutageSearch.appliesTo(one.variables()));
-    for (Query query : gauges ? acrossOutages(usual) : List.of(usual)) {
-      try (Answer answer = engine.apply(state, query)) {
-        List<Column> columns = answer.header().columns();
-        var aggregation = new Aggregation(request, columns, stations, new HeapWorkspace());
-        drain(answer, batch -> input.andThen(aggregation::add).accept(batch.rows()));
-        for (var rows = aggregation.next(1_024); !rows.isEmpty(); rows = aggregation.next(1_024)) {
-          rows.forEach(row -> results.accept(row, columns));
-        }
+    Query query = request.query();
+    List<AnswerBatch> earlier =
+        stations.stream().anyMatch(one -> EarlierReadings.appliesTo(one.variables()))
+            ? earlierReadings(query)
+            : List.of();
+    try (Answer answer = engine.apply(state, query)) {
+      List<Column> columns = EarlierReadings.columns(answer.header().columns(), earlier);
+      var aggregation = new Aggregation(request, columns, stations, new HeapWorkspace());
+      earlier.forEach(batch -> aggregation.add(batch.alignedWith(columns).rows()));
+      drain(
+          answer,
+          batch -> input.andThen(aggregation::add).accept(batch.alignedWith(columns).rows()));
+      for (var rows = aggregation.next(1_024); !rows.isEmpty(); rows = aggregation.next(1_024)) {
+        rows.forEach(row -> results.accept(row, columns));
       }
     }
   }
 
-  private List<Query> acrossOutages(Query usual) {
-    var search = new OutageSearch(usual);
-    for (Query query = search.next(); query != null; query = search.next()) {
-      try (Answer answer = engine.apply(state, query)) {
-        Consumer<ObservationBatch> rows = search.rows(answer.header().columns());
-        drain(answer, batch -> rows.accept(batch.rows()));
-      }
+  private List<AnswerBatch> earlierReadings(Query query) {
+    var readings = new EarlierReadings(query);
+    readings.probes().forEach(this::run);
+    readings.searches().forEach(this::run);
+    return readings.rows();
+  }
+
+  private void run(EarlierReadings.Step step) {
+    try (Answer answer = latest.apply(state, step.latest())) {
+      drain(answer, step.rows());
     }
-    return search.queries();
   }
 
   /** A view of the runs that were added after a commit. It does not own the pin. */
   PinnedReads after(long commit) {
-    return new PinnedReads(state.withRunsAfter(commit), engine, directory, errors, () -> {});
+    return new PinnedReads(
+        state.withRunsAfter(commit), engine, latest, directory, errors, () -> {});
   }
 
   @Override

@@ -26,14 +26,16 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.station.Ledger;
+import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.statistics.precipitation.Reports;
 
 /** Runs the checks of {@code mesohub check} on the recent rows of a snapshot. */
-record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros)
-    implements CheckReads.Source {
+record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros) {
   /** The rows of history that a check of all stations reads, unless that is less than 4 days. */
   private static final double HISTORY_ROWS = 4e6;
 
@@ -67,7 +69,11 @@ record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros)
     Set<StationKey> keys = checked.stream().map(Status::key).collect(Collectors.toSet());
     var found = new HashMap<StationKey, List<Finding>>();
     Query options = Query.builder(Selection.ALL).units("dictionary").build();
-    new CheckSuite(new CheckReads(this, options), sites, flags, budget)
+    new CheckSuite(
+            new CheckReads(new Reads(snapshot, withGauges(all), nowMicros), options),
+            sites,
+            flags,
+            budget)
         .run(
             keys::contains,
             Set.copyOf(CheckSuite.variables()),
@@ -81,17 +87,40 @@ record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros)
                     Checked.of(one, found.getOrDefault(one.key(), List.of()), range, nowMicros)));
   }
 
-  @Override
-  public void read(Query query, boolean selected, Consumer<ObservationBatch> rows) {
-    snapshot.read(query, batch -> rows.accept(batch.rows()));
+  /** The stations whose totals depend on more than the rows of their range. */
+  private List<StationFacts> withGauges(Collection<Listing> all) {
+    return all.stream()
+        .filter(
+            one -> Reports.hasCounter(one.variables()) || !GaugeRecord.of(one.history()).isEmpty())
+        .map(
+            one ->
+                new StationFacts(
+                    one.key(),
+                    one.recordedZoneAt(nowMicros),
+                    Double.NaN,
+                    one.firstMicros(),
+                    one.lastMicros(),
+                    one.variables(),
+                    false,
+                    one.history().intervals(),
+                    GaugeRecord.of(one.history())))
+        .toList();
   }
 
-  @Override
-  public void aggregate(StatisticsOptions options, Consumer<StatisticsRow> rows) {
-    snapshot.aggregate(
-        new StatisticsRequest(options, nowMicros),
-        List.of(),
-        batch -> {},
-        (row, columns) -> rows.accept(row));
+  private record Reads(PinnedReads snapshot, List<StationFacts> stations, long nowMicros)
+      implements CheckReads.Source {
+    @Override
+    public void read(Query query, boolean selected, Consumer<ObservationBatch> rows) {
+      snapshot.read(query, batch -> rows.accept(batch.rows()));
+    }
+
+    @Override
+    public void aggregate(StatisticsOptions options, Consumer<StatisticsRow> rows) {
+      snapshot.aggregate(
+          new StatisticsRequest(options, nowMicros),
+          stations,
+          batch -> {},
+          (row, columns) -> rows.accept(row));
+    }
   }
 }

@@ -35,6 +35,7 @@ import org.mesohub.concurrent.Threads;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.monitor.PeerMonitor.Peers;
+import org.mesohub.observation.Indoor;
 import org.mesohub.observation.StationKey;
 import org.mesohub.overview.FederationHealth;
 import org.mesohub.overview.Health;
@@ -78,6 +79,11 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     NodeApi node();
 
     FederationApi federation();
+
+    /** The archived copies that are not among some networks. */
+    default Set<String> hiddenCopies(Set<String> named) {
+      return Set.of();
+    }
 
     /** The failure as clients get it. */
     Throwable translate(Throwable failure);
@@ -236,7 +242,9 @@ public final class StationMonitor implements Overviews, AutoCloseable {
 
   @Override
   public Future<Overview> list(
-      OverviewRequest request, Predicate<String> networks, @Nullable List<StationStatus> ofOwners) {
+      OverviewRequest request, Predicate<String> readable, @Nullable List<StationStatus> ofOwners) {
+    Set<String> archived = store.hiddenCopies(request.selection().namedNetworks());
+    Predicate<String> networks = readable.and(network -> !archived.contains(network));
     return translated(
         board(request, networks)
             .compose(
@@ -343,14 +351,18 @@ public final class StationMonitor implements Overviews, AutoCloseable {
       List<Status> selected,
       List<StationStatus> ofOwners,
       Predicate<String> networks) {
+    Predicate<Status> withholds = one -> request.withoutIndoor().contains(one.key().network());
     Predicate<String> stored =
         name ->
             Stream.concat(view.visible(networks), ofOwners.stream().map(StationStatus::status))
-                .anyMatch(one -> one.has(name));
+                .anyMatch(one -> one.has(name) && !(withholds.test(one) && Indoor.is(name)));
     Set<String> named = request.selection().namedNetworks();
     StoredCopies copies = copies();
     List<StationStatus> rows =
         Stream.concat(reports(request, view, selected, networks), ofOwners.stream())
+            .map(
+                row ->
+                    withholds.test(row.status()) ? row.withoutIndoor(view.own.timeMicros()) : row)
             .sorted(Comparator.comparing(row -> row.status().key()))
             .toList();
     return OverviewTable.of(
@@ -443,6 +455,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
         new PinnedReads(
             snapshot.state(),
             snapshot.engine(),
+            snapshot.latest(),
             (state, some) ->
                 some.equals(Selection.ALL)
                     ? tracked(snapshot)

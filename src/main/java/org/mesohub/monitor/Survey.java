@@ -40,11 +40,16 @@ record Survey(
     return route.connected && !failed.contains(route.cluster) && !failed.contains(route.peer);
   }
 
-  /** The clusters without a working route. */
+  /** The clusters without a working route, or with a network of their own that has none. */
   SortedSet<String> down() {
     var down = new TreeSet<>(failed);
     routes.forEach(route -> down.add(route.cluster));
     routes.stream().filter(this::works).forEach(route -> down.remove(route.cluster));
+    Set<String> reachable = reachableNetworks();
+    networks(route -> !works(route)).stream()
+        .filter(network -> !reachable.contains(network))
+        .filter(network -> holders(network).contains(QualifiedName.owner(network)))
+        .forEach(network -> down.add(QualifiedName.owner(network)));
     return down;
   }
 

@@ -17,7 +17,6 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.mesohub.api.ApiException;
 import org.mesohub.observation.Day;
@@ -32,6 +31,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.statistics.StationFacts;
 import org.mesohub.statistics.StatisticsRequest;
 
@@ -73,17 +73,12 @@ record TrackReads(
       for (TrackedStation track : all) {
         if (track.today.isStale(part)) {
           track.reset(part);
-          if (track.recent.lastMicros() >= track.today.neededFromMicros(false)) {
+          if (track.recent.lastMicros() >= track.today.neededFromMicros()) {
             read.add(track);
           }
         }
       }
-      // Counters are read further back.
-      Predicate<TrackedStation> counts = track -> part == Today.Part.RAIN && track.hasCounter();
-      for (var alike : read.stream().collect(Collectors.partitioningBy(counts)).values()) {
-        inSlices(
-            alike, slice -> isolate(slice, track -> track, some -> readTodayOrReset(some, part)));
-      }
+      inSlices(read, slice -> isolate(slice, track -> track, some -> readTodayOrReset(some, part)));
     }
   }
 
@@ -217,7 +212,8 @@ record TrackReads(
               track.recent.lastMicros(),
               listing.variables(),
               false,
-              listing.history().intervals()));
+              listing.history().intervals(),
+              GaugeRecord.of(listing.history())));
       start = Math.min(start, track.today.range().fromMicros());
       end = Math.max(end, track.today.range().toMicros());
     }

@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.overview.Current;
+import org.mesohub.overview.Faults;
 import org.mesohub.overview.Listing;
 import org.mesohub.overview.Recent;
 import org.mesohub.overview.Status;
@@ -15,7 +16,8 @@ import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Target;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
-import org.mesohub.statistics.precipitation.OutageSearch;
+import org.mesohub.station.GaugeRecord;
+import org.mesohub.statistics.precipitation.EarlierReadings;
 import org.mesohub.statistics.precipitation.Reports;
 
 /** The mutable state of one station, which {@link Tracker} owns. */
@@ -81,6 +83,9 @@ final class TrackedStation {
         && !(next.history().equals(listing.history()) && next.places().equals(listing.places()))) {
       touch(version); // the recent rows were read with the coordinates of a move
     }
+    if (!GaugeRecord.of(next.history()).equals(GaugeRecord.of(listing.history()))) {
+      today.invalidate(Today.Part.RAIN);
+    }
     listing = next;
     status = null;
   }
@@ -123,7 +128,7 @@ final class TrackedStation {
     changed = version;
     status = null;
     if (times[to - 1] < neededFromMicros()) {
-      backfill(times[to - 1]);
+      backfill();
       return;
     }
     if (times[from] <= recent.lastMicros()) {
@@ -148,31 +153,26 @@ final class TrackedStation {
     } else {
       changed = version;
       status = null;
-      backfill(endMicros);
+      backfill();
     }
   }
 
   /** Notes a change of old rows, which may have a gauge's level before an outage. */
-  private void backfill(long endMicros) {
-    if (OutageSearch.appliesTo(listing.variables())
-        && endMicros >= today.neededFromMicros(true) - OutageSearch.REACH) {
+  private void backfill() {
+    if (EarlierReadings.appliesTo(listing.variables())) {
       today.invalidate(Today.Part.RAIN);
     }
   }
 
-  boolean hasCounter() {
-    return Reports.hasCounter(listing.variables());
-  }
-
   /** Earlier rows matter only as history for the checks. */
   private long neededFromMicros() {
-    return Math.min(recent.neededFromMicros(), today.neededFromMicros(hasCounter()));
+    return Math.min(recent.neededFromMicros(), today.neededFromMicros());
   }
 
   /** Totals apply a rule to the time that a report covers, and not only to its row. */
   private boolean affectsRain(Edit rule) {
     Target target = Target.parse(((Change.Rule) rule.change()).variable());
-    return RulePeriod.reach(rule).toMicros() > today.neededFromMicros(hasCounter())
+    return RulePeriod.reach(rule).toMicros() > today.neededFromMicros()
         && (target == null
             || Reports.VARIABLES.stream()
                 .anyMatch(id -> target.overlaps(new Target(id, null, Target.ANY, Target.ANY))));
@@ -184,6 +184,8 @@ final class TrackedStation {
       long lastRow = unreadable ? listing.lastMicros() : recent.lastMicros();
       Stream<String> failures =
           hasFailed() ? Stream.of("some values are unknown (" + failure + ")") : Stream.empty();
+      List<String> faults =
+          Stream.of(failures, recent.faults(), today.faults()).flatMap(some -> some).toList();
       status =
           new Status(
               listing,
@@ -193,7 +195,7 @@ final class TrackedStation {
               values.of(recent.current()),
               today.figures(),
               rules.stream().filter(rule -> rule.change() instanceof Change.Flag).toList(),
-              Stream.concat(failures, recent.faults()).toList(),
+              faults.isEmpty() ? List.of() : new Faults(faults, recent.sensorFaults()),
               unreadable,
               changed,
               revised);

@@ -102,8 +102,11 @@ final class Inbox {
     boolean isSimultaneous = Math.abs(now - lastArrivalMicros) < 1_000;
     lastArrivalMicros = isSimultaneous ? lastArrivalMicros + 1 : now - now % 1_000;
     long arrival = isRedelivered ? arrivals.timeOf(key, lastArrivalMicros) : lastArrivalMicros;
+    // The time of a first delivery is older than the log without being wrong.
+    long logged = services.loggedMicros().getAsLong() - (lastArrivalMicros - arrival);
     var message =
-        new ReceivedMessage(topic, payload, isRetained, isRedelivered, key, arrival, acknowledge);
+        new ReceivedMessage(
+            topic, payload, isRetained, isRedelivered, key, arrival, logged, acknowledge);
     queue.add(message);
     queueBytes += message.weight();
     if (batch.isEmpty() && queue.size() == 1) {

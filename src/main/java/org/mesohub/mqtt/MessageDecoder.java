@@ -26,8 +26,8 @@ import org.mesohub.format.ReadSettings;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.profile.Profiles;
+import org.mesohub.observation.ClockReading;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.Horizon;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
@@ -138,7 +138,7 @@ final class MessageDecoder {
         new SourceHints(
             "",
             null,
-            message.arrivalMicros(),
+            message.clock().bestMicros(),
             subscription.zone(),
             subscription.mapping(),
             true,
@@ -169,6 +169,10 @@ final class MessageDecoder {
     }
     if (!route.stations().isEmpty()) {
       select(route.stations(), decoded);
+    }
+    if (decoded.usesArrival && message.clock().isBehind() && !decoded.rows.isEmpty()) {
+      decoded.warnings.clear();
+      decoded.fail(ClockReading.NO_TIME);
     }
     if (decoded.usesArrival && message.isRetained() && !decoded.rows.isEmpty()) {
       decoded.rows.clear();
@@ -216,7 +220,7 @@ final class MessageDecoder {
     return fields.containsKey("dateutc") && !fields.containsKey("station") ? fields : Map.of();
   }
 
-  private static void readConsole(
+  private void readConsole(
       Map<String, String> fields, Subscription subscription, String station, Decoded decoded) {
     if (station.isEmpty()) {
       throw new FormatException(
@@ -226,8 +230,9 @@ final class MessageDecoder {
       decoded.warn("the mapping does not apply to a console's report");
     }
     var key = new StationKey(subscription.network(), station);
-    ConsoleReport report = ConsoleReport.read(fields, key, decoded.message.arrivalMicros());
-    decoded.usesArrival = fields.getOrDefault("dateutc", "").matches("(?i)|now");
+    ConsoleReport report =
+        ConsoleReport.read(fields, key, decoded.message.clock(), answers.records());
+    decoded.usesArrival = report.usesArrival();
     if (report.hasWrongClock()) {
       decoded.wrongClock();
     }
@@ -247,7 +252,8 @@ final class MessageDecoder {
     if (time.matches("(1970|1969-12-31).*") && times[0] % 60_000_000 != 0) {
       times[0] = arrival;
       decoded.wrongClock();
-    } else if (times[0] < arrival - PLAUSIBLE_AGE_MICROS || times[0] >= Horizon.at(arrival)) {
+    } else if (times[0] < arrival - PLAUSIBLE_AGE_MICROS
+        || (times[0] >= arrival && !decoded.message.clock().isPlausible(times[0]))) {
       decoded.warn("a message is stored at its time " + time + "; check the sender's clock");
     }
   }

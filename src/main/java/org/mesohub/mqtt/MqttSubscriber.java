@@ -35,7 +35,8 @@ public final class MqttSubscriber extends VerticleBase {
       Answers answers,
       BooleanSupplier isLeader,
       MeterRegistry registry,
-      LongSupplier clockMicros) {}
+      LongSupplier clockMicros,
+      LongSupplier loggedMicros) {}
 
   private final Services services;
 

@@ -17,6 +17,8 @@ import org.slf4j.event.Level;
  * By topic and station, the replicated span of the times that were stored. A broker replays its
  * retained messages at each subscription, which would undo corrections and deletions. It does not
  * mark them at their first delivery, so all messages count. Confined to one context.
+ *
+ * <p>Backups omit the spans, and a session with another URL, user or client id starts without them.
  */
 final class StoredSpans {
   static final String SUFFIX = "/spans";

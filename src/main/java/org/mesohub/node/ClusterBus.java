@@ -2,6 +2,7 @@ package org.mesohub.node;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
@@ -34,11 +35,11 @@ record ClusterBus(Vertx vertx, BusEndpoint endpoint, BusWatchdog watchdog, Lifel
   static Future<ClusterBus> start(
       String clusterId, Membership membership, ClusteredBus.Bind bind, @Nullable PeerTls tls) {
     Members members = membership.now();
-    var options =
-        NameResolution.vertxOptions().setEventLoopPoolSize(EVENT_LOOPS).setWorkerPoolSize(WORKERS);
+    var options = new VertxOptions().setEventLoopPoolSize(EVENT_LOOPS).setWorkerPoolSize(WORKERS);
     var address = new HostPort(bind.host(), members.self().busPort());
     return ClusteredBus.start(options, clusterId, membership, bind, Optional.ofNullable(tls))
         .recover(failure -> Future.failedFuture(Ports.bindFailure(failure, address)))
+        .map(NameResolution::bySystem)
         .compose(
             vertx -> {
               var endpoint =

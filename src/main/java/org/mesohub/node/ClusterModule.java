@@ -10,8 +10,10 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.bus.BusWatchdog;
 import org.mesohub.catalog.CatalogueState;
@@ -38,8 +40,10 @@ import org.mesohub.ingest.Leases;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Membership;
 import org.mesohub.placement.Room;
+import org.mesohub.proto.internal.v1.ConfigurationProposal;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.Init;
+import org.mesohub.proto.internal.v1.ProposalOutcome;
 import org.mesohub.proto.internal.v1.SharedConfiguration;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.replication.ChunkPeers;
@@ -52,10 +56,12 @@ import org.mesohub.replication.ReplicatedChunkStore;
 import org.mesohub.replication.ReplicationLimits;
 import org.mesohub.replication.Scrub;
 import org.mesohub.replication.Surplus;
+import org.mesohub.retrieval.Blocking;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.retrieval.Retrieval;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.service.LocalNode;
+import org.mesohub.settings.ConfigurationLog;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.RejectStore;
 import org.mesohub.upkeep.ClusterView;
@@ -73,6 +79,9 @@ final class ClusterModule implements AutoCloseable {
   /** Time limit for warming this node's caches before it takes over as leader. */
   private static final long PREPARE_MS = 3_000;
 
+  /** Time limit for a member to name its shared keys. */
+  private static final long SHARED_MS = 5_000;
+
   private final Membership membership;
   private final RatisLog log;
   private final LeaderTracker leadership;
@@ -88,12 +97,19 @@ final class ClusterModule implements AutoCloseable {
   private final MembershipReconciler reconciler;
   private final ClusterMonitor monitor;
   private final Vertx vertx;
+  private final boolean hasTls;
   final FollowerReads reads;
 
-  /** What other members inherit from this one; empty while it starts. */
-  volatile SharedConfiguration shared = SharedConfiguration.getDefaultInstance();
+  final ConfigurationLog configuration;
 
-  /** Why this member does not have the inherited configuration; supplies "" if it has. */
+  /**
+   * The shared keys that this member runs with, for a caller that has others; empty while it
+   * starts.
+   */
+  volatile UnaryOperator<SharedConfiguration> shared =
+      known -> SharedConfiguration.getDefaultInstance();
+
+  /** Why this member's shared keys are not those of the cluster; supplies "" if they are. */
   volatile Supplier<String> sharedProblem = () -> "";
 
   /**
@@ -114,6 +130,7 @@ final class ClusterModule implements AutoCloseable {
       DiskSpaceMonitor disk,
       LongSupplier clockMicros) {
     this.vertx = vertx;
+    this.hasTls = config.tls() != null;
     this.membership = membership;
     this.log = log;
     this.leadership = new LeaderTracker(vertx, membership, log);
@@ -164,6 +181,7 @@ final class ClusterModule implements AutoCloseable {
             repairs::lacking,
             clockMicros);
     this.reads = new FollowerReads(log, catalogue, leadership, nodes, monitor, repair);
+    this.configuration = new ConfigurationLog(catalogue, this::featureLevel);
     leadership.askOthers(monitor::leaderOfOthers);
     monitor.replicasFrom(available -> repairs.replicasMin(available, limits));
   }
@@ -337,14 +355,39 @@ final class ClusterModule implements AutoCloseable {
   List<Service> services(GrpcMetrics metrics) {
     return List.of(
         ChunkService.of(vertx, local, store::heal),
-        NodeService.configuration(
-            vertx,
-            metrics,
-            known ->
-                known.getYaml().equals(shared.getYaml())
-                    ? shared.toBuilder().clearFiles().build()
-                    : shared),
+        NodeService.configuration(vertx, metrics, known -> shared.apply(known), this::store),
         NodeService.of(vertx, metrics, monitor));
+  }
+
+  /** The shared keys that another member runs with; empty if it does not respond. Blocks. */
+  SharedConfiguration sharedOf(Member member, SharedConfiguration known) {
+    return Blocking.await(
+        nodes
+            .configuration(member, known.toBuilder().clearFiles().build())
+            .timeout(SHARED_MS, TimeUnit.MILLISECONDS)
+            .otherwise(SharedConfiguration.getDefaultInstance()),
+        member.id());
+  }
+
+  /** Has the leader store a shared configuration. */
+  Future<ProposalOutcome> propose(ConfigurationProposal proposal) {
+    return leadership.isSelf()
+        ? store(proposal)
+        : leadership
+            .leader()
+            .map(leader -> nodes.propose(leader, proposal))
+            .orElseGet(() -> Future.failedFuture("no leader is known"));
+  }
+
+  private Future<ProposalOutcome> store(ConfigurationProposal proposal) {
+    boolean isMember =
+        membership.now().staying().stream().anyMatch(one -> one.id().equals(proposal.getNode()));
+    return isMember && hasTls
+        ? vertx.executeBlocking(() -> configuration.propose(proposal), false)
+        : Future.succeededFuture(
+            ProposalOutcome.newBuilder()
+                .setRefusal("it is not a member of a cluster with TLS: see mesohub node add")
+                .build());
   }
 
   /** Why too few members have capacity for a write quorum; empty while enough do. */

@@ -22,17 +22,8 @@ final class ExpiryClock implements LongSupplier {
   /** A larger forward jump means a wrong clock, or a machine that was off or suspended. */
   private static final long JUMP_MICROS = TimeUnit.DAYS.toMicros(1);
 
-  private static final long GRACE_MICROS = TimeUnit.DAYS.toMicros(1);
-
-  private final LongSupplier clockMicros;
-  private final LongSupplier steadyNanos;
+  private final GuardedClock local;
   private final Supplier<OptionalLong> others;
-
-  /** The accepted wall time minus the monotonic time. */
-  private long offsetMicros;
-
-  private boolean jumped;
-  private long jumpedAtMicros;
 
   /**
    * @param clockMicros wall clock, microseconds since 1970
@@ -45,12 +36,11 @@ final class ExpiryClock implements LongSupplier {
       LongSupplier steadyNanos,
       @Nullable Long lastMicros,
       Supplier<OptionalLong> others) {
-    this.clockMicros = clockMicros;
-    this.steadyNanos = steadyNanos;
     this.others = others;
-    long now = clockMicros.getAsLong();
-    this.offsetMicros =
-        (lastMicros == null || now - lastMicros <= JUMP_MICROS ? now : lastMicros) - steadyMicros();
+    this.local = new GuardedClock(clockMicros, steadyNanos, JUMP_MICROS, ExpiryClock::warn);
+    if (lastMicros != null && clockMicros.getAsLong() - lastMicros > JUMP_MICROS) {
+      local.restartAt(lastMicros);
+    }
   }
 
   /** The clock of a node that has just opened its log; {@code cluster} is null on a single node. */
@@ -65,31 +55,16 @@ final class ExpiryClock implements LongSupplier {
         cluster == null ? OptionalLong::empty : cluster::earliestMemberMicros);
   }
 
-  private long steadyMicros() {
-    return steadyNanos.getAsLong() / 1_000;
-  }
-
   @Override
   public long getAsLong() {
-    return Math.min(localMicros(), others.get().orElse(Long.MAX_VALUE));
+    return Math.min(local.getAsLong(), others.get().orElse(Long.MAX_VALUE));
   }
 
-  private long localMicros() {
-    long steady = steadyMicros();
-    long offset = clockMicros.getAsLong() - steady;
-    if (offset - offsetMicros <= JUMP_MICROS
-        || (jumped && steady - jumpedAtMicros >= GRACE_MICROS)) {
-      jumped = false;
-      offsetMicros = offset;
-    } else if (!jumped) {
-      jumped = true;
-      jumpedAtMicros = steady;
-      LOG.warn(
-          "this node's clock is {} days ahead of its previous reading or of the last commit: if"
-              + " it is wrong, correct it within a day; until then retention and expiry ignore"
-              + " the jump",
-          TimeUnit.MICROSECONDS.toDays(offset - offsetMicros));
-    }
-    return steady + offsetMicros;
+  private static void warn(long jumpMicros) {
+    LOG.warn(
+        "this node's clock is {} days ahead of its previous reading or of the last commit: if"
+            + " it is wrong, correct it within a day; until then retention and expiry ignore"
+            + " the jump",
+        TimeUnit.MICROSECONDS.toDays(jumpMicros));
   }
 }

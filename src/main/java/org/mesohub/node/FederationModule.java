@@ -5,10 +5,8 @@ import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
@@ -23,11 +21,11 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.Overflow;
 import org.mesohub.api.SharedPeers;
 import org.mesohub.catalog.DayEntry;
-import org.mesohub.catalog.Registers;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.forward.CopyReturns;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.FederationSettings.Dial;
 import org.mesohub.forward.FederationSettings.Endpoint;
@@ -57,6 +55,8 @@ import org.mesohub.service.PeerShares;
 import org.mesohub.service.SettingsCalls;
 import org.mesohub.settings.Names;
 import org.mesohub.settings.Partner;
+import org.mesohub.settings.PeerTable;
+import org.mesohub.settings.PeerTable.Connection;
 import org.mesohub.settings.Settings;
 import org.mesohub.station.NetworkDescription;
 import org.mesohub.tls.ClusterTrusts;
@@ -91,13 +91,12 @@ final class FederationModule {
   private final AccessList access;
   private final LinkModule links;
   private Map<String, LinkRoute> appliedRoutes;
-  private final Supplier<Map<String, Partner>> partners;
-  private Map<String, Partner> appliedPartners;
+
   private final ClusterTrusts callers = new ClusterTrusts(List.of());
   private final ForwardingVerticle verticle;
   private final BooleanSupplier isLeader;
   private volatile List<String> clashes = List.of();
-  private SortedMap<String, Registers.Value> applied;
+  private PeerTable applied;
   private volatile boolean dirty;
   private volatile List<NodeConfig.Peer> configuredPeers;
   private long identifiedNanos;
@@ -124,8 +123,7 @@ final class FederationModule {
     this.featureLevel = cluster == null ? () -> Snapshots.FEATURE_LEVEL : cluster::featureLevel;
     this.settings = new Settings(catalogue, featureLevel);
     this.settingsCalls = new SettingsCalls(vertx);
-    this.partners = settings.view(Partner.KIND, Partner::all);
-    this.appliedPartners = partners.get();
+
     this.links = new LinkModule(vertx, config, settings, cluster, clockMicros);
     this.appliedRoutes = links.routes();
     this.registry =
@@ -139,7 +137,7 @@ final class FederationModule {
     settingsCalls.addChange(
         "NameCluster", NameClusterRequest.parser(), request -> clusterName.set(request.getName()));
     this.isLeader = cluster == null ? () -> true : cluster.leadership()::isSelf;
-    this.applied = registry.entries();
+    this.applied = registry.table();
     this.verticle =
         new ForwardingVerticle(
             new FederationSettings(
@@ -155,7 +153,7 @@ final class FederationModule {
                 config.networks().aliases(),
                 () -> Stream.concat(clashes.stream(), credentials.warnings().stream()).toList(),
                 federation.acceptDeletionsFrom(),
-                partners),
+                settings.view(Partner.KIND, Partner::all)),
             registry::identity,
             new ForwardingVerticle.Catalogue(
                 catalogue::state,
@@ -168,7 +166,7 @@ final class FederationModule {
     verticle.setDigestTimeout(environment.timeouts().digest());
     verticle.setQuietAfter(environment.timeouts().quiet());
     verticle.setHoldingsFolder(config.data().resolve("peers"));
-    this.shares = new PeerShares(settings, registry, local, verticle);
+    this.shares = new PeerShares(settings, registry, local, verticle, principals);
     verticle.describeNetworks(this::descriptions);
     shares.addTo(settingsCalls);
     this.access = new AccessList(principals, local, verticle, clusterName);
@@ -200,20 +198,38 @@ final class FederationModule {
 
   /** Returns the configured peers and those added at run time, and trusts their certificates. */
   private List<Peer> loadPeers() {
-    List<NodeConfig.Peer> configured = configuredPeers;
-    List<NodeConfig.Peer> all = new ArrayList<>(configured);
-    List<String> duplicates = new ArrayList<>();
-    for (NodeConfig.Peer peer : registry.peers()) {
-      if (configured.stream().noneMatch(other -> other.cluster().equals(peer.cluster()))) {
-        all.add(peer);
-      } else {
-        duplicates.add(
-            "peer %s was added at runtime and is also in this node's configuration, which takes precedence"
-                    .formatted(peer.cluster())
-                + " here: remove it from the configuration, or run peer remove");
+    List<NodeConfig.Peer> all = new ArrayList<>();
+    List<Peer> peers = new ArrayList<>();
+    for (PeerTable.Entry entry : applied.entries().values()) {
+      LinkRoute route = appliedRoutes.get(entry.cluster());
+      if (entry.connection() == Connection.INVITED && route != null) {
+        // The keys of invited partners are not among the callers of the public port.
+        peers.add(peer(entry, LinkModule.peer(entry.cluster(), route), route));
       }
+      registry
+          .connection(entry, configuredPeers)
+          .ifPresent(
+              peer -> {
+                all.add(peer);
+                peers.add(peer(entry, peer, null));
+              });
     }
-    clashes = List.copyOf(duplicates);
+    Stream<String> unlinked =
+        applied.names(entry -> entry.connection() == Connection.INVITED).stream()
+            .filter(name -> !appliedRoutes.containsKey(name))
+            .map(
+                name ->
+                    "partner %s is not connected since the restore: run mesohub access resume, and if the backup had no secrets, invite or join it again with --replace"
+                        .formatted(name));
+    Stream<String> twice =
+        applied
+            .names(entry -> entry.connection() == Connection.CONFIGURED && entry.added() != null)
+            .stream()
+            .map(
+                name ->
+                    "peer %s was added at runtime and is also in this node's configuration, which takes precedence here: remove it from the configuration, or run peer remove"
+                        .formatted(name));
+    clashes = Stream.concat(twice, unlinked).toList();
     trusted = all;
     if (config.isOpen()
         && !principals.requiresTokens()
@@ -223,18 +239,7 @@ final class FederationModule {
               + " connect to loopback on such a peer has full access here; set security.tokens");
     }
     callers.become(all.stream().map(NodeConfig.Peer::tls).flatMap(Stream::ofNullable).toList());
-    var peers = new LinkedHashMap<String, Peer>();
-    Map<String, String> aliases = appliedNames.aliases();
-    all.forEach(
-        peer -> peers.put(peer.cluster(), peer(peer, !configured.contains(peer), aliases, null)));
-    // The keys of invited partners are not among the callers of the public port.
-    appliedRoutes.forEach(
-        (name, route) -> {
-          if (appliedPartners.containsKey(name)) {
-            peers.putIfAbsent(name, peer(LinkModule.peer(name, route), true, aliases, route));
-          }
-        });
-    return List.copyOf(peers.values());
+    return List.copyOf(peers);
   }
 
   /** Reads the peers' authority files, so that a changed file makes a changed peer. */
@@ -264,20 +269,17 @@ final class FederationModule {
     }
     identify();
     announceMembers();
-    SortedMap<String, Registers.Value> entries = registry.entries();
-    Map<String, Partner> current = partners.get();
+    PeerTable table = registry.table();
     Names named = names.get();
     Map<String, LinkRoute> routes = links.routes();
     if (dirty
         || !routes.equals(appliedRoutes)
         || !named.equals(appliedNames)
-        || !entries.equals(applied)
-        || !current.equals(appliedPartners)) {
-      appliedPartners = current;
+        || !table.equals(applied)) {
       appliedRoutes = routes;
       appliedNames = named;
       dirty = false;
-      applied = entries;
+      applied = table;
       verticle
           .meet(loadPeers())
           .onSuccess(all -> onPeersChanged.run())
@@ -310,9 +312,9 @@ final class FederationModule {
     }
   }
 
-  private Peer peer(
-      NodeConfig.Peer peer, boolean added, Map<String, String> aliases, @Nullable LinkRoute link) {
-    Partner partner = appliedPartners.get(peer.cluster());
+  private Peer peer(PeerTable.Entry entry, NodeConfig.Peer peer, @Nullable LinkRoute link) {
+    Map<String, String> aliases = appliedNames.aliases();
+    Partner partner = entry.partner();
     Choice push = peer.push() == null ? null : choice(peer.push(), aliases);
     return new Peer(
         peer.cluster(),
@@ -325,7 +327,7 @@ final class FederationModule {
         },
         peer.token(),
         peer.tls(),
-        added,
+        entry.connection() != Connection.CONFIGURED,
         push == null || partner == null ? push : push.within(partner.granted(Grant.JOINT)),
         peer.pull() == null
             ? null
@@ -407,6 +409,10 @@ final class FederationModule {
 
   AccessList access() {
     return access;
+  }
+
+  CopyReturns copyReturns() {
+    return verticle.copyReturns();
   }
 
   LinkModule links() {

@@ -30,6 +30,9 @@ public final class Footprint {
    * With a small heap, restricts the optimizing compiler to the loops of queries and ciphers. Under
    * a light load, optimizing the other code takes more CPU than running it. Does nothing if the
    * JVM's options configure the compiler.
+   *
+   * <p>In exchange, large puts and high request rates take more CPU. Disabling that compiler with
+   * {@code -XX:TieredStopAtLevel=1} would make large puts two to three times slower.
    */
   public static void limitCompiler() {
     if (!HeapPlan.IS_SMALL

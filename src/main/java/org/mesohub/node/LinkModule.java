@@ -6,6 +6,7 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -13,31 +14,37 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.forward.CopyReturns;
 import org.mesohub.forward.LinkRoute;
 import org.mesohub.grpc.PartnerPort;
 import org.mesohub.grpc.Principals;
 import org.mesohub.placement.Member;
 import org.mesohub.proto.internal.v1.JoinProgress;
 import org.mesohub.proto.internal.v1.PartnerSetting;
+import org.mesohub.proto.internal.v1.SharedConfiguration;
 import org.mesohub.proto.v1.InviteNodeRequest;
 import org.mesohub.proto.v1.InvitePeerRequest;
 import org.mesohub.proto.v1.IssuedSecret;
 import org.mesohub.proto.v1.JoinPeerRequest;
 import org.mesohub.proto.v1.LinkMembers;
+import org.mesohub.proto.v1.PeerNetworks;
 import org.mesohub.proto.v1.RedeemRequest;
 import org.mesohub.proto.v1.RedeemResponse;
 import org.mesohub.service.Inviter;
 import org.mesohub.service.Joiner;
 import org.mesohub.service.NodeInviter;
+import org.mesohub.service.PendingRemovals;
 import org.mesohub.service.SettingsCalls;
 import org.mesohub.settings.ClusterKeys;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.Settings;
 import org.mesohub.tls.ClusterTrust;
+import org.mesohub.tls.PinnedKey;
 
 /** The components of a node for invitations, and for the links to invited partners. */
 final class LinkModule {
   private final PartnerPort port;
+  private final PendingRemovals removals;
   private final Supplier<LinkMembers> members;
   private final Supplier<Map<String, LinkRoute>> routes;
   private volatile @Nullable Inviter inviter;
@@ -54,25 +61,22 @@ final class LinkModule {
     this.cluster = cluster;
     this.members = () -> members(cluster, config);
     this.port = new PartnerPort(vertx, settings, clockMicros, members, this::redeem);
+    this.removals = new PendingRemovals(vertx, settings);
     var keys = new ClusterKeys(settings);
     Supplier<Future<Integer>> listener = port::port; // one instance, so that routes stay equal
+    var partners = settings.view(Partner.KIND, all -> List.copyOf(all.values()));
+    // After a restore the key returns later than the partners, whose settings need not change.
     this.routes =
-        settings.view(
-            Partner.KIND,
-            partners -> {
-              var linked = new TreeMap<String, LinkRoute>();
-              for (PartnerSetting one : partners.values()) {
-                if (one.hasLink()) {
-                  keys.stored()
-                      .ifPresent(
-                          key ->
-                              linked.put(
-                                  one.getCluster(),
-                                  new LinkRoute(one.getLink(), key, listener, settings)));
-                }
-              }
-              return linked;
-            });
+        () -> {
+          var linked = new TreeMap<String, LinkRoute>();
+          PinnedKey key = keys.stored().orElse(null);
+          for (PartnerSetting one : partners.get()) {
+            if (key != null && one.hasLink()) {
+              linked.put(one.getCluster(), new LinkRoute(one.getLink(), key, listener, settings));
+            }
+          }
+          return linked;
+        };
   }
 
   void serve(SettingsCalls calls, Inviter issuer, Joiner joiner, Principals principals) {
@@ -86,6 +90,17 @@ final class LinkModule {
     calls.add(
         "InvitePeer", InvitePeerRequest.parser(), (principal, request) -> issuer.invite(request));
     calls.addChange("JoinPeer", JoinPeerRequest.parser(), joiner::join);
+  }
+
+  /** Serves the return of copies in both directions, and delivers removals. */
+  void keepPartnerships(
+      SettingsCalls calls, Supplier<CopyReturns> returns, BooleanSupplier isLeader) {
+    port.returnCopies((partner, request) -> returns.get().open(partner, request));
+    calls.addAsync(
+        "Reclaim",
+        PeerNetworks.parser(),
+        (principal, request) -> returns.get().reclaim(request).thenApply(SettingsCalls::change));
+    removals.start(isLeader);
   }
 
   /** Allows invitations of members; see {@link ManagedMember#become}. */
@@ -106,7 +121,9 @@ final class LinkModule {
     }
     ready(becomeMember);
     try {
-      JoinProgress progress = ready(nodes).step(fingerprint, request, ready(cluster).shared);
+      SharedConfiguration shared =
+          ready(cluster).shared.apply(SharedConfiguration.getDefaultInstance());
+      JoinProgress progress = ready(nodes).step(fingerprint, request, shared);
       return RedeemResponse.newBuilder().setNode(progress.toByteString()).build();
     } catch (InvalidProtocolBufferException e) {
       throw ApiException.invalid("the field node is malformed: use mesohub serve --join");

@@ -2,6 +2,7 @@ package org.mesohub.node;
 
 import io.vertx.core.Future;
 import java.util.Collections;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
@@ -14,6 +15,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.retrieval.StationDirectory;
+import org.mesohub.settings.ArchivedCopy;
 import org.mesohub.store.StoreException;
 
 /** The read path as the station monitor uses it. */
@@ -33,7 +35,12 @@ record MonitoredStore(
   public PinnedReads pin() {
     Pins.Pinned pinned = pins.pin(catalogue::rows);
     return new PinnedReads(
-        pinned.state(), queries::open, this::list, ApiErrors::toApi, pinned::close);
+        pinned.state(),
+        queries::open,
+        queries::latest,
+        this::list,
+        ApiErrors::toApi,
+        pinned::close);
   }
 
   /** Tries the complete list first, because only that one is cached. */
@@ -62,5 +69,10 @@ record MonitoredStore(
   @Override
   public Throwable translate(Throwable failure) {
     return ApiErrors.toApi(failure);
+  }
+
+  @Override
+  public Set<String> hiddenCopies(Set<String> named) {
+    return ArchivedCopy.hidden(catalogue.state().registers(), named);
   }
 }

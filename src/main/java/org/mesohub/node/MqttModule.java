@@ -44,7 +44,8 @@ final class MqttModule {
               parts.answers(),
               parts.isLeader(),
               parts.registry(),
-              parts.clockMicros());
+              parts.clockMicros(),
+              () -> parts.catalogue().state().timeMicros());
       subscriber = new MqttSubscriber(services, settings);
       deployment = parts.vertx().deployVerticle(subscriber);
     }

@@ -9,7 +9,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
 import org.mesohub.cluster.LogStop;
 import org.mesohub.config.NodeConfig;
-import org.mesohub.host.SystemClock;
 import org.mesohub.node.Shutdown.Step;
 import org.mesohub.node.metrics.NodeRegistry;
 import org.mesohub.node.warmup.ReadWarmup;
@@ -28,7 +27,8 @@ public final class Node {
 
   private Node(NodeConfig config, NodeEnvironment environment) {
     this.context = NodeContext.of(config, environment);
-    this.ports = new Ports(context.vertx(), config, context.registry(), environment);
+    this.ports =
+        new Ports(context.vertx(), config, context.registry(), environment, context.clock());
     context.shutdown().await(Step.PUBLIC_PORT, ports::close, "the public port");
     this.durable = new StoreAndLog(context, ports);
     this.services = new NodeServices(context, durable, ports);
@@ -48,7 +48,7 @@ public final class Node {
 
   /** Starts a node. If a component fails to start, closes the others and fails with its error. */
   public static Future<Node> start(NodeConfig config) {
-    return start(config, NodeEnvironment.of(SystemClock::micros));
+    return start(config, NodeEnvironment.system());
   }
 
   /** Starts a node with injected clocks and hooks. */

@@ -1,6 +1,7 @@
 package org.mesohub.node;
 
 import io.vertx.core.Vertx;
+import io.vertx.core.VertxOptions;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ record NodeContext(
     Vertx vertx,
     Startup startup,
     CatalogueMachine machine,
+    NodeClock clock,
     @Nullable Membership membership,
     NodeRegistry registry,
     Shutdown shutdown) {
@@ -47,11 +49,12 @@ record NodeContext(
         ComponentSettings.names(config, identity.clusterId())
             .following(() -> machine.state().registers());
     Vertx vertx =
-        Vertx.vertx(
-            NameResolution.vertxOptions()
-                .setEventLoopPoolSize(Math.max(2, Runtime.getRuntime().availableProcessors()))
-                .setMaxWorkerExecuteTime(WORKER_WARN_SECONDS)
-                .setMaxWorkerExecuteTimeUnit(TimeUnit.SECONDS));
+        NameResolution.bySystem(
+            Vertx.vertx(
+                new VertxOptions()
+                    .setEventLoopPoolSize(Math.max(2, Runtime.getRuntime().availableProcessors()))
+                    .setMaxWorkerExecuteTime(WORKER_WARN_SECONDS)
+                    .setMaxWorkerExecuteTimeUnit(TimeUnit.SECONDS)));
     var startup = new Startup(vertx, environment.timeouts().startReport());
     Members members = config.cluster().members();
     Membership membership =
@@ -68,6 +71,10 @@ record NodeContext(
         vertx,
         startup,
         machine,
+        new NodeClock(
+            environment.clockMicros(),
+            environment.uptimeNanos(),
+            () -> machine.state().timeMicros()),
         membership,
         registry,
         shutdown);

@@ -14,7 +14,9 @@ import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.RaftVerticle;
 import org.mesohub.cluster.ReplicatedLog;
 import org.mesohub.concurrent.Startup;
+import org.mesohub.disk.Platform;
 import org.mesohub.forward.ForwardingVerticle;
+import org.mesohub.host.SystemClock;
 import org.mesohub.routing.HeartbeatPace;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.MongoOptions;
@@ -27,6 +29,7 @@ import org.slf4j.LoggerFactory;
  *
  * @param clockMicros wall clock, microseconds since 1970
  * @param steadyNanos monotonic clock
+ * @param uptimeNanos monotonic clock that also runs while the machine sleeps
  * @param chunks decorates the chunk store
  * @param log decorates the replicated log
  * @param warmUp runs before the client port opens if other members serve clients meanwhile;
@@ -37,6 +40,7 @@ import org.slf4j.LoggerFactory;
 record NodeEnvironment(
     LongSupplier clockMicros,
     LongSupplier steadyNanos,
+    LongSupplier uptimeNanos,
     UnaryOperator<ChunkStore> chunks,
     UnaryOperator<ReplicatedLog> log,
     Supplier<Future<?>> warmUp,
@@ -94,6 +98,7 @@ record NodeEnvironment(
     this(
         clockMicros,
         System::nanoTime,
+        () -> clockMicros.getAsLong() * 1_000, // an injected clock never jumps
         chunks,
         log,
         Future::succeededFuture,
@@ -106,21 +111,35 @@ record NodeEnvironment(
     return new NodeEnvironment(clockMicros, UnaryOperator.identity(), UnaryOperator.identity());
   }
 
+  /** The environment of a real node. */
+  static NodeEnvironment system() {
+    return of(SystemClock::micros).withUptime(Platform::uptimeNanos);
+  }
+
+  NodeEnvironment withUptime(LongSupplier nanos) {
+    return new NodeEnvironment(
+        clockMicros, steadyNanos, nanos, chunks, log, warmUp, onJoin, timeouts);
+  }
+
   /** Returns a copy with another monotonic clock. */
   NodeEnvironment withSteadyClock(LongSupplier nanos) {
-    return new NodeEnvironment(clockMicros, nanos, chunks, log, warmUp, onJoin, timeouts);
+    return new NodeEnvironment(
+        clockMicros, nanos, uptimeNanos, chunks, log, warmUp, onJoin, timeouts);
   }
 
   NodeEnvironment withWarmUp(Supplier<Future<?>> task) {
-    return new NodeEnvironment(clockMicros, steadyNanos, chunks, log, task, onJoin, timeouts);
+    return new NodeEnvironment(
+        clockMicros, steadyNanos, uptimeNanos, chunks, log, task, onJoin, timeouts);
   }
 
   NodeEnvironment withJoinListener(Consumer<ClusterModule> listener) {
-    return new NodeEnvironment(clockMicros, steadyNanos, chunks, log, warmUp, listener, timeouts);
+    return new NodeEnvironment(
+        clockMicros, steadyNanos, uptimeNanos, chunks, log, warmUp, listener, timeouts);
   }
 
   NodeEnvironment withTimeouts(Timeouts others) {
-    return new NodeEnvironment(clockMicros, steadyNanos, chunks, log, warmUp, onJoin, others);
+    return new NodeEnvironment(
+        clockMicros, steadyNanos, uptimeNanos, chunks, log, warmUp, onJoin, others);
   }
 
   /**

@@ -24,6 +24,7 @@ import org.mesohub.catalog.Rosters;
 import org.mesohub.concurrent.NameResolution;
 import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigSource;
+import org.mesohub.config.FirstToken;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.MemberFolder;
 import org.mesohub.config.NodeConfig;
@@ -43,9 +44,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a member of a new node by an invitation. A failure removes it from the cluster and empties
- * its folder, so that the invitation can be used again. If the cluster does not confirm that, the
- * folder stays, and the same command resumes the join. The methods block.
+ * Makes a member of a new node by an invitation. It keeps trying, and logs each obstacle. It ends
+ * with a failure only after the cluster has confirmed that the node is no member; its folder is
+ * then empty, and the invitation can be used again. After a kill, the same command resumes the
+ * join. The methods block.
  */
 @Internal(shared = true)
 public final class NodeJoin implements AutoCloseable {
@@ -55,18 +57,18 @@ public final class NodeJoin implements AutoCloseable {
   private static final String KEY = "joining.pem";
 
   private static final long POLL_MS = 1_000;
-  private static final Duration REQUEST_TIMEOUT = Duration.ofSeconds(15);
+  private static final Duration CLOSE_TIME = Duration.ofSeconds(15);
 
   /** For this long, closed ports are no news. */
   private static final Duration START_TIME = Duration.ofSeconds(15);
 
-  /** Time for a started node to pass the checks and catch up. */
-  Duration voteTimeout = Duration.ofSeconds(90);
+  private static final JoinStep BEGIN = JoinStep.newBuilder().setBegin(true).build();
+  private static final JoinStep WITHDRAW = JoinStep.newBuilder().setWithdraw(true).build();
 
   private final ConfigSource source;
   private final MemberFolder folder;
   private final InviterClient inviter;
-  private final PinnedKey key;
+  private PinnedKey key;
 
   /**
    * Null if the node has already joined by this invitation. Fails as INVALID if its folder is not
@@ -89,7 +91,9 @@ public final class NodeJoin implements AutoCloseable {
     }
     Set<Path> ofJoin = isResumed ? Set.of(Path.of("member"), Path.of(FolderOwner.FILE)) : Set.of();
     if (record != null
-        || !entries(folder.data()).stream().map(Path::getFileName).allMatch(ofJoin::contains)) {
+        || !FirstToken.content(folder.data()).stream()
+            .map(Path::getFileName)
+            .allMatch(ofJoin::contains)) {
       throw ApiException.invalid(
           "the data folder %s is not empty, and a new member begins without data: give another with --data, or move it away"
               .formatted(folder.data()));
@@ -100,18 +104,22 @@ public final class NodeJoin implements AutoCloseable {
   private NodeJoin(ConfigSource source, Invitation invitation) throws ConfigException, IOException {
     this.source = source;
     this.folder = source.member();
-    if (!Files.exists(folder.file(KEY))) {
-      Certified created = PinnedKey.create().certified();
-      folder.write(KEY, ByteString.copyFromUtf8(created.certificatePem() + created.keyPem()));
-    }
-    String pem = Files.readString(folder.file(KEY));
-    this.key = PinnedKey.read(pem, pem);
+    this.key = readKey();
     var link =
         PartnerLink.newBuilder()
             .addAllAddresses(invitation.getAddressesList())
             .setFingerprint(HexFormat.of().formatHex(invitation.getFingerprint().toByteArray()));
     this.inviter =
-        new InviterClient(Vertx.vertx(NameResolution.vertxOptions()), invitation, link.build());
+        new InviterClient(NameResolution.bySystem(Vertx.vertx()), invitation, link.build());
+  }
+
+  private PinnedKey readKey() throws IOException {
+    if (!Files.exists(folder.file(KEY))) {
+      Certified created = PinnedKey.create().certified();
+      folder.write(KEY, ByteString.copyFromUtf8(created.certificatePem() + created.keyPem()));
+    }
+    String pem = Files.readString(folder.file(KEY));
+    return PinnedKey.read(pem, pem);
   }
 
   /**
@@ -122,46 +130,62 @@ public final class NodeJoin implements AutoCloseable {
    */
   public Future<Node> run(@Nullable String host, Function<Supervisor, Future<Node>> start)
       throws IOException, InterruptedException {
-    JoinProgress offer =
-        folder.read() == null
-            ? repeat(
-                JoinStep.newBuilder().setBegin(true), REQUEST_TIMEOUT, Future.succeededFuture())
-            : null;
+    MemberRecord earlier = folder.read();
+    if (earlier != null
+        && host != null
+        && !MemberFolder.members(earlier).self().host().equals(host)) {
+      withdraw(null);
+      key = readKey();
+    }
+    JoinProgress offer = folder.read() == null ? repeat(BEGIN, Duration.ZERO) : null;
     Supervisor supervisor = null;
     try {
       if (offer != null) {
         prepare(offer, host);
       }
       supervisor = new Supervisor(source);
-      NodeConfig config = supervisor.config();
-      // These open only when the node may already vote.
-      for (HostPort port :
-          Arrays.asList(config.listen(), config.plain(), config.senders().listen())) {
-        if (port != null
-            && !MemberAddresses.isFree(new InetSocketAddress(port.host(), port.port()))) {
-          throw ApiException.invalid(
-              "cannot listen on " + port + ": set a free address of this machine");
-        }
-      }
-      Member self = Objects.requireNonNull(config.cluster().members()).self();
-      Future<Node> started = start.apply(supervisor);
-      // The time for the vote begins after the local work, which has no deadline.
-      while (supervisor.isOpening() && !started.isComplete()) {
-        Thread.sleep(POLL_MS);
-      }
-      repeat(JoinStep.newBuilder().setAdd(Rosters.toProto(self, false)), voteTimeout, started);
+      requireFreePorts(supervisor.config());
+      Future<Node> started = awaitVote(supervisor, start.apply(supervisor));
       Files.delete(folder.file(KEY));
       LOG.info(
           "joined {} as {}; later starts need no --join",
           inviter.invitation().getCluster(),
-          self.id());
+          inviter.invitation().getInvited());
       return started;
     } catch (ConfigException | IOException | RuntimeException e) {
+      LOG.warn("the join has failed, and is being undone: {}", e.getMessage());
       String text = e.getMessage() + "\n" + undo(supervisor);
       throw e instanceof ApiException known
           ? new ApiException(known.reason(), text)
           : ApiException.invalid(text);
     }
+  }
+
+  /** The clients' ports open only when the node may already vote. */
+  private static void requireFreePorts(NodeConfig config) {
+    for (HostPort port :
+        Arrays.asList(config.listen(), config.plain(), config.senders().listen())) {
+      if (port != null
+          && !MemberAddresses.isFree(new InetSocketAddress(port.host(), port.port()))) {
+        throw ApiException.invalid(
+            "cannot listen on " + port + ": set a free address of this machine");
+      }
+    }
+  }
+
+  private Future<Node> awaitVote(Supervisor supervisor, Future<Node> started)
+      throws IOException, InterruptedException {
+    while (supervisor.isOpening() && !started.isComplete()) {
+      Thread.sleep(POLL_MS);
+    }
+    if (started.failed()) {
+      throw ApiException.unavailable(StartupChecks.explain(folder.data(), started.cause()));
+    }
+    // From the first request on, the cluster may need this node's vote.
+    Future<Node> running = started.recover(supervisor::retryStart);
+    Member self = Objects.requireNonNull(supervisor.config().cluster().members()).self();
+    repeat(JoinStep.newBuilder().setAdd(Rosters.toProto(self, false)).build(), START_TIME);
+    return running;
   }
 
   private void prepare(JoinProgress offer, @Nullable String requested)
@@ -209,15 +233,19 @@ public final class NodeJoin implements AutoCloseable {
             .build());
   }
 
-  /** Repeats a step until it is done, unless the node fails to start. Logs each new obstacle. */
-  private JoinProgress repeat(JoinStep.Builder step, Duration timeout, Future<?> node)
+  /**
+   * Repeats a step until it is done or refused, and logs each new obstacle.
+   *
+   * @param quiet for this long, an obstacle is no news
+   */
+  private JoinProgress repeat(JoinStep step, Duration quiet)
       throws IOException, InterruptedException {
     long began = System.nanoTime();
     String logged = "";
-    while (!node.failed()) {
+    while (true) {
       String obstacle;
       try {
-        JoinProgress progress = inviter.join(key, step.build());
+        JoinProgress progress = inviter.join(key, step);
         if (progress.getDone()) {
           return progress;
         }
@@ -228,45 +256,38 @@ public final class NodeJoin implements AutoCloseable {
         }
         obstacle = String.valueOf(e.getMessage());
       }
-      if (System.nanoTime() - began > timeout.toNanos()) {
-        throw ApiException.unavailable("gave up after " + timeout.toSeconds() + " s: " + obstacle);
-      }
-      if (!obstacle.equals(logged) && System.nanoTime() - began > START_TIME.toNanos()) {
+      if (!obstacle.isEmpty()
+          && !obstacle.equals(logged)
+          && System.nanoTime() - began >= quiet.toNanos()) {
         logged = obstacle;
-        LOG.info("{}", obstacle);
+        LOG.info("the join keeps trying: {}", obstacle);
       }
       Thread.sleep(POLL_MS);
     }
-    throw ApiException.unavailable(StartupChecks.explain(folder.data(), node.cause()));
   }
 
   private String undo(@Nullable Supervisor supervisor) throws IOException, InterruptedException {
     try {
-      repeat(JoinStep.newBuilder().setWithdraw(true), REQUEST_TIMEOUT, Future.succeededFuture());
-      if (supervisor != null) {
-        Blocking.await(supervisor.abort(), REQUEST_TIMEOUT.toMillis(), "the node");
-      }
-    } catch (ApiException e) {
-      return "this node may be a member: repeat the command, or delete %s if mesohub status does not list it"
+      withdraw(supervisor);
+      return "the cluster is as it was, and the invitation can be used again";
+    } catch (ApiException refused) {
+      return "repeat the command, or delete %s if mesohub status does not list this node"
           .formatted(folder.data());
     }
-    for (Path entry : entries(folder.data())) {
+  }
+
+  /** The node keeps running until the cluster has removed it, which may take its vote. */
+  private void withdraw(@Nullable Supervisor supervisor) throws IOException, InterruptedException {
+    repeat(WITHDRAW, START_TIME);
+    if (supervisor != null) {
+      Blocking.await(supervisor.abort(), CLOSE_TIME.toMillis(), "the node");
+    }
+    for (Path entry : FirstToken.content(folder.data())) {
       try (Stream<Path> tree = Files.walk(entry)) {
         for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {
           Files.deleteIfExists(file);
         }
       }
-    }
-    return "the cluster is as it was, and the invitation can be used again";
-  }
-
-  /** What a folder holds, except what a new volume has. */
-  private static List<Path> entries(Path data) throws IOException {
-    if (!Files.exists(data)) {
-      return List.of();
-    }
-    try (Stream<Path> all = Files.list(data)) {
-      return all.filter(one -> !one.endsWith("lost+found")).toList();
     }
   }
 

@@ -32,10 +32,12 @@ import org.mesohub.monitor.StationMonitor;
 import org.mesohub.node.Shutdown.Step;
 import org.mesohub.node.metrics.NodeRegistry;
 import org.mesohub.node.warmup.ReadWarmup;
+import org.mesohub.notice.Notice;
 import org.mesohub.objects.ObjectParts;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
 import org.mesohub.proto.v1.RenameNetworkRequest;
+import org.mesohub.proto.v1.SiteSetting;
 import org.mesohub.query.ReadProfile;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.retrieval.Preparer;
@@ -47,10 +49,13 @@ import org.mesohub.service.LocalCommitsAdapter;
 import org.mesohub.service.LocalNode;
 import org.mesohub.service.NetworkRenames;
 import org.mesohub.service.ObjectModule;
+import org.mesohub.service.RenameFollower;
+import org.mesohub.service.StoredTokens;
 import org.mesohub.settings.Names;
 import org.mesohub.settings.RememberedAnswers;
 import org.mesohub.settings.Settings;
 import org.mesohub.settings.StoredConsoles;
+import org.mesohub.settings.StoredSite;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.MongoVerticle;
 import org.mesohub.upkeep.Upkeep;
@@ -120,7 +125,11 @@ final class NodeServices {
     ingest.compareIdsWith(engine.directory);
     var settings = new Settings(catalogue, engine.featureLevel);
     var networks = ComponentSettings.networks(config.networks(), names);
-    var remembered = new RememberedAnswers(settings, networks::network);
+    var remembered =
+        new RememberedAnswers(
+            settings,
+            networks::network,
+            id -> catalogue.state().edits().ledger().renames().current(id));
     var columns = new StoredColumns(catalogue::state, pins, engine.chunks, engine.queries);
     var answers = ingest.answerFrom(remembered, columns);
     ingest.committer().limitTo(engine.featureLevel);
@@ -148,12 +157,23 @@ final class NodeServices {
     security =
         new NodeSecurity(
             vertx, config, registry, clockMicros, principals, federation, durable.bus());
-    tokens.serve(federation, clockMicros);
+    StoredTokens storedTokens = tokens.serve(federation, catalogue, clockMicros);
+    federation
+        .settingsCalls()
+        .addChange(
+            "SetSite",
+            SiteSetting.parser(),
+            site -> {
+              StoredSite.set(settings, site);
+              return Notice.notes("the site's name, units and zone are saved");
+            });
+    maintenance.backups.serve(tokens.access(names, clockMicros));
     Supplier<Future<?>> join =
         () ->
             node.environment()
                 .join(vertx, durable.raft(), cluster)
-                .compose(joined -> tokens.awaitTokens());
+                .compose(joined -> tokens.storeFirst(storedTokens))
+                .compose(stored -> tokens.awaitTokens());
     var parts =
         new NodeParts(
             vertx,
@@ -194,8 +214,11 @@ final class NodeServices {
                     security().principals(),
                     started(alerts),
                     remembered,
+                    started(ingest).sensors(),
                     new StoredConsoles(settings, catalogue::state, networks::network, clockMicros),
                     started(mqtt)::status,
+                    settings.view(
+                        StoredSite.KIND, all -> StoredSite.in(catalogue.state().registers())),
                     join))
         .compose(
             ready -> {
@@ -380,6 +403,7 @@ final class NodeServices {
   private FederationModule federation(
       Engine engine, LocalNode local, Upkeep upkeep, @Nullable ClusterModule cluster) {
     BooleanSupplier mayReplicate = () -> cluster == null || cluster.mayReplicate(machine.state());
+    var formerCopies = new FormerCopies(engine.catalogue, upkeep);
     var commits =
         new LocalCommitsAdapter(
             vertx,
@@ -389,7 +413,8 @@ final class NodeServices {
             engine.pins,
             started(ingest),
             mayReplicate,
-            engine.featureLevel);
+            engine.featureLevel,
+            formerCopies::archive);
     var federation =
         new FederationModule(
             vertx,
@@ -401,7 +426,10 @@ final class NodeServices {
             node.environment(),
             local,
             commits,
-            new FormerCopies(engine.catalogue, upkeep));
+            formerCopies);
+    federation
+        .links()
+        .keepPartnerships(federation.settingsCalls(), federation::copyReturns, mayReplicate);
     started(ingest).overflowTo(federation.overflow());
     upkeep.keep(federation::owes);
     var renames =
@@ -410,6 +438,14 @@ final class NodeServices {
     federation
         .settingsCalls()
         .addAsync("RenameNetwork", RenameNetworkRequest.parser(), renames::rename);
+    new RenameFollower(
+            engine.catalogue,
+            federation.settings(),
+            engine.stations,
+            upkeep,
+            federation.api(),
+            engine.featureLevel)
+        .start(vertx, () -> cluster == null || cluster.leadership().isSelf());
     return federation;
   }
 

@@ -24,6 +24,7 @@ import org.mesohub.access.ScopedNode;
 import org.mesohub.admission.RelayTurns;
 import org.mesohub.admission.SendBudget;
 import org.mesohub.api.Alerts;
+import org.mesohub.api.Sensors;
 import org.mesohub.bus.ClusteredBus;
 import org.mesohub.cache.ResultCache;
 import org.mesohub.config.HostPort;
@@ -54,6 +55,7 @@ import org.mesohub.http.spool.Spool;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.ConsolePorts;
+import org.mesohub.proto.v1.SiteSetting;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.senders.ConsoleListener;
 import org.mesohub.service.LocalNode;
@@ -75,6 +77,10 @@ final class Ports {
   private static final int OBJECTS_MIN = 8;
 
   private static final long SPOOL_SWEEP_MS = 30_000;
+
+  /** How soon a wrong clock is logged if nobody asks for the status. */
+  private static final long CLOCK_CHECK_MS = 10_000;
+
   private static final long RELOAD_MS = 10_000;
   private static final Logger LOG = LoggerFactory.getLogger(Ports.class);
 
@@ -82,6 +88,7 @@ final class Ports {
   private final NodeConfig config;
   private final PrometheusMeterRegistry registry;
   private final LongSupplier clockMicros;
+  private final NodeClock clock;
   private final List<GrpcServerVerticle> servers = new ArrayList<>();
   private final ResultCache results;
   private @Nullable FederationModule federation;
@@ -109,7 +116,9 @@ final class Ports {
       Vertx vertx,
       NodeConfig config,
       PrometheusMeterRegistry registry,
-      NodeEnvironment environment) {
+      NodeEnvironment environment,
+      NodeClock clock) {
+    this.clock = clock;
     this.vertx = vertx;
     this.config = config;
     this.registry = registry;
@@ -142,12 +151,15 @@ final class Ports {
       Principals principals,
       Alerts alerts,
       RememberedAnswers answers,
+      Sensors sensors,
       StoredConsoles keys,
       Supplier<List<String>> mqtt,
+      Supplier<SiteSetting> site,
       Supplier<Future<?>> between) {
     this.federation = federation;
     vertx.setPeriodic(
         SPOOL_SWEEP_MS, timer -> vertx.executeBlocking(Executors.callable(spool::sweep), false));
+    vertx.setPeriodic(1, CLOCK_CHECK_MS, timer -> clock.problem());
     crowded =
         () ->
             node.isCrowded()
@@ -162,6 +174,7 @@ final class Ports {
             Stream.of(
                     store.mongo().problem().stream(),
                     results.problems().stream(),
+                    clock.problem().stream(),
                     Stream.ofNullable(cluster).map(member -> member.sharedProblem.get()))
                 .flatMap(all -> all)
                 .filter(text -> !text.isEmpty())
@@ -183,6 +196,7 @@ final class Ports {
                 .mapTiles(new MapTiles(config.http().mapTiles(), config.http().mapAttribution()))
                 .networks(networks)
                 .owners(federation.owners())
+                .site(site)
                 .build());
 
     if (cluster != null) {
@@ -210,14 +224,16 @@ final class Ports {
             problems,
             networks,
             answers,
+            sensors,
             new ConsoleApi(vertx, keys, this::consolePorts));
     var listener =
         new ConsoleListener(
             keys,
+            answers.records(),
             () -> new LeaderPuts(vertx, services, relay(cluster), guard()),
             services.metrics(),
             principals,
-            clockMicros);
+            clock::read);
     consoles = listener;
     federation.partnerPort().enable(services, this::guard, relay(cluster));
     warmupPort = new WarmupPort(vertx, services, http, this::guard, federation, clockMicros);

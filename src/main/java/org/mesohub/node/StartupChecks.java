@@ -1,9 +1,11 @@
 package org.mesohub.node;
 
+import com.github.luben.zstd.util.Native;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import org.mesohub.Internal;
+import org.mesohub.disk.NativeLibraries;
 import org.mesohub.host.BallastFile;
 import org.mesohub.placement.Room;
 import org.mesohub.recovery.FolderAccess;
@@ -17,10 +19,28 @@ public final class StartupChecks {
   /** Makes space on a full disk; returns why the node must not start, if there is a reason. */
   public static Optional<String> prepare(Path data) {
     Optional<String> denied = FolderAccess.problem(data);
-    if (denied.isEmpty()) {
-      BallastFile.releaseIfFull(data);
+    if (denied.isPresent()) {
+      return denied;
     }
-    return denied;
+    BallastFile.releaseIfFull(data);
+    return compressionProblem(data);
+  }
+
+  /** Every chunk is compressed, so a node without zstd could neither store nor read. */
+  private static Optional<String> compressionProblem(Path data) {
+    NativeLibraries.fallBackTo(data.resolve(NativeLibraries.FOLDER));
+    try {
+      Native.load();
+      return Optional.empty();
+    } catch (LinkageError e) {
+      return Optional.of(
+          ("the library zstd cannot be loaded from the temporary folder %s or the data folder %s (%s)."
+                  + " Name a writable folder that allows execution in -Djava.io.tmpdir")
+              .formatted(
+                  System.getProperty("java.io.tmpdir"),
+                  data,
+                  String.valueOf(e.getMessage()).lines().findFirst().orElse("")));
+    }
   }
 
   /**

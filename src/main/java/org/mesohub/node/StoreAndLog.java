@@ -40,6 +40,7 @@ final class StoreAndLog {
   private final @Nullable Membership membership;
   private final Shutdown shutdown;
   private final Ports ports;
+  private final NodeClock clock;
   private @Nullable NodeStore store;
   private @Nullable ClusterBus bus;
   private volatile @Nullable RaftVerticle raft;
@@ -55,6 +56,7 @@ final class StoreAndLog {
     this.membership = node.membership();
     this.shutdown = node.shutdown();
     this.ports = ports;
+    this.clock = node.clock();
   }
 
   /** Completes when the log is replayed and the data folder is ready for the services. */
@@ -138,7 +140,7 @@ final class StoreAndLog {
                     .withElection(environment.timeouts().election()),
             machine,
             started(guard).witness(),
-            environment.clockMicros());
+            clock::commitMicros);
     raft = verticle;
     if (bus != null) {
       bus.watchdog()

@@ -1,6 +1,7 @@
 package org.mesohub.node;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -22,7 +23,6 @@ import org.mesohub.config.ConfigSource;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.config.Reconfiguration;
 import org.mesohub.host.BallastFile;
-import org.mesohub.host.SystemClock;
 import org.mesohub.node.warmup.JvmWarmup;
 import org.mesohub.node.warmup.ReadWarmup;
 import org.mesohub.placement.Room;
@@ -108,7 +108,7 @@ public final class Supervisor {
   }
 
   private NodeEnvironment environment() {
-    return NodeEnvironment.of(SystemClock::micros).withJoinListener(this::setJoining);
+    return NodeEnvironment.system().withJoinListener(this::setJoining);
   }
 
   private synchronized void setJoining(@Nullable ClusterModule cluster) {
@@ -180,7 +180,7 @@ public final class Supervisor {
     shared = next.shared();
     ClusterModule cluster = node == null ? null : node.cluster();
     if (cluster != null && managed != null) {
-      managed.publish(cluster, shared);
+      managed.loaded(cluster, shared);
     }
   }
 
@@ -281,6 +281,24 @@ public final class Supervisor {
     } catch (CompletionException e) {
       LOG.warn("the node did not shut down gracefully; acknowledged writes are safe", e);
     }
+    startUntilRunning(afterFirstFailure);
+  }
+
+  /** Repeats the failed start of a first node until it succeeds, or this supervisor is closed. */
+  Future<Node> retryStart(Throwable failure) {
+    LOG.error("the node failed to start; retrying", failure);
+    Promise<Node> result = Promise.promise();
+    inBackground(
+        () -> {
+          startUntilRunning(() -> pause(RETRY_MS));
+          Node started = node;
+          result.handle(
+              started == null ? Future.failedFuture(failure) : Future.succeededFuture(started));
+        });
+    return result.future();
+  }
+
+  private void startUntilRunning(Runnable afterFirstFailure) {
     for (int attempt = 0; !isClosed(); attempt++) {
       try {
         Node started =

@@ -16,13 +16,18 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.Caller;
 import org.mesohub.api.ClusterApi.ClusterStatus;
 import org.mesohub.api.ClusterApi.MemberStatus;
+import org.mesohub.backup.ServiceAccess;
 import org.mesohub.catalog.Registers;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.config.ConfigFile;
+import org.mesohub.config.FirstToken;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.disk.DurableFile;
 import org.mesohub.grpc.Principals;
+import org.mesohub.proto.internal.v1.TokenSetting;
+import org.mesohub.recovery.FolderOwner;
 import org.mesohub.retrieval.Blocking;
+import org.mesohub.service.AccessResumption;
 import org.mesohub.service.PublicNetworks;
 import org.mesohub.service.StoredTokens;
 import org.mesohub.settings.Names;
@@ -73,17 +78,63 @@ record TokenModule(
         });
   }
 
-  void serve(FederationModule federation, LongSupplier clockMicros) {
-    new StoredTokens(
+  StoredTokens serve(
+      FederationModule federation, CatalogueLog catalogue, LongSupplier clockMicros) {
+    var tokens =
+        new StoredTokens(
             federation.settings(),
             principals,
             config.cluster(),
             federation.clientApi(),
             clockMicros,
-            this::awaitMembers)
+            this::awaitMembers);
+    tokens.addTo(federation.settingsCalls());
+    new AccessResumption(federation.settings(), catalogue, this::awaitMembers)
         .addTo(federation.settingsCalls());
-    new PublicNetworks(federation.settings(), federation.access(), this::awaitMembers)
+    new PublicNetworks(
+            federation.settings(), federation.access(), federation.clientApi(), this::awaitMembers)
         .addTo(federation.settingsCalls());
+    return tokens;
+  }
+
+  /** Stores the {@link FirstToken} of a new node. Call it before any port opens. */
+  Future<?> storeFirst(StoredTokens tokens) {
+    return vertx.executeBlocking(
+        () -> {
+          new FirstToken(config.data()).hash().ifPresent(tokens::storeFirst);
+          return null;
+        });
+  }
+
+  /** The name and the tokens of this cluster, for backups and restores. */
+  ServiceAccess access(Supplier<Names> names, LongSupplier clockMicros) {
+    return new ServiceAccess() {
+      @Override
+      public long nowMicros() {
+        return clockMicros.getAsLong();
+      }
+
+      @Override
+      public String clusterName() {
+        String name = names.get().cluster();
+        return FolderOwner.isGenerated(name) ? "" : name;
+      }
+
+      @Override
+      public List<TokenSetting> configuredTokens() {
+        return principals.configuredTokens();
+      }
+
+      @Override
+      public boolean canStoreTokens() {
+        return StoredTokens.arePossible(config.cluster());
+      }
+
+      @Override
+      public void awaitTokens() {
+        awaitMembers();
+      }
+    };
   }
 
   private boolean isCaughtUp() {
@@ -123,7 +174,9 @@ record TokenModule(
 
   /** Blocks until the reachable members have applied what this one has, and names the others. */
   private String awaitMembers() {
-    markFolder();
+    if (!principals.stored().tokens().isEmpty()) {
+      markFolder();
+    }
     if (cluster == null) {
       return "";
     }

@@ -5,7 +5,11 @@ import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.mesohub.Internal;
+import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.Wording;
 
 /**
  * A typed value in a {@link Notice}. A reader that knows the type can show it in its own units,
@@ -18,6 +22,11 @@ public sealed interface Argument {
 
   /** Returns a copy with other names for its networks. */
   default Argument mapNetworks(UnaryOperator<String> names) {
+    return this;
+  }
+
+  /** With its quantities in some units. */
+  default Argument inUnits(DisplayUnits units) {
     return this;
   }
 
@@ -95,7 +104,20 @@ public sealed interface Argument {
    */
   @Internal(shared = true)
   record Quantity(double value, String unit, String variable, boolean isDifference, String text)
-      implements Argument {}
+      implements Argument {
+    @Override
+    public Argument inUnits(DisplayUnits units) {
+      String shown =
+          VariableDictionary.variable(variable).map(one -> Wording.unit(one, units)).orElse(unit);
+      if (shown.equals(unit) || !Units.convertible(unit, shown)) {
+        return this;
+      }
+      Units.Conversion conversion = Units.conversion(unit, shown);
+      double converted = conversion.apply(value) - (isDifference ? conversion.apply(0) : 0);
+      return new Quantity(
+          converted, shown, variable, isDifference, Wording.rounded(converted, shown));
+    }
+  }
 
   /** An instant, in microseconds since 1970. */
   @Internal(shared = true)
@@ -113,6 +135,11 @@ public sealed interface Argument {
     public Argument mapNetworks(UnaryOperator<String> names) {
       return new Nested(notice.mapNetworks(names));
     }
+
+    @Override
+    public Argument inUnits(DisplayUnits units) {
+      return new Nested(notice.inUnits(units));
+    }
   }
 
   /** A list, which is written with commas. */
@@ -126,6 +153,11 @@ public sealed interface Argument {
     @Override
     public Argument mapNetworks(UnaryOperator<String> names) {
       return new Many(items.stream().map(item -> item.mapNetworks(names)).toList());
+    }
+
+    @Override
+    public Argument inUnits(DisplayUnits units) {
+      return new Many(items.stream().map(item -> item.inUnits(units)).toList());
     }
   }
 }

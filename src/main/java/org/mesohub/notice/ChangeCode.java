@@ -5,6 +5,18 @@ import org.mesohub.Internal;
 /** The notices of edits, reverts, alert rules, tokens and partners. */
 @Internal(shared = true)
 public enum ChangeCode implements Code {
+  DAYS_IN_UTC(
+      Severity.WARNING,
+      "the dates are in UTC: at {station} that is {hours} in {zone}",
+      Remedy.of(
+          "for the station's own days, withdraw it and repeat it with --zone {option}",
+          "for the station's own days, withdraw it and enter it on the station's page")),
+  GAUGE_WITHOUT_READINGS(
+      Severity.WARNING,
+      "{station} has no values of {variable}, to which this kind of gauge applies",
+      Remedy.of(
+          "if its rain is stored as another variable, correct that with 'mesohub sensors set'",
+          "if its rain is stored as another variable, correct that under Sensors")),
   STATION_IS_NEW(Severity.WARNING, "station {station} is new", Remedy.NONE),
   EDIT_OF_UNKNOWN_STATION(
       Severity.ERROR,
@@ -159,9 +171,9 @@ public enum ChangeCode implements Code {
       Remedy.of("mesohub peer join INVITATION", "")),
   NAME_TAKEN_BY_PARTNER(
       Severity.ERROR,
-      "the name {cluster} is taken by a partner",
+      "the name {cluster} is taken by a partner, which can read {shares}",
       Remedy.of(
-          "invite another name, or first run mesohub peer remove {cluster}",
+          "if either side was restored or reinstalled, add --replace, which gives its place and its copies here to whoever uses the invitation; otherwise invite another name",
           "invite another name, or first remove {cluster} on the People page")),
   ADDRESS_ASSUMED(
       Severity.NOTE,
@@ -234,9 +246,9 @@ public enum ChangeCode implements Code {
           "ask the operator to name it {invited} first")),
   INVITER_NAME_TAKEN(
       Severity.ERROR,
-      "the inviter's name {cluster} is taken here by another partner or an invitation",
+      "the inviter's name {cluster} is taken here by a partner with another key, which can read {shares}",
       Remedy.of(
-          "first run mesohub peer remove {cluster}, or ask the inviter to take another name",
+          "if that partner was restored or reinstalled, add --replace, which gives its place and its copies here to the inviter; otherwise ask the inviter to take another name",
           "first remove {cluster} on the People page, or ask the inviter to take another name")),
   INVITER_IS_PARTNER(
       Severity.ERROR,

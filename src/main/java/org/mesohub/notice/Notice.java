@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.mesohub.Internal;
+import org.mesohub.observation.DisplayUnits;
 
 /**
  * A message as data. Programs act on its code and arguments, never on its text. Create one with
@@ -50,6 +51,13 @@ public record Notice(Code code, Severity severity, String field, Map<String, Arg
     return new Notice(code, severity, field, mapped);
   }
 
+  /** With its quantities in some units. */
+  public Notice inUnits(DisplayUnits units) {
+    var converted = new LinkedHashMap<>(arguments);
+    converted.replaceAll((name, argument) -> argument.inUnits(units));
+    return new Notice(code, severity, field, converted);
+  }
+
   /** The object and the cause, without the field and the remedy. */
   public String statement() {
     return Template.fill(code.template().pattern(), arguments);
@@ -62,9 +70,14 @@ public record Notice(Code code, Severity severity, String field, Map<String, Arg
 
   /** The field, the statement and the remedy as one sentence. */
   public String text(Audience audience) {
+    return text(audience, statement());
+  }
+
+  /** The same sentence around another wording of the statement. */
+  public String text(Audience audience, String statement) {
     String remedy = remedy(audience);
     return (field.isEmpty() ? "" : field + ": ")
-        + statement()
+        + statement
         + (remedy.isEmpty() ? "" : "; " + remedy);
   }
 

@@ -62,6 +62,12 @@ public enum PutCode implements Code {
       Severity.WARNING,
       "no heading names a known variable, so all columns were stored under their own names",
       Remedy.of("use --mapping to name their variables", "name their variables under Columns")),
+  NUMBERS_UNKNOWN(
+      Severity.WARNING,
+      "the table has no known temperature, and these numbers keep their own names: {headings}",
+      Remedy.of(
+          "if one is a known variable, give it --column HEADING=MEANING, or correct it with 'mesohub sensors set'",
+          "if one is a known variable, choose it under Columns")),
   HEADINGS_NAME_STATIONS(
       Severity.WARNING,
       "the headings probably name stations, such as '{heading}'",
@@ -103,7 +109,7 @@ public enum PutCode implements Code {
       Severity.ERROR,
       "{finding}",
       Remedy.of(
-          "supported formats are CSV and other tables with a heading or a --mapping, station lists, JSON rows, NCCSV, TOA5, METAR, SYNOP, BUFR, MADIS netCDF, Synoptic JSON and CSV, IEM, Oklahoma MDF and MTS, MesoWest .out and .dat, and the others in docs/formats/files.md, plain or compressed",
+          "supported formats are CSV and other tables with a heading or a --mapping, station lists, JSON rows, NCCSV, TOA5, METAR, SYNOP, BUFR, MADIS netCDF, Synoptic JSON and CSV, IEM, Oklahoma MDF and MTS, MesoWest .out and .dat, and the others in docs/reference/profiles.md, plain or compressed",
           "upload a table with a heading or a “Mapping”, a station list, or another format that the manual lists")),
   PROFILE_UNFIT(
       Severity.ERROR,
@@ -360,8 +366,8 @@ public enum PutCode implements Code {
       Severity.WARNING,
       "earlier rows of the network stay under '{column}', so queries of the variable omit them",
       Remedy.of(
-          "put their files again with the same answers",
-          "upload their files again with the same answers")),
+          "move them with 'mesohub sensors set' and --apply",
+          "move them with “Sensors” on the station's page")),
   COUNTER_BESIDE_AMOUNTS(
       Severity.WARNING,
       "a rain counter was stored in existing rows, and any amounts in them still count in totals",
@@ -372,6 +378,47 @@ public enum PutCode implements Code {
       Severity.NOTE,
       "used the remembered answer {answer}",
       Remedy.of("'mesohub answers list' shows it", "")),
+  STATIONS_NAMED(Severity.NOTE, "named {stations}", Remedy.NONE),
+  RECORD_USED(
+      Severity.NOTE,
+      "read as earlier files of this station were: {readings}",
+      Remedy.of("'mesohub sensors list' shows the records", "")),
+  RECORD_BORROWED(
+      Severity.WARNING,
+      "read as other stations of the network are: {readings}",
+      Remedy.of(
+          "if this station differs, correct it with 'mesohub sensors set'",
+          "if this station differs, correct it under Columns")),
+  RECORD_DIFFERS(
+      Severity.WARNING,
+      "'{heading}' is read as {reading}, but later files follow its record, which says {record}",
+      Remedy.of(
+          "to change the record, use 'mesohub sensors set' or put with --remember",
+          "to change the record, use “Sensors” on the station's page")),
+  CORRECTION_STAYS(
+      Severity.WARNING,
+      "'{heading}' is read as {reading}, but later files follow its correction to {record}",
+      Remedy.of(
+          "to change that, use 'mesohub sensors set'",
+          "to change that, use “Sensors” on the station's page")),
+  RECORDS_JOINED(
+      Severity.WARNING,
+      "this station joins ids whose files were read differently, and the later id's records apply to both",
+      Remedy.of(
+          "check the reading; for a file of the other id, give --zone, --units and --column",
+          "check the time zone and the columns")),
+  SETTING_DIFFERS(
+      Severity.WARNING,
+      "this put has '{line}', but later files without such a setting keep '{record}'",
+      Remedy.of(
+          "to change that, put with --remember", "to change that, tick “Remember the answers”")),
+  RECORD_REPLACED(
+      Severity.WARNING,
+      "'{heading}' is now read as {reading}, and earlier values remain {record}",
+      Remedy.of(
+          "to correct those, use 'mesohub sensors set' with --apply",
+          "to correct those, use “Sensors” on the station's page")),
+  RECORD_UNFIT(Severity.WARNING, "the record of earlier files does not fit: {reason}", Remedy.NONE),
   NOTHING_TO_REMEMBER(
       Severity.WARNING,
       "nothing was remembered: that needs rows from a table that is read by its headings",
@@ -397,6 +444,10 @@ public enum PutCode implements Code {
       Remedy.of(
           "if those are right, {step}, and undo only the wrong put with 'mesohub revert --put ID' before you put the file again",
           "")),
+  REPLACEMENT_AFFECTS_NETWORKS(
+      Severity.NOTE,
+      "replacing would remove values that files named {source} stored in networks that are not in this one: {networks}",
+      Remedy.NONE),
   REPLACEMENT_INCOMPLETE(
       Severity.ERROR,
       "the rows were stored, but earlier rows of source {source} may remain ({cause})",

@@ -37,6 +37,16 @@ public enum ReadCode implements Code {
       Remedy.of(
           "mesohub peer status lists the shared networks", "the Cluster page lists the partners")),
 
+  // Networks whose indoor sensors are withheld.
+  HISTORY_WITHHELD(
+      WARNING,
+      "the history of {networks} has no values, because earlier versions may be of indoor sensors",
+      Remedy.of("send a token with the right to read", "sign in")),
+  COMMIT_WITHHELD(
+      ERROR,
+      "no anonymous access to commit {commit} of {networks}, because earlier values may be of indoor sensors; the oldest readable is commit {latest}",
+      Remedy.of("send a token with the right to read", "sign in")),
+
   UNKNOWN_VARIABLE(
       ERROR, "unknown variable '{name}'; the nearest known names are {nearest}", Remedy.NONE),
 
@@ -160,6 +170,19 @@ public enum ReadCode implements Code {
       Remedy.of(
           "choose a longer period, or the statistic long_sum of 'stats'",
           "choose a longer period")),
+  RAIN_LEFT_OVER(
+      WARNING,
+      "totals of station {station}{others} leave out rain that fell during a gap of more than 1.5 periods: the gauge rose by {depth} from {from} to {to}",
+      Remedy.of(
+          "choose a longer period, or the statistic long_sum of 'stats'",
+          "choose a longer period")),
+  DOUBTFUL_RAIN(
+      WARNING,
+      "totals of station {station}{others} have steps that may be rain or a fault: {cause}, {depth} at {time}, {counted}{earlier}",
+      Remedy.of(
+          "see 'mesohub check', and flag or dismiss them; or declare the gauge with 'mesohub sensors gauge'",
+          "flag or dismiss them on the station's page")),
+  /** Only a peer of an earlier release sends it. */
   JUMP_FROM_ZERO(
       WARNING,
       "totals of station {station}{others} may be wrong: its running gauge jumps after days at zero, which may be rain or the end of an outage; only a steep jump is left out",

@@ -15,6 +15,9 @@ import org.mesohub.segment.ChunkId;
  * Maintains the object index, which keeps the catalogue small: merges pending changes into the
  * index and expires abandoned uploads. Called by the leader's background thread and by uploads that
  * find no capacity. Blocks.
+ *
+ * <p>Changes are merged in batches, because an update of the index for each object would write 100
+ * KB per image. After many deletions, the index keeps half-empty pages.
  */
 public final class ObjectIndexKeeper {
   /** Changes from which an index is made anew. */

@@ -3,9 +3,9 @@ package org.mesohub.observation;
 import org.mesohub.Internal;
 
 /**
- * The state byte of a cell. Non-negative: a value is present. For decimals it then tells how the
- * number is spelled: the digits after the point, 0 to {@link #SCALE_MAX}, plus {@link
- * #NEGATIVE_ZERO} for a zero with a minus sign, whose unscaled value is 0. For other kinds 0.
+ * The state byte of a cell: {@link #ABSENT}, {@link #MISSING}, or non-negative if a value is
+ * present. For a decimal, the state is its number of digits after the point, plus {@link
+ * #NEGATIVE_ZERO} for a zero with a minus sign. For other kinds it is 0.
  */
 public final class CellState {
   /** The row says nothing about this column; in a correction the earlier value stays. */
@@ -16,10 +16,16 @@ public final class CellState {
    */
   public static final byte MISSING = -2;
 
-  /** Largest number of digits after the decimal point. */
+  /**
+   * Largest number of digits after the decimal point: the digits are a long, which holds 18 of
+   * them.
+   */
   public static final int SCALE_MAX = 18;
 
-  /** Added to the scale of a zero that is spelled with a minus sign, such as {@code -0.00}. */
+  /**
+   * Added to the scale of a zero with a minus sign, such as {@code -0.00}. It is the first power of
+   * two above {@link #SCALE_MAX}, so that a mask recovers the scale.
+   */
   public static final int NEGATIVE_ZERO = 32;
 
   /** States of decimals are below this. */
@@ -39,7 +45,7 @@ public final class CellState {
     return state >= NEGATIVE_ZERO;
   }
 
-  /** The state of a number spelled with so many digits after the point. */
+  /** Returns the state of a decimal with {@code scale} digits after the point. */
   public static int of(boolean negative, long unscaled, int scale) {
     return negative && unscaled == 0 ? scale + NEGATIVE_ZERO : scale;
   }

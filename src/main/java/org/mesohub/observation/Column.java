@@ -69,8 +69,8 @@ public record Column(
   }
 
   /**
-   * Whether a value told here later takes the place of what another column has of the same time: of
-   * values of the same quantity, in whatever unit, and of what was said of their quality.
+   * Whether a later value in this column replaces the other column's cell of the same row. That
+   * holds for the same quantity in a convertible unit, and for that quantity's quality flags.
    */
   public boolean supersedes(Column other) {
     return kind != ValueKind.TEXT
@@ -93,7 +93,10 @@ public record Column(
     return ORDER.compare(this, other);
   }
 
-  /** Columns are looked up for each chunk; what is generated for records is slow until compiled. */
+  /**
+   * Written by hand, because columns are looked up for each chunk, and the generated methods of a
+   * record are slow until the JIT has compiled them.
+   */
   @Override
   public int hashCode() {
     return (variable.hashCode() * 31 + level.hashCode()) * 31 + sensor + intervalSeconds;

@@ -61,6 +61,14 @@ public final class ColumnBuilder {
     states[row] = 0;
   }
 
+  /** Gives the rows {@code from} to {@code to - 1} one text. */
+  @Internal(shared = true)
+  public void text(int from, int to, String value) {
+    text(from, value);
+    Arrays.fill(ints, from + 1, to, ints[from]);
+    Arrays.fill(states, from + 1, to, (byte) 0);
+  }
+
   /** Heap of the distinct texts so far, an estimate. */
   public long textBytes() {
     return textBytes;

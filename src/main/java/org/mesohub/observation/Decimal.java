@@ -1,5 +1,10 @@
 package org.mesohub.observation;
 
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import org.mesohub.Internal;
+
 /**
  * A decimal number as it is spelled: {@code unscaled * 10^-scale}. {@code 35.6} and {@code 35.60}
  * are {@link #compareTo equal in value} but not {@code equals}; so are {@code 0.00} and {@code
@@ -48,6 +53,23 @@ public record Decimal(long unscaled, int state) implements Comparable<Decimal> {
     return byWhole != 0 ? byWhole : Long.signum(Math.floorMod(fine, pow));
   }
 
+  /** The product, rounded to the digits that a cell can hold. Throws if it is too large for one. */
+  @Internal(shared = true)
+  public Decimal times(BigDecimal factor) {
+    var product =
+        BigDecimal.valueOf(unscaled, scale())
+            .multiply(factor)
+            .round(new MathContext(CellState.SCALE_MAX));
+    product =
+        product.setScale(
+            Math.max(0, Math.min(product.scale(), CellState.SCALE_MAX)), RoundingMode.HALF_EVEN);
+    if (product.precision() > CellState.SCALE_MAX) {
+      throw new ArithmeticException(
+          this + " times " + factor.toPlainString() + " has more than 18 digits");
+    }
+    return new Decimal(product.unscaledValue().longValueExact(), product.scale());
+  }
+
   /** Nearest double. */
   public double toDouble() {
     return toDouble(unscaled, state);
@@ -69,7 +91,7 @@ public record Decimal(long unscaled, int state) implements Comparable<Decimal> {
   /** Plain notation with exactly {@link #scale} digits after the point, digit for digit. */
   @Override
   public String toString() {
-    String digits = java.math.BigDecimal.valueOf(unscaled, scale()).toPlainString();
+    String digits = BigDecimal.valueOf(unscaled, scale()).toPlainString();
     return CellState.isNegativeZero(state) ? "-" + digits : digits;
   }
 }

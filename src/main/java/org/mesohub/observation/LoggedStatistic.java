@@ -2,8 +2,10 @@ package org.mesohub.observation;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 
@@ -88,6 +90,14 @@ public record LoggedStatistic(String stem, Kind kind, String variable, @Nullable
     String height = plain.group(1);
     boolean isUsual = height == null || height.equals(VariableDictionary.usualLevel(variable));
     return new LoggedStatistic(stem, kind, variable, isUsual ? column.level() : height);
+  }
+
+  /** The variable of the dictionary for a name such as {@code AirTC_Max}, if it is an extreme's. */
+  public static Optional<String> extremeNamed(String name) {
+    return Stream.of("Cel", "%", "m/s")
+        .map(unit -> asExtreme(Column.decimal(name, 60, unit)).variable())
+        .filter(id -> !id.equals(name))
+        .findFirst();
   }
 
   private static boolean isInUnitOf(Column column, String variable) {

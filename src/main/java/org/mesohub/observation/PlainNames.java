@@ -19,6 +19,10 @@ import org.mesohub.Internal;
 public final class PlainNames {
   public static final String PRECIPITATION = "lwe_thickness_of_precipitation_amount";
   public static final String SINCE_LOCAL_MIDNIGHT = "precipitation_since_local_midnight";
+
+  @Internal(shared = true)
+  public static final String GAUGE_TOTAL = "precipitation_gauge_total";
+
   public static final String SINCE_0000_UTC = "precipitation_since_0000_utc";
   public static final String RADIATION = "surface_downwelling_shortwave_flux_in_air";
 
@@ -31,6 +35,10 @@ public final class PlainNames {
   public static final String DIRECT_RADIATION = "surface_direct_downwelling_shortwave_flux_in_air";
   public static final String DIFFUSE_RADIATION =
       "surface_diffuse_downwelling_shortwave_flux_in_air";
+
+  /** A console's highest gust since its midnight. A query for gusts returns it too. */
+  @Internal(shared = true)
+  public static final String DAILY_GUST = "max_daily_gust";
 
   /** Running totals. A query for amounts returns them too, but never under the amounts' name. */
   private static final List<String> DAILY_COUNTERS = List.of(SINCE_LOCAL_MIDNIGHT, SINCE_0000_UTC);
@@ -47,12 +55,7 @@ public final class PlainNames {
 
   /** Variables that mean nothing without their period; they have no substitutes. */
   private static final Set<String> PERIOD_ONLY =
-      Set.of(
-          "air_pressure_change",
-          "air_pressure_change_character",
-          "air_temperature_maximum",
-          "air_temperature_minimum",
-          "thickness_of_ice_accretion");
+      Set.of("air_pressure_change", "air_pressure_change_character", "thickness_of_ice_accretion");
 
   /** Orders the columns behind one plain name; those that differ only in unit are equal. */
   public static final Comparator<Column> PRECEDENCE =
@@ -87,7 +90,8 @@ public final class PlainNames {
         ? name.endsWith(VariableDictionary.FLAGS)
             && selects(Objects.requireNonNull(flagged(name)), flagged)
         : plainVariable(stored).equals(name)
-            || (name.equals(PRECIPITATION) && DAILY_COUNTERS.contains(stored));
+            || (name.equals(PRECIPITATION) && DAILY_COUNTERS.contains(stored))
+            || (name.equals("wind_speed_of_gust") && stored.equals(DAILY_GUST));
   }
 
   /**
@@ -111,7 +115,7 @@ public final class PlainNames {
 
   /**
    * The column without an interval for which a column substitutes, in the same unit; null if there
-   * is none. MesoWest's P24I substitutes for none, and flags only follow their values.
+   * is none. Flags only follow their values.
    */
   public static @Nullable Column plain(Column column) {
     String variable = PLAIN_OF_RELATED.get(column.variable());
@@ -119,8 +123,7 @@ public final class PlainNames {
       variable = column.variable();
       if (column.intervalSeconds() == 0
           || PERIOD_ONLY.contains(variable)
-          || flagged(variable) != null
-          || (isAmountInInches(column) && column.intervalSeconds() == 86_400)) {
+          || flagged(variable) != null) {
         return null;
       }
     }
@@ -145,23 +148,31 @@ public final class PlainNames {
 
   /**
    * The plain columns, and their flags, that a listing of some stored columns offers because of
-   * substitutes. Amounts in inches alone bring none, unless other columns have intervals too, as
-   * those of a logger do.
+   * substitutes.
    */
   public static Set<Column> offered(Collection<Column> stored) {
     List<Column> substitutes = stored.stream().filter(column -> listed(column) != null).toList();
     var offered = new LinkedHashSet<Column>();
-    if (substitutes.stream().allMatch(PlainNames::isAmountInInches)) {
-      return offered;
-    }
+
     Set<Column> all = Set.copyOf(stored);
     for (Column substitute : substitutes) {
       Column plain = Objects.requireNonNull(listed(substitute));
       offered.add(plain);
+      offered.addAll(extremes(substitute));
       if (all.contains(VariableDictionary.flags(substitute))) {
         offered.add(VariableDictionary.flags(plain));
       }
     }
     return offered;
+  }
+
+  /**
+   * The dictionary's columns that a logger's own extreme also supplies: with its interval, and
+   * plain.
+   */
+  @Internal(shared = true)
+  public static List<Column> extremes(Column own) {
+    Column meant = LoggedStatistic.asExtreme(own);
+    return meant.equals(own) ? List.of() : List.of(meant, meant.withInterval(0));
   }
 }

@@ -37,4 +37,9 @@ public final class QualifiedName {
   public static boolean isQualified(String network) {
     return !owner(network).isEmpty();
   }
+
+  /** Whether two names are qualified by the same cluster. */
+  public static boolean haveSameOwner(String one, String other) {
+    return isQualified(one) && owner(one).equals(owner(other));
+  }
 }

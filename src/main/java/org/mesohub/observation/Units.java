@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import org.mesohub.Internal;
 
 /**
  * Units by UCUM code, and conversion between those of one quantity. Definitions are exact fractions
@@ -30,7 +31,8 @@ public final class Units {
   private static final Map<String, Conversion> CONVERSIONS = new ConcurrentHashMap<>();
 
   /** Code, quantity, numerator, denominator, offset and other names of each {@link Unit}. */
-  private static final String TABLE =
+  @Internal
+  public static final String TABLE =
       """
       K         | temperature      | 1              | 1       | 0      | kelvin, degk, degree_k
       Cel       | temperature      | 1              | 1       | 273.15 | c, degc, celsius, degree_c, °c, deg c, degrees c

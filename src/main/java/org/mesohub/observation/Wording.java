@@ -63,7 +63,27 @@ public final class Wording {
     return qualified(label(column.variable()), column.withInterval(0));
   }
 
-  /** A column in a table: {@code precipitation, 1 h, sensor 2 (mm)}. */
+  /** Adds the interval too: {@code precipitation, 1 h, sensor 2}. */
+  public static String name(Column column) {
+    return qualified(label(column.variable()), column);
+  }
+
+  /** A column in a table or a sentence: {@code temperature, sensor 2 (°C)}. */
+  public static String caption(Column column) {
+    return caption(name(column), column.unit());
+  }
+
+  /** A name with the symbol of a UCUM unit, if there is one: {@code TXx (°C)}. */
+  public static String caption(String name, String unit) {
+    return unit.isEmpty() ? name : name + " (" + symbol(unit) + ")";
+  }
+
+  /** A UCUM unit as people write it: {@code mph}, {@code W/m²}. */
+  public static String symbol(String unit) {
+    return UnitSymbols.of(unit).replace("m2", "m²");
+  }
+
+  /** The released readable heading of a column in a file: {@code air temperature (°C)}. */
   public static String heading(Column column) {
     String unit = column.unit().isEmpty() ? "" : " (" + UnitSymbols.of(column.unit()) + ")";
     return qualified(headingName(column.variable()), column) + unit;
@@ -94,13 +114,13 @@ public final class Wording {
   public static String rounded(double value, String unit) {
     String number = String.format(Locale.ROOT, "%." + DECIMALS.getOrDefault(unit, 1) + "f", value);
     String space = unit.isEmpty() || unit.equals("deg") ? "" : " ";
-    return number.replaceFirst("^-(?=[0.]+$)", "")
-        + space
-        + UnitSymbols.of(unit).replace("m2", "m²");
+    return number.replaceFirst("^-(?=[0.]+$)", "") + space + symbol(unit);
   }
 
-  /** Any unit but the dictionary's is the reader's choice. */
-  /** The unit in which {@link #value} writes the values of a column. */
+  /**
+   * The unit in which {@link #value} writes a column. Any but the dictionary's is the reader's
+   * choice, and stays.
+   */
   public static String shownUnit(Column column) {
     return VariableDictionary.variable(column.variable())
         .filter(variable -> variable.unit().equals(column.unit()))

@@ -4,7 +4,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.StationKey;
+import org.mesohub.station.GaugeRecord;
 
 /**
  * How a station that has rows, and is not retired, is reporting.
@@ -38,7 +40,8 @@ public record Health(
     String zone,
     long changed,
     @Nullable Column battery,
-    long noticedMicros) {
+    long noticedMicros,
+    GaugeRecord gauges) {
 
   public boolean inMaintenance(long nowMicros) {
     return nowMicros < maintenanceEndMicros;
@@ -59,7 +62,32 @@ public record Health(
         zone,
         changed,
         battery,
-        noticedMicros);
+        noticedMicros,
+        gauges);
+  }
+
+  /**
+   * As a site words it.
+   *
+   * @param units of the values in its findings; null to leave them
+   * @param siteZone stands in for a zone that is not recorded
+   */
+  public Health wordedFor(@Nullable DisplayUnits units, String siteZone) {
+    return new Health(
+        station,
+        name,
+        lastMicros,
+        intervalMicros,
+        units != null && findings instanceof OpenFindings open ? open.inUnits(units) : findings,
+        unreadable,
+        cluster,
+        lastRowMicros,
+        maintenanceEndMicros,
+        zone.isEmpty() ? siteZone : zone,
+        changed,
+        battery,
+        noticedMicros,
+        gauges);
   }
 
   public State stateAt(long nowMicros) {

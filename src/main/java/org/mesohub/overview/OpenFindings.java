@@ -4,6 +4,7 @@ import java.util.AbstractList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.DisplayUnits;
 import org.mesohub.quality.check.Event;
 
 /** The phrases of a station's findings, with the events that the last of them describe. */
@@ -20,6 +21,25 @@ public final class OpenFindings extends AbstractList<String> {
   /** The events in a cell of an overview. */
   public static List<Event> eventsOf(@Nullable Object cell) {
     return cell instanceof OpenFindings open ? open.events : List.of();
+  }
+
+  List<String> faults() {
+    return faults;
+  }
+
+  /** The phrases, with the values of the events in some units. */
+  public List<String> inUnits(DisplayUnits units) {
+    return new OpenFindings(
+        faults,
+        events.stream()
+            .map(
+                one ->
+                    new Event(
+                        one.findings(),
+                        one.ongoing(),
+                        one.notice().inUnits(units).text(),
+                        one.notice()))
+            .toList());
   }
 
   @Override

@@ -30,6 +30,7 @@ import org.mesohub.station.SearchWords;
  * @param waitMillis for outdated checks; negative for the default
  * @param federated whether the stations of peers are listed too
  * @param anonymous whether peers must withhold what anonymous readers may not see
+ * @param withoutIndoor the networks whose indoor values are left out
  */
 @Internal(shared = true)
 public record OverviewRequest(
@@ -43,7 +44,8 @@ public record OverviewRequest(
     long limit,
     long waitMillis,
     boolean federated,
-    boolean anonymous) {
+    boolean anonymous,
+    Set<String> withoutIndoor) {
   private static final int VARIABLES_MAX = 100;
   private static final int SEARCH_CHARS_MAX = 256;
   private static final long WAIT_MS_MAX = 600_000;
@@ -91,11 +93,11 @@ public record OverviewRequest(
   }
 
   public OverviewRequest selecting(Selection other) {
-    return with(other, anonymous);
+    return with(other, anonymous, withoutIndoor);
   }
 
-  public OverviewRequest anonymously() {
-    return with(selection, true);
+  public OverviewRequest anonymously(Set<String> withheld) {
+    return with(selection, true, withheld);
   }
 
   /** A copy that lists the stations of peers too. */
@@ -111,12 +113,24 @@ public record OverviewRequest(
         limit,
         waitMillis,
         true,
-        anonymous);
+        anonymous,
+        withoutIndoor);
   }
 
-  private OverviewRequest with(Selection rows, boolean open) {
+  private OverviewRequest with(Selection rows, boolean open, Set<String> withheld) {
     return new OverviewRequest(
-        rows, states, search, variables, units, sort, offset, limit, waitMillis, federated, open);
+        rows,
+        states,
+        search,
+        variables,
+        units,
+        sort,
+        offset,
+        limit,
+        waitMillis,
+        federated,
+        open,
+        withheld);
   }
 
   /** The time to wait for the checks of some stations. */

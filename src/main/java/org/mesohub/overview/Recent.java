@@ -16,6 +16,7 @@ import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Indoor;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Wording;
@@ -28,6 +29,9 @@ import org.mesohub.statistics.time.Gaps;
 /** The times of a station's last reports, and the last number in each column. Not thread-safe. */
 @Internal(shared = true)
 public final class Recent {
+  private static final String FLAGGED_BAD = "Flagged bad";
+  private static final String FLAGGED_SUSPECT = "Flagged suspect";
+
   /** The number of rows from which the interval is estimated. */
   public static final int ROWS = 33;
 
@@ -125,18 +129,51 @@ public final class Recent {
     if (times.length == 0 && !isEmpty()) {
       return Stream.of("Its rows have no measurements");
     }
+    return sensorFaults().stream().map(Faults.OfSensor::phrase).distinct();
+  }
+
+  /** The sensors that {@link #faults} names. */
+  public List<Faults.OfSensor> sensorFaults() {
+    return Stream.concat(sensorFaults(false).stream(), sensorFaults(true).stream()).toList();
+  }
+
+  /** Indoor sensors have phrases of their own, so that those can be withheld. */
+  private List<Faults.OfSensor> sensorFaults(boolean indoor) {
     var labels = new TreeMap<String, Set<String>>();
     marked.forEach(
         (column, last) -> {
           String fault = last.timeMicros < currentFromMicros() ? "" : fault(column, last);
-          if (!fault.isEmpty()) {
+          if (!fault.isEmpty() && Indoor.is(column.variable()) == indoor) {
             labels
                 .computeIfAbsent(fault, absent -> new LinkedHashSet<>())
                 .add(Wording.label(column));
           }
         });
-    return labels.entrySet().stream()
-        .map(one -> one.getKey() + ": " + String.join(", ", one.getValue()));
+    var faults = new ArrayList<Faults.OfSensor>();
+    labels.forEach(
+        (cause, sensors) -> {
+          boolean isFlagged = cause.equals(FLAGGED_BAD) || cause.equals(FLAGGED_SUSPECT);
+          String phrase = cause + ": " + String.join(", ", sensors);
+          sensors.forEach(one -> faults.add(new Faults.OfSensor(one, cause, isFlagged, phrase)));
+        });
+    return faults;
+  }
+
+  /**
+   * Removes the {@link #faults()} of indoor sensors. A peer's arrive only as phrases. That of a
+   * failed read stays: it ends with its cause in parentheses, which may quote any station.
+   */
+  static List<String> withoutIndoor(List<String> faults) {
+    List<String> kept =
+        faults.stream()
+            .filter(
+                phrase ->
+                    phrase.endsWith(")")
+                        || Stream.of(phrase.split("[:,] ", -1)).noneMatch(Indoor::is))
+            .toList();
+    return new Faults(
+        kept,
+        Faults.sensorsOf(faults).stream().filter(one -> kept.contains(one.phrase())).toList());
   }
 
   /** Empty if the sensor has recovered, or has failed only some of its current values. */
@@ -150,7 +187,7 @@ public final class Recent {
       return "";
     }
     if (last.mark.has(ValueMark.BAD) || last.mark.has(ValueMark.SUSPECT)) {
-      return last.mark.has(ValueMark.BAD) ? "Flagged bad" : "Flagged suspect";
+      return last.mark.has(ValueMark.BAD) ? FLAGGED_BAD : FLAGGED_SUSPECT;
     }
     return keptMicros < currentFromMicros() ? "Failing quality control" : "";
   }

@@ -8,6 +8,7 @@ import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Wording;
 import org.mesohub.quality.check.Event;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.station.Maintenance;
 
 /**
@@ -85,6 +86,25 @@ public record StationStatus(
         maintenanceEndMicros);
   }
 
+  /** The station as if it had no indoor sensors. Those have faults, but no checks. */
+  public StationStatus withoutIndoor(long nowMicros) {
+    List<String> open = findings;
+    if (open != null) {
+      List<String> faults = open instanceof OpenFindings all ? all.faults() : open;
+      open = new OpenFindings(Recent.withoutIndoor(faults), OpenFindings.eventsOf(open));
+    }
+    boolean isCleared = state == State.SUSPECT && open != null && open.isEmpty();
+    return new StationStatus(
+        status.withoutIndoor(),
+        isCleared ? State.of(nowMicros - status.lastMicros(), intervalMicros, false) : state,
+        intervalMicros,
+        open,
+        unchecked,
+        checked,
+        cluster,
+        maintenanceEndMicros);
+  }
+
   /** This station at a peer, of which nothing is known while that is down. */
   public StationStatus at(String peer, boolean down) {
     return down
@@ -156,6 +176,7 @@ public record StationStatus(
         status.listing().recordedZoneAt(status.lastMicros()),
         status.changed(),
         battery == null ? null : battery.column(),
-        noticed);
+        noticed,
+        GaugeRecord.of(status.listing().history()));
   }
 }

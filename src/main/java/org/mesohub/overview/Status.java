@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.mesohub.Internal;
+import org.mesohub.observation.Indoor;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.StationPositions;
 import org.mesohub.station.Description;
@@ -128,6 +129,34 @@ public record Status(
         false,
         0,
         0);
+  }
+
+  /** The station as if it had no indoor sensors. */
+  Status withoutIndoor() {
+    var outdoor =
+        new Listing(
+            key(),
+            listing.description(),
+            listing.firstMicros(),
+            listing.lastMicros(),
+            listing.rows(),
+            listing.variables().stream().filter(variable -> !Indoor.is(variable)).toList(),
+            listing.places(),
+            listing.history());
+    List<Value> values =
+        current.values().stream().filter(one -> !Indoor.is(one.column().variable())).toList();
+    return new Status(
+        outdoor,
+        lastMicros,
+        lastRowMicros,
+        gapMicros,
+        values.size() == current.values().size() ? current : new Current.Factory().of(values),
+        today,
+        flags,
+        Recent.withoutIndoor(faults),
+        unreadable,
+        changed,
+        revised);
   }
 
   private static String text(double number) {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
@@ -22,6 +23,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.query.Selection;
 import org.mesohub.query.VariableNames;
+import org.mesohub.statistics.AmountNotices;
 import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRow;
@@ -99,6 +101,7 @@ public final class Today {
   private double max = Double.NaN;
   private double rain = Double.NaN;
   private boolean trace;
+  private boolean doubtful;
   private String rainUnit = "";
 
   public Today(ZoneId zone, long nowMicros) {
@@ -119,9 +122,9 @@ public final class Today {
     return range;
   }
 
-  /** The time before which no row matters, at a station with or without counters of rain. */
-  public long neededFromMicros(boolean counters) {
-    return range.fromMicros() - Reports.margin(range, counters);
+  /** The time before which only the last readings of a running total matter. */
+  public long neededFromMicros() {
+    return range.fromMicros() - Reports.MARGIN;
   }
 
   public Figures figures() {
@@ -133,6 +136,11 @@ public final class Today {
         rain,
         trace && rain == 0,
         rainUnit);
+  }
+
+  /** A phrase for each reason to distrust its figures. */
+  public Stream<String> faults() {
+    return doubtful ? Stream.of("Today's rain has a step that may be a fault") : Stream.empty();
   }
 
   public boolean isStale(Part part) {
@@ -148,6 +156,7 @@ public final class Today {
     stale.remove(part);
     if (part == Part.RAIN) {
       gauges.clear();
+      doubtful = false;
       rain = Double.NaN;
       rainUnit = "";
     } else {
@@ -198,6 +207,7 @@ public final class Today {
     if (part == Part.RAIN) {
       rain = row.values()[0];
       trace = row.values()[1] == 1;
+      doubtful = AmountNotices.isDoubtful(row.basis());
       rainUnit = row.unit();
       return;
     }

@@ -2,6 +2,8 @@ package org.mesohub.quality;
 
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
+import java.time.DateTimeException;
+import java.time.ZoneId;
 import java.util.Map;
 import java.util.regex.Pattern;
 import org.mesohub.Internal;
@@ -101,6 +103,9 @@ public final class EditCheck {
   private static void check(Change.Rule rule, String reason) {
     require(!reason.isBlank(), "a flag or adjustment needs a reason; give one");
     text("variable", rule.variable(), TEXT_BYTES_MAX);
+    if (rule.isOfDays()) {
+      zone(rule.daysZone());
+    }
     Target target = Target.parse(rule.variable());
     if (target == null) {
       throw new IllegalArgumentException(
@@ -142,6 +147,17 @@ public final class EditCheck {
               ? name + " has no unit; give the offset without one"
               : "the offset of %1$s needs a unit that converts to %2$s; write it as '%3$s %2$s'"
                   .formatted(name, column.unit(), adjust.amount().toPlainString()));
+    }
+  }
+
+  private static void zone(String id) {
+    try {
+      var unused = ZoneId.of(id);
+    } catch (DateTimeException e) {
+      throw new IllegalArgumentException(
+          "the zone of the days, '%.64s', is unknown; give one such as America/Denver"
+              .formatted(id),
+          e);
     }
   }
 

@@ -26,8 +26,8 @@ final class Rule {
   /** Null for a station that was never renamed. */
   final @Nullable EditScope scope;
 
-  /** The times of the daily and longer summaries that it covers. */
-  final TimeRange summaries;
+  /** The times of all rows that it may cover. */
+  final TimeRange reach;
 
   /** The hash of its id. */
   final long hashHigh;
@@ -53,10 +53,10 @@ final class Rule {
     this.order = order;
     this.target = target;
     this.targetNumber = targetNumber;
-    this.summaries = RulePeriod.summaries(edit.period(), adjusts());
+    this.reach = RulePeriod.reach(edit);
     // New seeds invalidate cached results and exports when rules are applied in another way.
-    this.hashHigh = hash(edit.id() + ids, 7);
-    this.hashLow = hash(edit.id() + ids, 8);
+    this.hashHigh = hash(edit.revision() + ids, 7);
+    this.hashLow = hash(edit.revision() + ids, 8);
   }
 
   /** Applies a step of SplitMix64 for each character. Ids are random, so it need not be secure. */
@@ -96,6 +96,10 @@ final class Rule {
   /** See {@link EditScope#isPartial}. */
   boolean isPartial() {
     return scope != null && scope.isPartial();
+  }
+
+  boolean isOfDays() {
+    return edit.change() instanceof Change.Rule rule && rule.isOfDays();
   }
 
   boolean joins() {

@@ -10,11 +10,14 @@ import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.IntervalExtremes;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.station.Change;
@@ -25,7 +28,7 @@ import org.mesohub.station.EditScope;
 /** The rules that apply to the rows of one batch. Immutable. */
 @Internal(shared = true)
 public final class RuleCoverage {
-  public static final RuleCoverage NONE = new RuleCoverage(0, List.of(), column -> row -> 0);
+  public static final RuleCoverage NONE = new RuleCoverage(0, List.of(), false, column -> row -> 0);
 
   /**
    * The rows {@code from} to {@code to - 1}. The spans of a row are in the order of their rules.
@@ -42,25 +45,35 @@ public final class RuleCoverage {
 
   private final int rows;
   private final List<Span> spans;
-  private final List<Column> speeds;
+  private final boolean keepsReports;
+  private final List<Column> context;
   private final Function<Column, @Nullable ColumnVector> stored;
 
   private final Function<Column, IntUnaryOperator> provenance;
 
-  RuleCoverage(int rows, List<Span> spans, Function<Column, IntUnaryOperator> provenance) {
-    this(rows, spans, provenance, List.of(), column -> null);
+  /**
+   * @param keepsReports see {@link Rules#forTotals}
+   */
+  RuleCoverage(
+      int rows,
+      List<Span> spans,
+      boolean keepsReports,
+      Function<Column, IntUnaryOperator> provenance) {
+    this(rows, spans, keepsReports, provenance, List.of(), column -> null);
   }
 
   private RuleCoverage(
       int rows,
       List<Span> spans,
+      boolean keepsReports,
       Function<Column, IntUnaryOperator> provenance,
-      List<Column> speeds,
+      List<Column> context,
       Function<Column, @Nullable ColumnVector> stored) {
     this.rows = rows;
     this.spans = spans;
     this.provenance = provenance;
-    this.speeds = speeds;
+    this.keepsReports = keepsReports;
+    this.context = context;
     this.stored = stored;
   }
 
@@ -75,7 +88,7 @@ public final class RuleCoverage {
    * cells.
    */
   public RuleCoverage traced(Function<Column, IntUnaryOperator> ofCells) {
-    return new RuleCoverage(rows, spans, ofCells, speeds, stored);
+    return new RuleCoverage(rows, spans, keepsReports, ofCells, context, stored);
   }
 
   /** By row of a joined station, the {@code Renames.provenance} of a column's value. */
@@ -85,29 +98,35 @@ public final class RuleCoverage {
 
   /** Adds the span that a rule may cover among rows of its station whose times ascend. */
   static void addSpans(Rule rule, long[] times, int from, int to, List<Span> spans) {
-    Span span =
-        new Span(rule, from, to, times)
-            .within(new TimeRange(rule.edit.period().fromMicros(), rule.summaries.toMicros()));
+    Span span = new Span(rule, from, to, times).within(rule.reach);
     if (span.from < span.to) {
       spans.add(span);
     }
   }
 
   /**
-   * Recognizes calms by the stored speeds. Their direction 0 is not rotated, and their direction is
-   * bad if their speed is, since it would otherwise count as a wind.
+   * Takes the {@link Rules#context} of the rows. The dates of daily tables decide which values a
+   * rule of days covers. Calms are recognized by the stored speeds. Their direction 0 is not
+   * rotated, and their direction is bad if their speed is, since it would otherwise count as a
+   * wind.
    *
    * @param cells the stored cells of a column in these rows; null if all are absent
    */
-  public RuleCoverage withSpeeds(
+  public RuleCoverage withContext(
       List<Column> columns, Function<Column, @Nullable ColumnVector> cells) {
     return columns.isEmpty() || isEmpty()
         ? this
-        : new RuleCoverage(rows, spans, provenance, columns, cells);
+        : new RuleCoverage(rows, spans, keepsReports, provenance, columns, cells);
+  }
+
+  /** Takes only the dates of daily tables from the covered rows. */
+  public RuleCoverage withDatesOf(ObservationBatch batch) {
+    ColumnVector dates = Assignment.tableDates(batch);
+    return dates == null ? this : withContext(List.of(Day.TABLE_DATE), column -> dates);
   }
 
   private List<Column> speedsOf(Column direction) {
-    return speeds.isEmpty() ? speeds : Calms.speedsOf(direction, speeds);
+    return context.isEmpty() ? context : Calms.speedsOf(direction, context);
   }
 
   /** The rows in which the stored speed of a direction is 0; none for other columns. */
@@ -191,16 +210,36 @@ public final class RuleCoverage {
 
   /** Adds the runs of a span in which its rule covers a column. */
   private void addCovered(Span span, Column column, List<Span> out) {
-    TimeRange period = span.rule.edit.period();
-    boolean adjusts = span.rule.adjusts();
-    if (!IntervalExtremes.isDailyLow(column)) {
-      addInScope(span.within(RulePeriod.rows(period, adjusts, column)), column, out);
+    Edit edit = span.rule.edit;
+    boolean byDays = RulePeriod.daysZone(edit, column) != null;
+    if (byDays
+        && keepsReports
+        && Target.isGaugeReport(column)
+        && !IntervalExtremes.coversDay(column)
+        && edit.change() instanceof Change.Flag flag
+        && flag.grade() == Grade.BAD) {
       return;
     }
-    for (int from = span.from, to = from; to <= span.to; to++) {
-      if (to == span.to || !RulePeriod.covers(period, adjusts, column, span.times[to])) {
-        addInScope(new Span(span.rule, from, to, span.times), column, out);
-        from = to + 1;
+    ColumnVector dates =
+        byDays && context.contains(Day.TABLE_DATE) ? stored.apply(Day.TABLE_DATE) : null;
+    if (byDays
+        ? dates == null && Assignment.isUniform(column)
+        : !IntervalExtremes.isDailyLow(column)) {
+      addInScope(span.within(RulePeriod.rows(edit, column)), column, out);
+      return;
+    }
+    TimeRange period = edit.period();
+    for (int from = span.from, row = from; row <= span.to; row++) {
+      boolean isInside =
+          row < span.to
+              && period.contains(span.times[row] - Assignment.REACH)
+              && period.contains(span.times[row] + Assignment.REACH);
+      if (row == span.to
+          || !(isInside
+              || RulePeriod.covers(
+                  edit, column, span.times[row], Assignment.tableDate(dates, row)))) {
+        addInScope(new Span(span.rule, from, row, span.times), column, out);
+        from = row + 1;
       }
     }
   }
@@ -237,7 +276,7 @@ public final class RuleCoverage {
   }
 
   private boolean coversSpeed(Column direction) {
-    return !speeds.isEmpty() && speedsOf(direction).stream().anyMatch(this::covers);
+    return !context.isEmpty() && speedsOf(direction).stream().anyMatch(this::covers);
   }
 
   /**

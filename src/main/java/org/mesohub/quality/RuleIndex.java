@@ -22,7 +22,7 @@ import org.mesohub.station.Ledger;
 import org.mesohub.station.Renames;
 
 /**
- * All rules of a ledger as entries, ordered by station and the start of the period. Ids that
+ * All rules of a ledger as entries, ordered by station and the start of their reach. Ids that
  * renames have connected share their entries, under the lowest id. Immutable.
  */
 final class RuleIndex {
@@ -112,13 +112,13 @@ final class RuleIndex {
         aliases.add(related);
       }
     }
-    own.sort(Comparator.comparingLong(rule -> rule.edit.period().fromMicros()));
+    own.sort(Comparator.comparingLong(rule -> rule.reach.fromMicros()));
     long reach = Long.MIN_VALUE;
     for (Rule rule : own) {
       rules[entry] = rule;
       stationOf[entry] = station;
-      fromMicros[entry] = rule.edit.period().fromMicros();
-      toMicros[entry] = rule.summaries.toMicros();
+      fromMicros[entry] = rule.reach.fromMicros();
+      toMicros[entry] = rule.reach.toMicros();
       reachMicros[entry] = reach = Math.max(reach, toMicros[entry]);
       adjusting.set(entry++, rule.adjusts());
     }

@@ -1,7 +1,11 @@
 package org.mesohub.quality;
 
 import java.time.LocalDate;
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.IntervalExtremes;
@@ -12,6 +16,9 @@ import org.mesohub.station.Edit;
 /**
  * The times of the rows that a rule covers. A summary of a day or more is stamped at its end, in a
  * zone that need not be the rule's, so a rule for dates covers it by the middle of its last day.
+ *
+ * <p>The column {@code table_date} alone cannot decide the day of a summary, because the tables of
+ * loggers lack it.
  */
 @Internal(shared = true)
 public final class RulePeriod {
@@ -26,13 +33,57 @@ public final class RulePeriod {
 
   private RulePeriod() {}
 
-  /** The times of the rows whose values of a column a rule covers. */
+  /**
+   * The zone in which a rule covers a column's values by their {@link Assignment}; null if it goes
+   * by their rows.
+   */
+  public static @Nullable ZoneId daysZone(Edit edit, Column column) {
+    return edit.change() instanceof Change.Rule rule
+            && rule.isOfDays()
+            && Assignment.hasDays(column)
+        ? ZoneId.of(rule.daysZone())
+        : null;
+  }
+
+  /**
+   * The times of the rows whose values of a column a rule covers. For a rule of days, those of
+   * daily tables and of long extremes of temperature may differ.
+   */
+  public static TimeRange rows(Edit edit, Column column) {
+    return daysZone(edit, column) == null
+        ? rows(edit.period(), edit.change() instanceof Change.Adjust, column)
+        : rowsOfDays(edit.period(), column);
+  }
+
+  /** The same for a rule of days. */
+  public static TimeRange rowsOfDays(TimeRange period, Column column) {
+    long interval = column.intervalSeconds() * 1_000_000L;
+    long shift =
+        -(interval == 0
+            ? Assignment.of(column, 0, null, ZoneOffset.UTC)
+            : Assignment.ofInterval(-interval, 0));
+    return moved(period, period.fromMicros() + shift, period.toMicros() + shift);
+  }
+
+  /**
+   * Whether a rule covers a value.
+   *
+   * @param tableDate that of its row; null for none
+   */
+  public static boolean covers(Edit edit, Column column, long time, @Nullable LocalDate tableDate) {
+    ZoneId zone = daysZone(edit, column);
+    return zone == null
+        ? covers(edit.period(), edit.change() instanceof Change.Adjust, column, time)
+        : edit.period().contains(Assignment.of(column, time, tableDate, zone));
+  }
+
+  /** The same for a rule that goes by rows. */
   public static TimeRange rows(TimeRange period, boolean adjusts, Column column) {
     return IntervalExtremes.coversDay(column) ? summaries(period, adjusts) : period;
   }
 
   /** As {@link #rows}, but a minimum that is read in the morning has that morning's date. */
-  public static boolean covers(TimeRange period, boolean adjusts, Column column, long time) {
+  private static boolean covers(TimeRange period, boolean adjusts, Column column, long time) {
     return isReading(period, adjusts, column, time)
         ? period.contains(time - IntervalExtremes.COLDEST_HOUR * HOUR)
         : rows(period, adjusts, column).contains(time);
@@ -53,6 +104,10 @@ public final class RulePeriod {
   /** The times of all rows that an edit may concern. */
   public static TimeRange reach(Edit edit) {
     TimeRange period = edit.period();
+    if (edit.change() instanceof Change.Rule rule && rule.isOfDays()) {
+      return moved(
+          period, period.fromMicros() - Assignment.REACH, period.toMicros() + Assignment.REACH);
+    }
     return edit.change() instanceof Change.Rule rule
         ? new TimeRange(
             period.fromMicros(), summaries(period, rule instanceof Change.Adjust).toMicros())
@@ -74,7 +129,7 @@ public final class RulePeriod {
     long from = period.fromMicros();
     long to = period.toMicros();
     // A summary that is stamped at the start ends there. The day after the end may have 23 hours.
-    return to % MINUTE == 0 && !isLastMinute(to)
+    return to % MINUTE == 0 && !Assignment.isLastMinute(to)
         ? moved(period, from % OFFSET_STEP == 0 ? from + 1 : from, to + Day.MICROS - HOUR - MINUTE)
         : period;
   }
@@ -86,11 +141,6 @@ public final class RulePeriod {
         || (!isShort(period)
             && hasBoundsOn(period, OFFSET_STEP)
             && (length + HOUR) % Day.MICROS <= 2 * HOUR);
-  }
-
-  /** Whether a time is 23:59 in some zone, as that of a daily table's row is. */
-  public static boolean isLastMinute(long timeMicros) {
-    return (timeMicros + MINUTE) % OFFSET_STEP == 0;
   }
 
   /** The date of a daily summary that states none, by the time at which it ends. */

@@ -10,8 +10,10 @@ import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import org.mesohub.Internal;
+import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -36,7 +38,11 @@ public final class Rules {
   /** Entries of the index. */
   private final BitSet selected;
 
-  private Rules(RuleIndex index, BitSet selected) {
+  /** See {@link #forTotals}. */
+  private final boolean keepsReports;
+
+  private Rules(RuleIndex index, BitSet selected, boolean keepsReports) {
+    this.keepsReports = keepsReports;
     this.index = index;
     this.selected = selected;
   }
@@ -45,11 +51,25 @@ public final class Rules {
     var index = new RuleIndex(ledger);
     var all = new BitSet(index.size());
     all.set(0, index.size());
-    return new Rules(index, all);
+    return new Rules(index, all, false);
   }
 
   public boolean isEmpty() {
     return selected.isEmpty();
+  }
+
+  /**
+   * The rules for a reader that decodes reports of precipitation into amounts, and itself leaves
+   * out those of days that are flagged as bad. It needs those reports: the last reading of one day
+   * is the first level of the next. Reports of a whole day are removed as usual, since only their
+   * rows have their dates.
+   */
+  public Rules forTotals() {
+    return new Rules(index, selected, true);
+  }
+
+  public boolean isForTotals() {
+    return keepsReports;
   }
 
   /** The number of rules and joins. */
@@ -80,7 +100,7 @@ public final class Rules {
       }
     }
     found.and(selected);
-    return new Rules(index, found);
+    return new Rules(index, found, keepsReports);
   }
 
   /** The current ids of the selected stations that may have rules. */
@@ -136,14 +156,33 @@ public final class Rules {
         found.set(entry);
       }
     }
-    return new Rules(index, found);
+    return new Rules(index, found, keepsReports);
   }
 
   /**
-   * The stored speeds that must be read with some columns, because a rule treats the direction of a
-   * calm differently. See {@link RuleCoverage#withSpeeds}.
+   * The stored columns that decide what the rules do to some others: the speeds that show calms,
+   * and the dates of daily tables. See {@link RuleCoverage#withContext}.
    */
-  public List<Column> speeds(Collection<Column> columns, Collection<Column> stored) {
+  public List<Column> context(Collection<Column> columns, Collection<Column> stored) {
+    var context = new ArrayList<>(speeds(columns, stored));
+    if (stored.contains(Day.TABLE_DATE)
+        && covering(columns).selected.stream().anyMatch(entry -> index.rule(entry).isOfDays())) {
+      context.add(Day.TABLE_DATE);
+    }
+    return context;
+  }
+
+  /** As {@link #context}, for any rules. */
+  public static List<Column> anyContext(Collection<Column> columns, Collection<Column> stored) {
+    var context = new ArrayList<>(Calms.speedsOfAll(columns, stored));
+    if (stored.contains(Day.TABLE_DATE)) {
+      context.add(Day.TABLE_DATE);
+    }
+    return context;
+  }
+
+  /** A rule treats the direction of a calm differently. */
+  private List<Column> speeds(Collection<Column> columns, Collection<Column> stored) {
     List<Column> speeds = isEmpty() ? List.of() : Calms.speedsOfAll(columns, stored);
     List<Column> directions =
         columns.stream().filter(column -> !Calms.speedOf(column.variable()).isEmpty()).toList();
@@ -156,7 +195,7 @@ public final class Rules {
   public Rules joins() {
     var found = new BitSet();
     selected.stream().filter(entry -> index.rule(entry).joins()).forEach(found::set);
-    return new Rules(index, found);
+    return new Rules(index, found, keepsReports);
   }
 
   /** Without the flags. */
@@ -166,7 +205,7 @@ public final class Rules {
     }
     BitSet found = selected.get(0, selected.length());
     found.and(index.adjusting);
-    return new Rules(index, found);
+    return new Rules(index, found, keepsReports);
   }
 
   /** The flags and adjustments, in {@link Edit#ORDER}. */
@@ -249,14 +288,16 @@ public final class Rules {
     for (Rule rule : overlapping(station, id, first, last)) {
       if (rule.concerns(column)) {
         Bounds after = rule.apply(bounds, column);
-        TimeRange period = RulePeriod.rows(rule.edit.period(), rule.adjusts(), column);
+        TimeRange period = RulePeriod.rows(rule.edit, column);
+        long edge = rule.isOfDays() ? Assignment.REACH : 0;
         boolean changesAll =
             !mayRepeat
                 && !rule.isPartial()
                 && !IntervalExtremes.isDailyLow(column)
                 && !rule.target.yieldsTo(column.variable())
-                && period.contains(first)
-                && period.contains(last);
+                && period.contains(first - edge)
+                && period.contains(last + edge)
+                && !(keepsReports && rule.isOfDays());
         bounds = changesAll ? after : bounds.union(after);
         mayRepeat |= rule.adjusts();
       }
@@ -298,6 +339,7 @@ public final class Rules {
         : new RuleCoverage(
             rows,
             spans,
+            keepsReports,
             column -> row -> index.renames.provenance(stations.apply(row), times[row]));
   }
 
@@ -313,7 +355,8 @@ public final class Rules {
                 rows.rows(),
                 row -> renames.current(rows.stationAt(row), times[row]),
                 row -> times[row])
-            .traced(column -> row -> renames.provenance(rows.stationAt(row), times[row]));
+            .traced(column -> row -> renames.provenance(rows.stationAt(row), times[row]))
+            .withDatesOf(rows);
   }
 
   /** Finds the rules of rows of one station whose times ascend. */
@@ -326,7 +369,10 @@ public final class Rules {
     return spans.isEmpty()
         ? RuleCoverage.NONE
         : new RuleCoverage(
-            times.length, spans, column -> row -> index.renames.provenance(id, times[row]));
+            times.length,
+            spans,
+            keepsReports,
+            column -> row -> index.renames.provenance(id, times[row]));
   }
 
   /** For rows whose times ascend. */

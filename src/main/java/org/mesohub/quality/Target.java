@@ -51,6 +51,7 @@ public record Target(
   private static final Set<String> OTHER_WINDS =
       Set.of(
           "wind_speed_of_gust",
+          PlainNames.DAILY_GUST,
           "peak_wind_speed",
           "wind_speed_vector_mean",
           "wind_gust_from_direction",
@@ -72,7 +73,7 @@ public record Target(
             PlainNames.PRECIPITATION,
             PlainNames.SINCE_LOCAL_MIDNIGHT,
             PlainNames.SINCE_0000_UTC,
-            "precipitation_gauge_total",
+            PlainNames.GAUGE_TOTAL,
             "lwe_precipitation_rate");
     gauge.forEach(variable -> INCLUDED.put(variable, gauge));
     for (String variable : List.of("air_temperature", "surface_temperature", "relative_humidity")) {
@@ -86,8 +87,10 @@ public record Target(
             "wind_speed_minimum",
             "wind_speed_midrange",
             "wind_speed_of_gust",
+            PlainNames.DAILY_GUST,
             "peak_wind_speed",
             "wind_speed_vector_mean"));
+    INCLUDED.put("wind_speed_of_gust", List.of(PlainNames.DAILY_GUST));
     INCLUDED.put(
         "wind_from_direction", List.of("wind_gust_from_direction", "peak_wind_from_direction"));
   }
@@ -125,8 +128,18 @@ public record Target(
   /** Whether a column is a gauge's running total, which restarts at a join. */
   public static boolean isCounter(Column column) {
     return List.of(
-            PlainNames.SINCE_LOCAL_MIDNIGHT, PlainNames.SINCE_0000_UTC, "precipitation_gauge_total")
+            PlainNames.SINCE_LOCAL_MIDNIGHT, PlainNames.SINCE_0000_UTC, PlainNames.GAUGE_TOTAL)
         .contains(column.variable());
+  }
+
+  /** Whether a column holds amounts of precipitation, or a counter of them. */
+  public static boolean isGaugeReport(Column column) {
+    return column.variable().equals(PlainNames.PRECIPITATION) || isCounter(column);
+  }
+
+  /** Whether it covers every level, sensor and interval of its variable. */
+  public boolean isUnrestricted() {
+    return level == null && sensor == ANY && intervalSeconds == ANY;
   }
 
   public boolean covers(Column column) {

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.result.SelectionVector;
@@ -116,5 +118,14 @@ public record AnswerBatch(
   @Internal(shared = true)
   public AnswerBatch gather(int[] picks) {
     return ResultBatches.gather(this, picks);
+  }
+
+  /** The same rows with some columns, which include its own. */
+  @Internal(shared = true)
+  public AnswerBatch alignedWith(List<Column> columns) {
+    List<Column> own = rows.columns().stream().map(ColumnVector::column).toList();
+    return own.equals(columns)
+        ? this
+        : ResultBatches.align(this, columns, ResultBatches.positions(columns, own));
   }
 }

@@ -88,6 +88,9 @@ public final class Channels {
       byPlain
           .computeIfAbsent(quantity(plainOrSelf(answer.get(j))), key -> new ArrayList<>(1))
           .add(j);
+      for (Column meant : PlainNames.extremes(answer.get(j))) {
+        byPlain.computeIfAbsent(quantity(meant), key -> new ArrayList<>(1)).add(j);
+      }
     }
     for (int i = 0; i < targets.size(); i++) {
       Column target = targets.get(i);

@@ -49,6 +49,15 @@ public interface DaySummaries {
     Map<String, DayBlock> blocks(StationKey station);
   }
 
+  /**
+   * The rows of a station that blocks replace.
+   *
+   * @param days whole UTC days
+   * @param gaugeRules the cell of {@link GaugeRules#COLUMN} that each of them would have
+   */
+  @Internal(shared = true)
+  record Skipped(StationKey station, TimeRange days, String gaugeRules) {}
+
   /** A consumer of rows that can take summaries instead. Called between its batches. */
   @Internal(shared = true)
   interface Reader {
@@ -59,10 +68,10 @@ public interface DaySummaries {
     TimeRange replaceable();
 
     /**
-     * Offers the blocks of each recipe in place of a station's rows on some UTC days.
+     * Offers the blocks of each recipe in place of some rows.
      *
      * @return false to get the rows
      */
-    boolean skip(StationKey station, TimeRange days, List<Map<String, DayBlock>> blocks);
+    boolean skip(Skipped rows, List<Map<String, DayBlock>> blocks);
   }
 }

@@ -16,8 +16,9 @@ import org.mesohub.station.StoredId;
 
 /**
  * A cell of {@link GaugeRules#COLUMN}. Clusters exchange it as text, with a line {@code TARGET FROM
- * TO EFFECT CLUSTER} for each rule, whose effect is a grade or a gain. For a joined station, a last
- * line {@code (gauge) SINCE ID} names the instrument.
+ * TO EFFECT CLUSTER} for each rule, whose effect is a grade or a gain, followed by {@code days} for
+ * a rule of whole days. For a joined station, a last line {@code (gauge) SINCE ID} names the
+ * instrument.
  *
  * @param rules in their order; for a joined station, those of the instrument
  * @param instrument the one that the row is from; null unless the station has several
@@ -33,14 +34,17 @@ public record GaugeCell(List<Rule> rules, @Nullable Instrument instrument) {
   @Internal(shared = true)
   public sealed interface Rule {
     Target target();
+
+    boolean isOfDays();
   }
 
-  record Flag(Target target, TimeRange period, Grade grade) implements Rule {}
+  record Flag(Target target, TimeRange period, Grade grade, boolean isOfDays) implements Rule {}
 
   /**
    * @param cluster equal for the rules of one cluster; empty from a peer of 0.3.0
    */
-  record Gain(Target target, TimeRange period, double factor, String cluster) implements Rule {}
+  record Gain(Target target, TimeRange period, double factor, String cluster, boolean isOfDays)
+      implements Rule {}
 
   /**
    * One of the gauges of a joined station, by the first id under which it reported.
@@ -82,10 +86,12 @@ public record GaugeCell(List<Rule> rules, @Nullable Instrument instrument) {
     String[] words = line.split(" ", -1);
     Target target = Objects.requireNonNull(Target.parse(words[0]), line);
     var period = new TimeRange(Long.parseLong(words[1]), Long.parseLong(words[2]));
+    boolean isOfDays = words.length > 5;
     if (Character.isLetter(words[3].charAt(0))) {
-      return new Flag(target, period, Grade.valueOf(words[3]));
+      return new Flag(target, period, Grade.valueOf(words[3]), isOfDays);
     }
-    return new Gain(target, period, Double.parseDouble(words[3]), words.length > 4 ? words[4] : "");
+    return new Gain(
+        target, period, Double.parseDouble(words[3]), words.length > 4 ? words[4] : "", isOfDays);
   }
 
   /** The text for the rows that a joined station has from one of its gauges. */
@@ -102,11 +108,19 @@ public record GaugeCell(List<Rule> rules, @Nullable Instrument instrument) {
     for (Edit edit : rules) {
       String effect = effect(edit.change());
       if (!effect.isEmpty()) {
-        String target = ((Change.Rule) edit.change()).variable();
+        var rule = (Change.Rule) edit.change();
         TimeRange period = edit.period();
         String times = period.fromMicros() + " " + period.toMicros();
+        int cluster = clusters.indexOf(edit.stamp().cluster());
         lines.add(
-            target + " " + times + " " + effect + " " + clusters.indexOf(edit.stamp().cluster()));
+            rule.variable()
+                + " "
+                + times
+                + " "
+                + effect
+                + " "
+                + cluster
+                + (rule.isOfDays() ? " days" : ""));
       }
     }
     return lines.toString();

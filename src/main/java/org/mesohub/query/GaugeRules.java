@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
@@ -28,7 +29,9 @@ import org.mesohub.quality.RuleCoverage;
 import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Rules;
 import org.mesohub.quality.Target;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.query.result.Hits;
+import org.mesohub.query.result.SelectionVector;
 import org.mesohub.station.Change.Grade;
 import org.mesohub.station.Edit;
 
@@ -54,12 +57,12 @@ public final class GaugeRules {
   public static final GaugeRules NONE = new GaugeRules(GaugeCell.EMPTY, METAR_HOUR);
 
   private static final Set<String> COUNTERS =
-      Set.of(
-          PlainNames.SINCE_0000_UTC, PlainNames.SINCE_LOCAL_MIDNIGHT, "precipitation_gauge_total");
+      Set.of(PlainNames.SINCE_0000_UTC, PlainNames.SINCE_LOCAL_MIDNIGHT, PlainNames.GAUGE_TOTAL);
 
   /**
    * @param badHours whether a flag that is not one of {@link RulePeriod#isDates dates} makes it bad
    * @param rowGrade that of a report whose row has this time
+   * @param gain of a report whose row has this time
    */
   private record State(boolean bad, boolean badHours, @Nullable Grade rowGrade, double gain) {
     State flagged(Grade grade, boolean dates) {
@@ -76,8 +79,49 @@ public final class GaugeRules {
     }
   }
 
+  /**
+   * What the rules of whole days do to an amount, by the instant that assigns it to a day.
+   *
+   * @param bad the flag that leaves it out; null for none
+   */
+  private record DayState(@Nullable Target bad, double gain) {}
+
   /** By the time from which each applies. */
-  private final NavigableMap<Long, State> states = new TreeMap<>();
+  private final Timeline<State> states = new Timeline<>(new State(false, false, null, 1));
+
+  private final Timeline<DayState> days = new Timeline<>(new DayState(null, 1));
+
+  private static final class Timeline<T> {
+    final NavigableMap<Long, T> changes = new TreeMap<>();
+
+    Timeline(T initial) {
+      changes.put(Long.MIN_VALUE, initial);
+    }
+
+    T at(long time) {
+      return Objects.requireNonNull(changes.floorEntry(time)).getValue();
+    }
+
+    void change(TimeRange times, UnaryOperator<T> change) {
+      changes.put(times.fromMicros(), at(times.fromMicros()));
+      changes.put(times.toMicros(), at(times.toMicros()));
+      changes
+          .subMap(times.fromMicros(), times.toMicros())
+          .replaceAll((time, state) -> change.apply(state));
+    }
+
+    /** Whether some instant from {@code first} to {@code last} passes a test. */
+    boolean has(long first, long last, Predicate<T> test) {
+      for (Map.Entry<Long, T> one = changes.floorEntry(first);
+          one != null && one.getKey() <= last;
+          one = changes.higherEntry(one.getKey())) {
+        if (test.test(one.getValue())) {
+          return true;
+        }
+      }
+      return false;
+    }
+  }
 
   /**
    * @param cell of {@link #COLUMN}; empty for none
@@ -87,21 +131,37 @@ public final class GaugeRules {
   }
 
   public GaugeRules(GaugeCell cell, Column kind) {
-    states.put(Long.MIN_VALUE, new State(false, false, null, 1));
+
     var repeats = new Repeats();
     for (GaugeCell.Rule rule : cell.rules()) {
       if (!rule.target().covers(kind)) {
         continue;
       }
+      boolean byDays = rule.isOfDays() && Assignment.hasDays(kind);
       if (rule instanceof GaugeCell.Gain gain) {
-        add(gain, RulePeriod.rows(gain.period(), true, kind), repeats);
+        add(
+            gain,
+            byDays
+                ? RulePeriod.rowsOfDays(gain.period(), kind)
+                : RulePeriod.rows(gain.period(), true, kind),
+            byDays && kind.intervalSeconds() == 0,
+            repeats);
+      } else if (rule instanceof GaugeCell.Flag flag && byDays && flag.grade() == Grade.BAD) {
+        days.change(flag.period(), day -> new DayState(flag.target(), day.gain));
       } else if (rule instanceof GaugeCell.Flag flag) {
-        add(flag, RulePeriod.rows(flag.period(), false, kind));
+        add(
+            flag,
+            byDays
+                ? RulePeriod.rowsOfDays(flag.period(), kind)
+                : RulePeriod.rows(flag.period(), false, kind));
       }
     }
   }
 
-  private void add(GaugeCell.Gain gain, TimeRange rows, Repeats earlier) {
+  /**
+   * @param byDays whether the day of an amount is known only after decoding
+   */
+  private void add(GaugeCell.Gain gain, TimeRange rows, boolean byDays, Repeats earlier) {
     // A peer of 0.3.0 has applied repeated gains too.
     Repeats repeats = gain.cluster().isEmpty() ? new Repeats() : earlier;
     repeats.add(
@@ -109,50 +169,89 @@ public final class GaugeRules {
         new Repeats.Entry(gain.cluster(), gain.target(), gain.period()),
         rows.fromMicros(),
         rows.toMicros(),
-        (from, to) -> change(new TimeRange(from, to), state -> state.times(gain.factor())));
+        (from, to) -> {
+          states.change(new TimeRange(from, to), state -> state.times(gain.factor()));
+          if (byDays) {
+            days.change(
+                new TimeRange(from - 1, to - 1),
+                day -> new DayState(day.bad, day.gain * gain.factor()));
+          }
+        });
   }
 
   private void add(GaugeCell.Flag flag, TimeRange rows) {
-    change(flag.period(), state -> state.flagged(flag.grade(), RulePeriod.isDates(flag.period())));
-    change(rows, state -> state.withRow(flag.grade()));
-  }
-
-  private void change(TimeRange times, UnaryOperator<State> change) {
-    states.put(times.fromMicros(), at(times.fromMicros()));
-    states.put(times.toMicros(), at(times.toMicros()));
-    states
-        .subMap(times.fromMicros(), times.toMicros())
-        .replaceAll((time, state) -> change.apply(state));
-  }
-
-  private State at(long time) {
-    return Objects.requireNonNull(states.floorEntry(time)).getValue();
+    states.change(
+        flag.period(), state -> state.flagged(flag.grade(), RulePeriod.isDates(flag.period())));
+    states.change(rows, state -> state.withRow(flag.grade()));
+    if (flag.grade() != Grade.BAD) {
+      days.change(flag.period(), day -> new DayState(null, day.gain));
+    }
   }
 
   public boolean isEmpty() {
-    return states.size() == 1;
+    return states.changes.size() == 1 && days.changes.size() == 1;
   }
 
   public boolean isBad(long time) {
-    return at(time).rowGrade == Grade.BAD;
+    return states.at(time).rowGrade == Grade.BAD;
   }
 
   public boolean isGood(long time) {
-    return at(time).rowGrade == Grade.GOOD;
+    return states.at(time).rowGrade == Grade.GOOD;
   }
 
   public double gain(long time) {
-    return at(time).gain;
+    return states.at(time).gain;
   }
 
-  /** Whether some instant from {@code first} to {@code last} is flagged as bad. */
+  /**
+   * Whether some instant from {@code first} to {@code last} lies in a day that is flagged as bad.
+   */
+  public boolean hasBadDay(long first, long last) {
+    return days.has(first, last, day -> day.bad != null);
+  }
+
+  /**
+   * Whether an instant lies in a day that is flagged as bad for only some of a station's gauges.
+   */
+  public boolean isBadDayOfSome(long instant) {
+    Target bad = days.at(instant).bad;
+    return bad != null && !bad.isUnrestricted();
+  }
+
+  /** The first bound of a rule after a time; the time itself if it is flagged. */
+  public long unflaggedUntil(long time) {
+    State state = states.at(time);
+    if (state.bad || state.rowGrade != null || days.at(time).bad != null) {
+      return time;
+    }
+    return Math.min(
+        dayBoundAfter(time),
+        Objects.requireNonNullElse(states.changes.higherKey(time), Long.MAX_VALUE));
+  }
+
+  /** The next bound of a rule of days; {@code Long.MAX_VALUE} for none. */
+  public long dayBoundAfter(long instant) {
+    return Objects.requireNonNullElse(days.changes.higherKey(instant), Long.MAX_VALUE);
+  }
+
+  /**
+   * Turns the gain that a report without an interval has by its row into that of its amount's day.
+   */
+  public double gainOfDay(long rowTime, long instant) {
+    return days.at(instant).gain / days.at(rowTime - 1).gain;
+  }
+
+  /**
+   * Whether some instant from {@code first} to {@code last} is flagged as bad by a rule of rows.
+   */
   public boolean hasBad(long first, long last) {
-    return has(first, last, State::bad);
+    return states.has(first, last, State::bad);
   }
 
   /** As {@link #hasBad}, without the flags of whole dates, which a daily table has by its rows. */
   public boolean hasBadHours(long first, long last) {
-    return has(first, last, State::badHours);
+    return states.has(first, last, State::badHours);
   }
 
   /**
@@ -163,23 +262,12 @@ public final class GaugeRules {
     long start = end - Day.MICROS + TimeUnit.MINUTES.toMicros(1);
     // A day on which the clocks go forward starts an hour later than its interval.
     return hasBadHours(start, end - 1)
-        || (!RulePeriod.isLastMinute(end) && hasBad(start + TimeUnit.HOURS.toMicros(1), end - 1));
-  }
-
-  private boolean has(long first, long last, Predicate<State> test) {
-    for (Map.Entry<Long, State> one = states.floorEntry(first);
-        one != null && one.getKey() <= last;
-        one = states.higherEntry(one.getKey())) {
-      if (test.test(one.getValue())) {
-        return true;
-      }
-    }
-    return false;
+        || (!Assignment.isLastMinute(end) && hasBad(start + TimeUnit.HOURS.toMicros(1), end - 1));
   }
 
   /** The columns whose rules matter to a result: the text of a METAR implies a dry hour. */
   public static Collection<Column> reviewed(Query query, Collection<Column> returned) {
-    if (query.rules() != RuleMode.WITHOUT_BAD || !returned.contains(METAR)) {
+    if (!query.rules().removesBad() || !returned.contains(METAR)) {
       return returned;
     }
     var all = new ArrayList<>(returned);
@@ -206,9 +294,9 @@ public final class GaugeRules {
     if (isRawTotal(query)) {
       return rules.isEmpty() ? List.of() : List.of(COLUMN);
     }
-    if (query.rules() != RuleMode.WITHOUT_BAD
+    if (!query.rules().removesBad()
         || rules.isEmpty()
-        || !(query.hint() instanceof ScanHint.Order)) {
+        || !(query.rules() == RuleMode.FOR_TOTALS || query.hint() instanceof ScanHint.Order)) {
       return List.of();
     }
     List<Column> gauges = reviewed(query, returned).stream().filter(GAUGE::covers).toList();
@@ -230,21 +318,18 @@ public final class GaugeRules {
         coverage.needsProvenance() ? provenance(hits, coverage, stored) : null;
     ColumnBuilder cells = null;
     var texts = new HashMap<Source, String>(); // rows may be in time order
-    String text = "";
-    for (int i = 0, last = -1; i < hits.count(); i++) {
-      int station = stations[picks == null ? i : picks[i]];
-      if (station != last || provenance != null) {
-        StationKey key = rules.station(hits.stations().get(station));
-        var source =
-            new Source(
-                key,
-                provenance != null && rules.needsProvenance(key) ? provenance.applyAsInt(i) : -1);
-        text = texts.computeIfAbsent(source, one -> text(one, rules));
-      }
-      last = station;
+    int[] picked = picks == null ? stations : SelectionVector.gather(stations, picks);
+    for (int from = 0, to; from < hits.count(); from = to) {
+      to = provenance == null ? RunBounds.end(picked, from, hits.count()) : from + 1;
+      StationKey key = rules.station(hits.stations().get(picked[from]));
+      var source =
+          new Source(
+              key,
+              provenance != null && rules.needsProvenance(key) ? provenance.applyAsInt(from) : -1);
+      String text = texts.computeIfAbsent(source, one -> text(one, rules));
       if (!text.isEmpty()) {
         cells = cells == null ? new ColumnBuilder(COLUMN, hits.count()) : cells;
-        cells.text(i, text);
+        cells.text(from, to, text);
       }
     }
     return cells == null ? null : cells.vector(hits.count());
@@ -276,6 +361,14 @@ public final class GaugeRules {
       }
       return ofRow.applyAsInt(row);
     };
+  }
+
+  /** The cell of {@link #COLUMN} in all rows of a station; null if it may differ between them. */
+  public static @Nullable String cell(StationKey station, Rules rules) {
+    if (rules.isEmpty()) {
+      return "";
+    }
+    return rules.needsProvenance(station) ? null : GaugeCell.text(rules.editsOf(station));
   }
 
   private static String text(Source source, Rules rules) {

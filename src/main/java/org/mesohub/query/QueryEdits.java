@@ -110,7 +110,7 @@ public final class QueryEdits {
   }
 
   private boolean applies(Change.Rule rule) {
-    boolean heedsFlags = query.quality() != Quality.KEEP || query.rules() == RuleMode.WITHOUT_BAD;
+    boolean heedsFlags = query.quality() != Quality.KEEP || query.rules().removesBad();
     return query.rules() != RuleMode.RAW
         && (heedsFlags || rule instanceof Change.Adjust)
         && (query.variables().isEmpty()

@@ -23,7 +23,6 @@ import org.mesohub.query.engine.ScanCounter;
 import org.mesohub.query.engine.Scans;
 import org.mesohub.query.engine.StoredReads;
 import org.mesohub.query.plan.RenamedIds;
-import org.mesohub.query.plan.ResultFingerprint;
 import org.mesohub.query.scan.StoredRowScan;
 import org.mesohub.query.series.SeriesPlanner;
 import org.mesohub.query.series.SummarizedAnswer;
@@ -182,7 +181,7 @@ public final class QueryEngine {
     // An earlier commit may have moves that were withdrawn since.
     boolean mayHaveMoves =
         query.asOfCommit() == 0 ? scans.listed().mayHaveMoves(at) : !at.edits().isEmpty();
-    return ResultFingerprint.isQuick(at, query) && !(mayHaveMoves && QueryEdits.heedsMoves(query));
+    return scans.isQuicklyNamed(at, query) && !(mayHaveMoves && QueryEdits.heedsMoves(query));
   }
 
   /**

@@ -81,6 +81,19 @@ public record Selection(
     return new Selection(other, stations, networks, bbox, where);
   }
 
+  /** Returns a copy that names its ids in each Unicode form; itself if they have no other. */
+  @Internal(shared = true)
+  public Selection withUnicodeForms() {
+    var all = new LinkedHashSet<>(stations);
+    boolean added = false;
+    for (StationSelector one : stations) {
+      for (String id : StationKey.unicodeForms(one.station())) {
+        added |= all.add(new StationSelector(one.network(), id));
+      }
+    }
+    return added ? withStations(List.copyOf(all)) : this;
+  }
+
   /** Returns a copy that names every id of the renamed stations that it names by one. */
   @Internal(shared = true)
   public Selection withAllIds(Renames renames) {

@@ -24,6 +24,9 @@ import org.mesohub.station.RecordHistory;
  * rows repeat: those that they had before it, or those of a recorded site. Any other place in rows
  * prevails over the records, and so do all places of a {@linkplain #isMobile mobile} station.
  *
+ * <p>The old coordinates are inferred and not stored with a move, because the moves that earlier
+ * releases stored lack them.
+ *
  * @param places the positions that rows have, in time order
  */
 @Internal(shared = true)

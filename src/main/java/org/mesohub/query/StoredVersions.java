@@ -27,6 +27,12 @@ public record StoredVersions(QueryEngine engine, CatalogueState at) {
     return engine.storedReads().versions(at, keys, 0);
   }
 
+  /** The versions of the keys of a selection, under the ids that they are stored with. */
+  @Internal(shared = true)
+  public VersionCursor of(Selection keys) {
+    return engine.existing(at, engine.storedReads().allVersions(at, KeyScope.of(keys)));
+  }
+
   public VersionCursor of(Day day, DayEntry entry) {
     return engine.existing(at, engine.versions(entry.runs(), day.range()));
   }

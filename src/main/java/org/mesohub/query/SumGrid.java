@@ -11,7 +11,8 @@ import org.mesohub.observation.ValueKind;
 
 /**
  * The partial sums that clusters exchange: one row per station and time step, in key order. A step
- * lies within one UTC day, so its row is routed, validated and resumed like any other.
+ * lies within one UTC day, so its row is routed, validated and resumed like any other. Sums of
+ * whole groups, such as months, could not be cut at a day by a policy or a retry.
  *
  * @param quantities distinct decimal columns, in the units in which they are summed
  * @param stepMicros divides a day; steps begin at midnight UTC

@@ -13,6 +13,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.aggregate.RunBounds;
 
 /**
  * Finds the values that a result lacks because an adjustment cannot be applied to them, and
@@ -49,14 +50,17 @@ public final class Unadjustable {
     }
     var cells = (ColumnVector.Texts) batch.columns().get(position);
     List<String> labels = List.of();
-    for (int row = from, code = -1; row < to; row++) {
-      if (cells.isPresent(row)) {
-        if (cells.codes()[row] != code) {
-          code = cells.codes()[row];
+    for (int start = from, end, code = -1; start < to; start = end) {
+      end = RunBounds.end(cells, start, to);
+      if (cells.isPresent(start)) {
+        if (cells.codes()[start] != code) {
+          code = cells.codes()[start];
           labels = labels(cells.dictionary()[code]);
         }
-        for (String label : labels) {
-          visitor.visit(batch.stationAt(row), batch.timeMicros()[row], label);
+        for (int row = start; !labels.isEmpty() && row < end; row++) {
+          for (String label : labels) {
+            visitor.visit(batch.stationAt(row), batch.timeMicros()[row], label);
+          }
         }
       }
     }

@@ -62,18 +62,18 @@ public record UnitChoice(@Nullable UnitSystem system, Map<String, String> byVari
     return new UnitChoice(system, Map.copyOf(byVariable));
   }
 
-  /** Spells out {@code metric-kmh} and {@code english-mph}, which earlier releases do not know. */
+  /** Spells out a name such as {@code english-mph}, which earlier releases do not know. */
   @Internal(shared = true)
   public static String portable(String text) {
     String name = text.split(",", 2)[0];
     DisplayUnits units = DisplayUnits.parse(name).orElse(null);
-    if (units == null || !name.contains("-")) {
+    if (units == null || units.equals(DisplayUnits.of(units.system()))) {
       return text;
     }
-    var spelled = new StringBuilder(name.substring(0, name.indexOf('-')));
+    var spelled = new StringBuilder(units.isEnglish() ? "english" : "metric");
     VariableDictionary.variables().stream()
-        .filter(variable -> variable.unit().equals("m/s"))
-        .forEach(speed -> spelled.append("," + speed.id() + "=" + units.speedUnit()));
+        .filter(one -> !units.unit(one).equals(DisplayUnits.of(units.system()).unit(one)))
+        .forEach(one -> spelled.append("," + one.id() + "=" + units.unit(one)));
     return spelled + text.substring(name.length());
   }
 

@@ -41,6 +41,7 @@ import org.mesohub.concurrent.Futures;
 import org.mesohub.notice.Code;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -71,7 +72,7 @@ public final class ReadContext {
   private final Caller caller;
   private final @Nullable FederationApi federation;
 
-  /** Null to keep the reach that the node came with. */
+  /** Which clusters reads may query; null to keep the setting of the underlying {@link NodeApi}. */
   private final @Nullable Reach reach;
 
   private final UnaryOperator<NodeApi> variant;
@@ -96,8 +97,8 @@ public final class ReadContext {
   }
 
   /**
-   * The context of a client's request. It reads this cluster until it is given a {@link #reaching
-   * reach}.
+   * Creates the context of a client's request. It reads only this cluster, unless {@link #reaching}
+   * extends it to peers.
    *
    * @param staleness zero for linearizable reads
    */
@@ -143,7 +144,9 @@ public final class ReadContext {
     return with(other, same -> same);
   }
 
-  /** Keeps the deadline and the accepted age of copies. */
+  /**
+   * Returns a view with another federation scope, and the same deadline and maximum age of copies.
+   */
   public ReadContext within(Scope scope) {
     Reach own = reach();
     return reaching(
@@ -200,8 +203,8 @@ public final class ReadContext {
   }
 
   /**
-   * For work whose notices are not those of the request. A failed peer fails its read as
-   * UNAVAILABLE.
+   * Returns a view for auxiliary reads, whose notices do not reach the response. A failed peer
+   * fails such a read as UNAVAILABLE.
    *
    * @param refusal makes that error from the name of the cluster
    */
@@ -214,12 +217,14 @@ public final class ReadContext {
             }));
   }
 
-  /** The same with a general error. */
+  /** As {@link #aside(Function)}, with a generic error for a failed peer. */
   public ReadContext aside() {
     return aside(cluster -> ReadCode.ROWS_MISSING.of("cluster " + cluster));
   }
 
-  /** The same for work that judges the outcomes by itself. */
+  /**
+   * Returns a view that records the peers' outcomes in other notices, for the caller to evaluate.
+   */
   public ReadContext aside(Notices other) {
     return recording(other, other::record);
   }
@@ -233,8 +238,8 @@ public final class ReadContext {
   }
 
   /**
-   * Gives a read to the result cache, where it may outlive the request. It holds the snapshot until
-   * it is closed, and its name covers the notices so far.
+   * Prepares a read for the result cache, where it may outlive the request. It holds the snapshot
+   * until it is closed, and its cache key includes the notices so far.
    */
   public PreparedRead shared(PreparedRead read) {
     Runnable release = hold();
@@ -262,7 +267,10 @@ public final class ReadContext {
     return reach == null ? Scope.AUTO : reach.scope();
   }
 
-  /** It is anonymous if the caller is. */
+  /**
+   * The federation scope and deadline of reads; marked as anonymous if the caller may read only
+   * public networks.
+   */
   public Reach reach() {
     Reach own = reach == null ? Reach.LOCAL : reach;
     return caller.scope().publicOnly() ? own.anonymously() : own;
@@ -441,12 +449,25 @@ public final class ReadContext {
     return read(node -> node.edits().histories(filter));
   }
 
+  /** The variables that the sensor records of some networks, or of all, give a heading. */
+  public Future<List<String>> variablesOf(String heading, Set<String> networks) {
+    return read(
+        node ->
+            node.edits()
+                .variablesOf(heading, network -> networks.isEmpty() || networks.contains(network)));
+  }
+
+  /** For this cluster's stations that the caller may see, the columns whose values hold. */
+  public Future<Map<StationKey, Set<Column>>> held() {
+    return read(node -> node.edits().held(network -> true));
+  }
+
   /** A text that changes with the rules of a range that the caller may see. */
   public Future<String> rulesDigest(TimeRange range) {
     return read(node -> node.edits().digest(range, 0, false, view()::shows));
   }
 
-  // Names and routes, which pin nothing.
+  // Lookups of names and routes, which need no pinned snapshot.
 
   /** See {@link NodeApi#canonical}. */
   public Selection canonical(Selection selection) {
@@ -484,7 +505,7 @@ public final class ReadContext {
     return viewOf(snapshot.live()).unaffectedPeers(selection);
   }
 
-  // The present state, which has no snapshot.
+  // Reads of the node's live state, outside the snapshot.
 
   /** See {@link Overviews#list}. */
   public Future<Overview> overview(
@@ -504,6 +525,11 @@ public final class ReadContext {
 
   public Future<NodeApi.NodeStatus> status() {
     return snapshot.live().status();
+  }
+
+  /** When the cluster's last backup ended; 0 for never. Only for a caller of all networks. */
+  public long lastBackupMicros() {
+    return snapshot.live().backups().lastBackupMicros();
   }
 
   public Future<List<Rejected>> rejects(int limit) {

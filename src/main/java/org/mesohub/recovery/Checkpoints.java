@@ -32,6 +32,9 @@ import org.slf4j.LoggerFactory;
  * a document {@code <number>-head} that is written last: the SHA-256 of a {@link CheckpointHead},
  * then that message. The last two are kept, so that a dump of a running database has a whole one.
  * In format 2, the older part of the journal is in {@link JournalPages}.
+ *
+ * <p>A checkpoint includes idempotency keys and inline chunks, so that later entries replay onto it
+ * exactly as they were applied.
  */
 public final class Checkpoints {
   private static final Logger LOG = LoggerFactory.getLogger(Checkpoints.class);

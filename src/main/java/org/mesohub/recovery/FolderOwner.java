@@ -7,11 +7,11 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import java.util.Properties;
 import org.mesohub.Internal;
 import org.mesohub.disk.DurableFile;
+import org.mesohub.disk.Platform;
 
 /**
  * The cluster and node that some data belongs to; of a data folder, its {@code node.properties}.
@@ -79,12 +79,7 @@ public record FolderOwner(String cluster, String node) {
 
   /** Records it durably. A new folder is private: rows that not everybody may see will be in it. */
   public void write(Path data) throws IOException {
-    if (!Files.exists(data)) { // follows a link, which createDirectories did not before 17.0.14
-      Files.createDirectories(data);
-      if (data.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-        Files.setPosixFilePermissions(data, PosixFilePermissions.fromString("rwx------"));
-      }
-    }
+    Platform.createPrivateFolder(data);
     var properties = new Properties();
     properties.setProperty("format", Integer.toString(FORMAT));
     properties.setProperty("cluster", cluster);

@@ -20,6 +20,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.disk.Platform;
 
 /**
  * Gives the files that root creates in another user's folder to that user, when it is closed or the
@@ -56,9 +57,7 @@ public final class OwnerGuard implements Closeable {
    */
   public static OwnerGuard of(Path folder, String... entries) throws IOException {
     Path real = real(folder.toAbsolutePath());
-    boolean applies =
-        ROOT.equals(System.getProperty("user.name"))
-            && real.getFileSystem().supportedFileAttributeViews().contains("posix");
+    boolean applies = ROOT.equals(System.getProperty("user.name")) && Platform.hasModes(real);
     PosixFileAttributes owner = applies ? owner(real, entries) : null;
     var guard = new OwnerGuard(real, owner);
     if (owner != null) {

@@ -11,6 +11,9 @@ import org.mesohub.segment.ChunkId;
  * <p>A chunk cannot be put while its removal is in flight: the database might delete the old
  * document just after the put found it. An abandoned removal may still execute, so its chunks must
  * be written as new documents, which it does not match.
+ *
+ * <p>Abandoned removals are remembered only in memory. If a node restarts while an external MongoDB
+ * still runs one, a replica that is put again can be lost until repair copies it back.
  */
 final class PendingRemovals {
   private final Set<ChunkId> running = new HashSet<>();

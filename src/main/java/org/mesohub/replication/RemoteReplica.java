@@ -1,5 +1,6 @@
 package org.mesohub.replication;
 
+import io.netty.channel.ConnectTimeoutException;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -13,6 +14,7 @@ import io.vertx.grpc.client.GrpcClientResponse;
 import io.vertx.grpc.common.GrpcHeaderNames;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.ServiceMethod;
+import java.net.ConnectException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;
@@ -42,7 +44,8 @@ import org.slf4j.LoggerFactory;
  * A client of another member's chunk store, over one HTTP/2 connection to its internal port.
  *
  * <p>An unresponsive member is retried only after a backoff, and over a new connection: an old one
- * may take a minute to find out that a partition has healed. Meanwhile calls fail at once.
+ * may take a minute to find out that a partition has healed. Meanwhile calls fail at once. A member
+ * that refuses connections gets no backoff, so that it is used as soon as it has started.
  * Everything runs on one event loop.
  */
 final class RemoteReplica implements Replica {
@@ -65,6 +68,9 @@ final class RemoteReplica implements Replica {
   private long lastResponseNanos = System.nanoTime();
   private String lastFailure = "";
   private volatile boolean closed;
+
+  /** Whether the last call was refused, which takes no time to find out again. */
+  private boolean refused;
 
   /** The causes that were logged during the current outage. */
   private final Set<String> logged = new HashSet<>();
@@ -161,7 +167,7 @@ final class RemoteReplica implements Replica {
 
   private <Q, R> void begin(ServiceMethod<R, Q> method, Q message, Promise<R> result) {
     long startNanos = System.nanoTime();
-    if (closed || !breaker.tryCall(startNanos)) {
+    if (closed || !(refused || breaker.tryCall(startNanos))) {
       result.fail(unreachable(closed ? "this node is shutting down" : lastFailure));
       return;
     }
@@ -173,6 +179,7 @@ final class RemoteReplica implements Replica {
               String reason =
                   "no response to " + method.methodName() + " in " + limits.callMs() + " ms";
               result.tryFail(unreachable(reason));
+              refused = false;
               GrpcClientRequest<Q, R> request = sent.get();
               if (request != null) {
                 request.cancel();
@@ -205,11 +212,14 @@ final class RemoteReplica implements Replica {
               } else if (done.cause() instanceof StoreException remoteError) {
                 onResponse();
                 result.fail(remoteError);
+              } else if (breaker.isOpen() && !used.equals(client)) {
+                // This node's own disconnect ended the call. That says nothing about the member,
+                // and must not close the connection that later calls have opened.
+                result.fail(unreachable(lastFailure));
               } else {
-                // A call that this node's own disconnect ended says nothing about the cause.
-                boolean aborted = breaker.isOpen() && !used.equals(client);
-                String reason = aborted ? lastFailure : TlsDiagnosis.MEMBER.cause(done.cause());
+                String reason = TlsDiagnosis.MEMBER.cause(done.cause());
                 result.fail(unreachable(reason));
+                refused = isRefusal(done.cause());
                 onNoResponse(startNanos, reason);
               }
             });
@@ -244,12 +254,17 @@ final class RemoteReplica implements Replica {
         : URLDecoder.decode(encoded.replace("+", "%2B"), StandardCharsets.UTF_8);
   }
 
+  private static boolean isRefusal(Throwable failure) {
+    return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
+  }
+
   private void onResponse() {
     lastResponseNanos = System.nanoTime();
     if (breaker.isOpen()) {
       LOG.info("member {} responds again", member.id());
     }
     breaker.succeeded();
+    refused = false;
     logged.clear();
   }
 

@@ -11,7 +11,13 @@ import org.mesohub.store.ChunkStore.Blob;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Restores a corrupt or missing local replica of a chunk. Thread-safe. */
+/**
+ * Restores a corrupt or missing local replica of a chunk. Thread-safe.
+ *
+ * <p>Its requests to other members are flagged and trigger no further repair; otherwise members
+ * with only corrupt copies would query each other forever. The replacement is atomic, since a
+ * delete and a put could remove what another repair has just stored.
+ */
 final class ReplicaRestorer {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaRestorer.class);
 

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.UnitSymbols;
 import org.mesohub.report.ReportRequest.NoDataException;
+import org.mesohub.statistics.AmountNotices;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.index.IndexColumn;
 import org.mesohub.statistics.index.IndexRequest;
@@ -51,6 +53,7 @@ final class ClimateFigures {
   private final List<IndexColumn> columns;
   private final StationIndices indices;
   private final List<StatisticsRow> traces;
+  private final List<StatisticsRow> statistics;
   private final Map<String, BitSet> incompleteByBasis = new HashMap<>();
 
   /** The days of the record that have a value, by date. */
@@ -197,6 +200,7 @@ final class ClimateFigures {
     }
     this.figures = request.figures();
     this.zone = ZoneId.of(statistics.get(0).zone());
+    this.statistics = statistics;
     int trace = request.tracePosition();
     this.traces = statistics.stream().filter(row -> row.values()[trace] == 1).toList();
     this.daily = request.ofRecord("day");
@@ -281,6 +285,27 @@ final class ClimateFigures {
   /** From the first day with a value to the last; empty if there is none. */
   String span() {
     return record.isEmpty() ? "" : record.firstKey() + " to " + record.lastKey();
+  }
+
+  /**
+   * The rain that is in the total of the period but in none of its days, by the date up to which it
+   * fell.
+   */
+  SortedMap<String, LeftOver> leftOver() {
+    var byDate = new TreeMap<String, LeftOver>();
+    statistics.stream()
+        .filter(day -> day.period().startsWith(whole.label))
+        .forEach(day -> LeftOver.of(day, daily).ifPresent(rain -> byDate.put(day.period(), rain)));
+    return byDate;
+  }
+
+  /** The dates of the period with a doubtful step of a gauge. */
+  List<String> doubtfulDates() {
+    return statistics.stream()
+        .filter(
+            day -> day.period().startsWith(whole.label) && AmountNotices.isDoubtful(day.basis()))
+        .map(StatisticsRow::period)
+        .toList();
   }
 
   boolean hasCompleteDay() {

@@ -25,6 +25,7 @@ import org.mesohub.quality.check.Finding;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.station.NetworkDescription;
+import org.mesohub.statistics.AmountNotices;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.index.IndexRequest;
 
@@ -49,16 +50,22 @@ public final class DailyWorkbook {
       Date|The day from midnight to midnight in %s. Daily tables keep their own days.
       Empty cell|No value. This does not mean that the day was dry.
       *|Incomplete day: the true high or rain may be higher, and the true low lower.
-      ?|Unreviewed: automatic checks suggest a faulty sensor, and nobody has looked at it yet. Suspect: somebody has flagged a value of the day as doubtful. Not checked: see the notice above.
+      ?|Unreviewed: automatic checks suggest a faulty sensor, and nobody has looked at it yet. Doubtful: a step of the rain gauge may be rain or a fault. Suspect: somebody has flagged a value of the day as doubtful. Not checked: see the notice above.
       T|Trace: too little rain to measure.
       Quality|Impossible values and those flagged as bad are left out.
       """;
+
+  private static final String ADJUSTED =
+      "A value of the day was corrected by an offset or a gain, which the station's climate report lists.";
 
   private final ByteArrayOutputStream pending = new ByteArrayOutputStream();
   private final Workbook book = new Workbook(pending, "Mesohub", null);
   private final Worksheet days = book.newWorksheet("Days");
   private final Map<StationKey, String> zones = new HashMap<>();
   private final Set<String> traces = new HashSet<>();
+
+  private final Map<String, LeftOver> leftOver = new HashMap<>();
+
   private final IndexRequest request;
   private final List<String> units;
   private final Map<StationKey, String> names;
@@ -66,6 +73,7 @@ public final class DailyWorkbook {
   private final Map<String, Integer> nameCounts = new HashMap<>();
   private final SuspectTimes suspects;
   private int row;
+  private boolean hasAdjusted;
 
   /**
    * @param findings the unreviewed ones of temperature and rain; null if the checks failed
@@ -94,6 +102,9 @@ public final class DailyWorkbook {
         .filter(day -> day.variable().equals("precipitation"))
         .filter(day -> day.values()[trace] == 1)
         .forEach(day -> traces.add(day.period() + day.station()));
+    for (StatisticsRow day : statistics) {
+      LeftOver.of(day, request).ifPresent(rain -> leftOver.put(day.period() + day.station(), rain));
+    }
     return statistics;
   }
 
@@ -124,6 +135,14 @@ public final class DailyWorkbook {
         zones.put(day.station(), day.zone());
         value(day, figure, notes);
       }
+    }
+    if (List.of(day.basis().split(" ", -1)).contains("adjusted")) {
+      notes.add("Adjusted");
+      hasAdjusted = true;
+    }
+    LeftOver rain = leftOver.remove(day.period() + day.station());
+    if (rain != null) {
+      notes.add("Rain of " + rain.text(units.get(RAIN).equals("in")) + " is in no day");
     }
     if (!notes.isEmpty()) {
       days.inlineString(row, 5, String.join("; ", notes));
@@ -164,6 +183,9 @@ public final class DailyWorkbook {
   private String doubt(StatisticsRow day, int figure) {
     if (suspects.hasAny(day.station(), figure == RAIN, day.range())) {
       return "suspect";
+    }
+    if (figure == RAIN && AmountNotices.isDoubtful(day.basis())) {
+      return "doubtful";
     }
     if (findings == null) {
       return "not checked";
@@ -227,6 +249,7 @@ public final class DailyWorkbook {
         .lines()
         .map(line -> line.split("\\|"))
         .forEach(one -> note(about, one[0], one[1]));
+    note(about, "Adjusted", hasAdjusted ? ADJUSTED : "");
     for (AnswerSources.Licensed terms : sources.licences()) {
       for (String id : terms.networks()) {
         NetworkDescription network = networks.apply(id);

@@ -107,6 +107,10 @@ public record ReportRequest(
     withNormals("day", "2000", basePeriod);
   }
 
+  private boolean isEnglish() {
+    return DisplayUnits.parse(units).filter(DisplayUnits::isEnglish).isPresent();
+  }
+
   /** The same request for another name of the station. */
   public ReportRequest of(StationSelector other) {
     boolean isBare = other.network().isEmpty() && !other.station().contains("/");
@@ -158,7 +162,10 @@ public record ReportRequest(
     return daily;
   }
 
-  /** Whether the requested zone of a station varies over its record. */
+  /**
+   * Whether the requested zone of a station varies over its record. If so, the zone of the report's
+   * month or year applies to the whole record, and a note says so.
+   */
   boolean changesZone(ReportStation site) {
     return located(site).selected().stream()
             .map(period -> zone(site, period).normalized())
@@ -200,7 +207,7 @@ public record ReportRequest(
   }
 
   List<Figure> figures() {
-    return units.startsWith("english") ? Figure.ENGLISH : Figure.METRIC;
+    return isEnglish() ? Figure.ENGLISH : Figure.METRIC;
   }
 
   LocalDate today(ZoneId local) {

@@ -21,6 +21,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.UnitSymbols;
+import org.mesohub.observation.Units;
 import org.mesohub.observation.Wording;
 import org.mesohub.quality.Overlaps;
 import org.mesohub.quality.Target;
@@ -107,7 +108,7 @@ final class ReportText {
                 "Station " + shown,
                 joined(", ", site.state(), site.country()),
                 position,
-                then.elevation().isEmpty() ? "" : then.elevation() + " m above sea level",
+                then.elevation().isEmpty() ? "" : elevation(then.elevation()) + " above sea level",
                 moves()),
             joined(
                 " · ",
@@ -167,6 +168,19 @@ final class ReportText {
           "No day of this %s has enough reports. The station's daily statistics show their coverage; reports of whole days may need another time zone or start of the day."
               .formatted(unitOfTime));
     }
+    if (!climate.doubtfulDates().isEmpty()) {
+      warnings.add(
+          "The rain of %s may be too high or too low: a step of the gauge may be rain or a fault."
+              .formatted(String.join(", ", climate.doubtfulDates())));
+    }
+    boolean inInches = climate.unit(Figure.PRECIPITATION).equals("in");
+    climate
+        .leftOver()
+        .forEach(
+            (date, rain) ->
+                warnings.add(
+                    "Rain of %s fell during a gap up to %s, and is in no day's total."
+                        .formatted(rain.text(inInches), date)));
     if (!provenance.findings().isEmpty()) {
       warnings.add(
           "The figures may include faulty values that nobody has reviewed: see Unreviewed below.");
@@ -232,6 +246,12 @@ final class ReportText {
             whole.basis().contains("sparse_samples")
                 ? " Some days have only sparse samples, which miss the extremes; their means and degree days are estimates."
                 : "");
+  }
+
+  private String elevation(String metres) {
+    return climate.request.units().equals("us")
+        ? Math.round(Units.convert(Double.parseDouble(metres), "m", "[ft_i]")) + " ft"
+        : metres + " m";
   }
 
   private String normals() {

@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.mesohub.Internal;
+import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.quality.RulePeriod;
 import org.mesohub.query.Quality;
 import org.mesohub.query.ValueMark;
 import org.mesohub.statistics.time.Micros;
@@ -75,7 +75,7 @@ public final class SuspectTimes {
 
   /** Intervals are stamped at their end; a daily table's at 23:59, possibly of another zone. */
   private static long withinDay(Column column, long time) {
-    if (column.intervalSeconds() >= 86_400 && RulePeriod.isLastMinute(time)) {
+    if (column.intervalSeconds() >= 86_400 && Assignment.isLastMinute(time)) {
       return time - 12 * Micros.HOUR;
     }
     return column.intervalSeconds() == 0 ? time : time - 1;

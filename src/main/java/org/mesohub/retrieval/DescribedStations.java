@@ -96,7 +96,7 @@ public final class DescribedStations {
     return selection.withAllIds(ledger.renames());
   }
 
-  private boolean wasRenamed(StationKey id) {
+  boolean wasRenamed(StationKey id) {
     return !ledger.renames().events(id).isEmpty();
   }
 

@@ -31,16 +31,31 @@ import org.mesohub.station.Edit;
 import org.mesohub.station.Stamp;
 import org.mesohub.store.StoreException;
 
-/** The stations with recorded moves, and when these prevail over their rows. Thread-safe. */
+/**
+ * The stations with recorded moves, and when these prevail over their rows. Those periods become
+ * edits that are never stored; like rules, they are part of cache keys and travel between clusters.
+ * Thread-safe.
+ */
 final class MoveIndex {
 
   /** The moves of a station, and the rows from which they follow. */
   private record Station(@Nullable StationSummary rows, List<Edit> moves) {
-    /** Whether more rows add no place, and not the first coordinates. */
-    boolean holdsWith(StationSummary more) {
-      return rows != null
-          && (hasCoordinates(rows) || !hasCoordinates(more))
-          && StationPlace.merged(rows.places(), more.places()).equals(rows.places());
+    /**
+     * This station with more rows; null if they may change its places. Where rows of several ids
+     * overlap, summaries do not show whose coordinates prevail, so such rows must come last.
+     */
+    @Nullable Station with(StationSummary more, boolean hasSeveralIds) {
+      if (rows == null) {
+        return null;
+      }
+      if (!hasCoordinates(more)) {
+        return this;
+      }
+      boolean holds =
+          hasCoordinates(rows)
+              && (!hasSeveralIds || more.firstMicros() > rows.lastMicros())
+              && StationPlace.merged(rows.places(), more.places()).equals(rows.places());
+      return holds ? new Station(rows.plus(more), moves) : null;
     }
 
     /** Whether the rows before a time have all its places. */
@@ -175,7 +190,7 @@ final class MoveIndex {
       if (id == null) {
         return false;
       }
-      stations.computeIfPresent(id, (key, one) -> one.holdsWith(more) ? one : null);
+      stations.computeIfPresent(id, (key, one) -> one.with(more, described.wasRenamed(id)));
     }
     return true;
   }
@@ -197,7 +212,7 @@ final class MoveIndex {
   }
 
   private static boolean hasCoordinates(StationSummary rows) {
-    return !rows.latitude().isEmpty() || !rows.elevation().isEmpty();
+    return !(rows.latitude() + rows.longitude() + rows.elevation()).isEmpty();
   }
 
   /** Without rows, only a command at this cluster counts: it was meant for the rows of a peer. */

@@ -58,6 +58,9 @@ public final class Preparer implements AutoCloseable {
   private static final int TICK_MS = HeapPlan.IS_SMALL ? 500 : 100;
   private static final int CLOSE_SECONDS = 10;
 
+  /** Without work and without new rows, the steps are asked only this often. */
+  private static final Duration IDLE_PAUSE = Duration.ofSeconds(2);
+
   /** Under a load that never ends, one piece of work is done after each such wait. */
   private static final Duration DEFERRAL_MAX = Duration.ofSeconds(30);
 
@@ -80,6 +83,14 @@ public final class Preparer implements AutoCloseable {
   /** Since when loads have deferred or cancelled every turn of a step. */
   private final Map<Step, Long> deferredNanos = new HashMap<>();
 
+  /** The epoch of the runs at which the last turns left no work; negative while there is some. */
+  private long idleEpoch = -1;
+
+  private long idleSinceNanos;
+
+  /** Whether a step of the present turns was due, or could not be asked. */
+  private boolean hasWork;
+
   public Preparer(
       Supplier<CatalogueState> catalogue, Pins pins, Activity activity, LongSupplier nanos) {
     this.catalogue = catalogue;
@@ -96,7 +107,7 @@ public final class Preparer implements AutoCloseable {
 
   @SuppressWarnings("FutureReturnValueIgnored") // the task handles its failures
   public void start() {
-    thread.scheduleWithFixedDelay(this::tick, 0, TICK_MS, TimeUnit.MILLISECONDS);
+    thread.scheduleWithFixedDelay(this::poll, 0, TICK_MS, TimeUnit.MILLISECONDS);
   }
 
   /** The number of steps with work left. Positive as soon as a commit has made some. */
@@ -105,10 +116,26 @@ public final class Preparer implements AutoCloseable {
     return (int) steps.stream().filter(step -> !isFailed(step) && step.isDue(at)).count();
   }
 
+  private void poll() {
+    long epoch = catalogue.get().runsEpoch();
+    if (!isLoading()
+        && epoch == idleEpoch
+        && nanos.getAsLong() - idleSinceNanos < IDLE_PAUSE.toNanos()
+        && !activity.queriesRun.getAsBoolean()) {
+      return;
+    }
+    hasWork = false;
+    tick();
+    idleEpoch = hasWork ? -1 : epoch;
+    idleSinceNanos = nanos.getAsLong();
+  }
+
   /** Gives each step a turn. */
   void tick() {
     for (Step step : steps) {
-      if (activity.isCurrent.getAsBoolean() && !isFailed(step)) {
+      if (!activity.isCurrent.getAsBoolean()) {
+        hasWork = true;
+      } else if (!isFailed(step)) {
         turn(step);
       }
     }
@@ -126,9 +153,11 @@ public final class Preparer implements AutoCloseable {
       boolean overdue =
           now - deferredNanos.computeIfAbsent(step, key -> now) >= DEFERRAL_MAX.toNanos();
       if (isLoading() && !overdue) {
+        hasWork = true;
         return;
       }
       if (step.isDue(pinned.state())) {
+        hasWork = true;
         step.advance(pinned.state(), checkpoint(overdue));
       }
       deferredNanos.remove(step);

@@ -31,8 +31,8 @@ import org.mesohub.query.Selection;
 import org.mesohub.station.Edit;
 
 /**
- * Reads: takes a catalogue version, linearizable but for {@link #asItIs}, pins it, and runs the
- * query engine on workers.
+ * The entry to this cluster's read path. A read passes the read barrier, pins a snapshot of the
+ * catalogue, and runs the query engine on a worker thread. {@link #asItIs} skips the barrier.
  */
 public final class Retrieval {
   private final Supplier<CatalogueState> states;
@@ -47,7 +47,7 @@ public final class Retrieval {
   private final ReadProfile totals;
 
   /**
-   * @param queriesMax answers of clients in progress at once; more wait for their {@link Turns}
+   * @param queriesMax the most concurrent queries of clients; further ones wait in {@link Turns}
    */
   public Retrieval(
       CatalogueLog catalogue,
@@ -58,7 +58,7 @@ public final class Retrieval {
     this(catalogue, engine, pins, workers, queriesMax, catalogue::linearizable);
   }
 
-  /** With another read barrier than the leader's. */
+  /** Creates a read path with a custom read barrier in place of the leader's ReadIndex. */
   @Internal(shared = true)
   public Retrieval(
       CatalogueLog catalogue,
@@ -101,20 +101,24 @@ public final class Retrieval {
     this.caller = caller;
   }
 
-  /** The same from this node's state as it is, however old; the limits are shared. */
+  /**
+   * Returns a view that skips the read barrier, and so may be stale. It shares this instance's
+   * limits.
+   */
   public Retrieval asItIs() {
     return new Retrieval(this, turns, Future::succeededFuture, caller);
   }
 
-  /**
-   * The same for somebody, whose queries take turns with those of others; the limits are shared.
-   */
+  /** Returns a view for one caller, whose queries are queued fairly among those of others. */
   public Retrieval calledBy(Caller other) {
     return new Retrieval(
         this, turns, other.pastBarrier() ? Future::succeededFuture : freshness, other);
   }
 
-  /** The same for queries that came through so many other clusters, which have their own turns. */
+  /**
+   * Returns a view for queries that were forwarded through the given number of clusters. Each
+   * number has its own queue.
+   */
   public Retrieval relayed(int through) {
     return new Retrieval(this, all.of(through), freshness, caller);
   }
@@ -142,12 +146,12 @@ public final class Retrieval {
     return states.get().withoutTokens();
   }
 
-  /** Whether somebody waits for a place among the answers in progress. */
+  /** Whether any query is waiting for a slot. */
   public boolean isCrowded() {
     return all.isCrowded();
   }
 
-  /** How long the next query of a client will wait for a place, as far as the last ones tell. */
+  /** Estimates from recent queries how long this caller's next query will wait for a slot. */
   public long expectedNanos(String caller) {
     return all.expectedNanos(caller);
   }
@@ -158,7 +162,10 @@ public final class Retrieval {
     return totals;
   }
 
-  /** The node's own callers have no name, or one in parentheses. */
+  /**
+   * Whether the caller is a client. The node's internal callers have no name, or one in
+   * parentheses.
+   */
   private boolean isClient() {
     return !caller.name().isEmpty() && !caller.name().startsWith("(");
   }
@@ -223,7 +230,7 @@ public final class Retrieval {
                 (held, wanted) -> ApiErrors.translated(open(held, query, latest, wanted))));
   }
 
-  /** Without a name: nobody else gets this answer. */
+  /** Starts a query that bypasses the result cache, and so needs no cache key. */
   private Future<AnswerStream> begin(Query query, boolean latest) {
     return inTurn(
         () -> true,
@@ -233,7 +240,7 @@ public final class Retrieval {
                 .compose(ignored -> start(() -> answer(pins.pin(this::rows), query, latest))));
   }
 
-  /** An answer from a state that its reader holds pinned until this is done. */
+  /** Starts a query on a snapshot that the caller keeps pinned until the future completes. */
   private Future<AnswerStream> open(
       CatalogueState state, Query query, boolean latest, BooleanSupplier wanted) {
     return inTurn(
@@ -267,12 +274,12 @@ public final class Retrieval {
     return delay.nanos(System.nanoTime());
   }
 
-  /** Counts matching rows, in turn with the answers in progress. */
+  /** Counts the matching rows. Like a query, it takes a slot. */
   public Future<Counted> count(Selection selection, long asOfCommit) {
     return count(selection, asOfCommit, Quality.KEEP);
   }
 
-  /** The same after quality checks. */
+  /** Counts the rows that match after quality checks. */
   public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
     return turns
         .enter(caller, () -> true)
@@ -323,7 +330,10 @@ public final class Retrieval {
         day, entry.rows(), entry.version(), engine.fingerprint(state, all, false));
   }
 
-  /** Tells something that a state has at hand, of which no chunk is read. */
+  /**
+   * Applies a function to the catalogue after the read barrier. It must not block or read chunks,
+   * because it runs on no worker and pins nothing.
+   */
   public <T> Future<T> glance(Function<CatalogueState, T> look) {
     return freshness.get().map(ignored -> look.apply(states.get()));
   }
@@ -333,7 +343,7 @@ public final class Retrieval {
     return freshness.get().compose(ignored -> here(read));
   }
 
-  /** Computes something from this node's state, pinned, however old it is, on a worker. */
+  /** Computes something on a worker from this node's pinned state, without the read barrier. */
   public <T> Future<T> here(Function<CatalogueState, T> read) {
     return workers.executeBlocking(
         () -> {
@@ -344,7 +354,7 @@ public final class Retrieval {
         false);
   }
 
-  /** Answers in progress now. */
+  /** The number of queries in progress. */
   public int running() {
     return all.taken();
   }
@@ -371,7 +381,9 @@ public final class Retrieval {
                             : counting.open(pinned.state(), query)),
                 () -> engine.count(pinned.state(), query),
                 workers,
-                isClient() && !query.stamped(), // a refusal would end a subscription
+                // A stamped read is never rejected for lack of memory, because that would end a
+                // subscription.
+                isClient() && !query.stamped(),
                 () -> {
                   pinned.pin().close();
                   turns.leave(caller);

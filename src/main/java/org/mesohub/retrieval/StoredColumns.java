@@ -8,6 +8,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -34,6 +35,9 @@ import org.mesohub.store.StoreException;
 /**
  * Finds whether a network or station has current values in a column. Manifests rule out most days,
  * and a repeated question searches only the days that have changed. Thread-safe.
+ *
+ * <p>Nothing is persisted, so after a start the first search for an absent column visits all days
+ * of the network.
  */
 @Internal(shared = true)
 public final class StoredColumns {
@@ -49,7 +53,7 @@ public final class StoredColumns {
   private final Pins pins;
   private final ChunkSource chunks;
   private final QueryEngine engine;
-  private final Cache<Map.Entry<StationSelector, Column>, Finding> findings =
+  private final Cache<Map.Entry<StationSelector, Optional<Column>>, Finding> findings =
       Caffeine.newBuilder().maximumSize(FINDINGS_MAX).executor(Runnable::run).build();
 
   /** Each day's last change. Changes are numbered here, because a restore renumbers commits. */
@@ -67,10 +71,13 @@ public final class StoredColumns {
     this.engine = engine;
   }
 
-  /** Blocks. An empty station stands for any. A period with a lost chunk may count as empty. */
-  public boolean has(String network, String station, Column column) {
+  /**
+   * Blocks. An empty station stands for any, and so does a null column. A period with a lost chunk
+   * may count as empty.
+   */
+  public boolean has(String network, String station, @Nullable Column column) {
     var of = new StationSelector(network, station);
-    var key = Map.entry(of, column);
+    var key = Map.entry(of, Optional.ofNullable(column));
     Finding known = findings.getIfPresent(key);
     try (Pins.Pinned earlier = pins.pin(catalogue)) {
       CatalogueState state;
@@ -91,7 +98,9 @@ public final class StoredColumns {
 
       var examined = new HashMap<RunRef, Boolean>(); // a run may span thousands of days
       Predicate<RunRef> candidate =
-          run -> examined.computeIfAbsent(run, one -> mentions(one, network, column));
+          run ->
+              examined.computeIfAbsent(
+                  run, one -> column == null || mentions(one, network, column));
       var periods = new LinkedHashMap<Long, List<Day>>();
       for (Day day : days) {
         periods
@@ -129,7 +138,7 @@ public final class StoredColumns {
       CatalogueState state,
       List<Day> days,
       StationSelector of,
-      Column column,
+      @Nullable Column column,
       Predicate<RunRef> candidate) {
     try {
       var range = new TimeRange(0, 0);
@@ -163,12 +172,13 @@ public final class StoredColumns {
         .anyMatch(chunk -> chunk.networks().contains(network) && chunk.columns().contains(column));
   }
 
-  private @Nullable Day dayWithValue(CatalogueState state, Selection selection, Column column) {
+  private @Nullable Day dayWithValue(
+      CatalogueState state, Selection selection, @Nullable Column column) {
     // All columns: as a query's variable, an own name could be taken for a source's.
     try (Answer answer = engine.open(state, Query.builder(selection).rules(RuleMode.RAW).build())) {
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
         for (ColumnVector cells : batch.rows().columns()) {
-          int rows = cells.column().equals(column) ? batch.rows().rows() : 0;
+          int rows = column == null || cells.column().equals(column) ? batch.rows().rows() : 0;
           for (int row = 0; row < rows; row++) {
             if (cells.isPresent(row)) {
               return Day.of(batch.rows().timeMicros()[row]);

@@ -86,6 +86,6 @@ public record StoredSummaries(
         StationTimeline.of(station.history(), station.description(), station.places()),
         new TimeRange(station.firstMicros(), station.lastMicros() + 1),
         station.variables(),
-        station.history().intervals());
+        station.history());
   }
 }

@@ -16,6 +16,7 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.disk.Platform;
 import org.mesohub.query.SummaryStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,7 +84,7 @@ public final class SummaryFolder implements SummaryStore {
       return;
     }
     try {
-      TileFolder.createPrivate(folder);
+      Platform.createPrivateFolder(folder);
       try (OutputStream file = Files.newOutputStream(folder.resolve(name));
           var out = new FastGzip(file)) {
         out.write(content);

@@ -8,7 +8,6 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -18,6 +17,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
+import org.mesohub.disk.Platform;
 import org.mesohub.query.TileStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -101,7 +101,7 @@ final class TileFolder {
 
   synchronized void write(String file, TileStore.Content content) throws IOException {
     load();
-    createPrivate(folder);
+    Platform.createPrivateFolder(folder);
     Path partial = folder.resolve(PARTIAL);
     try {
       try (var out = new BufferedOutputStream(Files.newOutputStream(partial))) {
@@ -112,17 +112,6 @@ final class TileFolder {
       files.put(file, new Entry(size, nanos.getAsLong()));
     } finally {
       Files.deleteIfExists(partial);
-    }
-  }
-
-  /** Creates a folder that only its owner can read, where the file system allows it. */
-  static void createPrivate(Path folder) throws IOException {
-    if (folder.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-      Files.createDirectories(
-          folder,
-          PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    } else {
-      Files.createDirectories(folder);
     }
   }
 

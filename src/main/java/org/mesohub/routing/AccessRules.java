@@ -53,7 +53,7 @@ public record AccessRules(
     return owners.contains(QualifiedName.owner(network));
   }
 
-  /** What a request with the path of a {@link Ticket} may read: what every cluster on it may. */
+  /** What a request with the path of a {@link Ticket} may read. */
   public NetworkAccess along(List<String> path) {
     return along(path, policy.denied(path));
   }
@@ -69,17 +69,14 @@ public record AccessRules(
   }
 
   private NetworkAccess along(List<String> path, SortedSet<String> denied) {
-    // Each cluster needs the grants for the readers that precede it, and so does this one.
+    // The nearest partner needs the grants for the readers that precede it, and so does this
+    // cluster. What those readers are granted directly does not limit what it passes on.
     var needed = EnumSet.noneOf(Grant.class);
     SortedSet<String> only = null;
     for (String reader : path) {
       Map<String, Set<Grant>> shared = partners.get(reader);
       if (shared != null) {
-        SortedSet<String> own = having(shared, needed);
-        if (only != null) {
-          own.retainAll(only);
-        }
-        only = own;
+        only = having(shared, needed);
       }
       needed.add(reader.equals(Ticket.ANONYMOUS) ? Grant.ANONYMOUS : Grant.FORWARD);
     }

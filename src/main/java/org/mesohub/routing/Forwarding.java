@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
  * owns the network and holds that day, or if this cluster mirrors it. A peer whose digest is stale
  * is assumed to hold everything.
  *
+ * <p>A peer gets one sub-query for all its parts: a query for each part would take a slot each,
+ * which can deadlock.
+ *
  * @param shares the non-empty sub-queries, in the order of the peers
  * @param avoided the number of peers that are skipped
  */

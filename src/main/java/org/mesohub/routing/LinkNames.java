@@ -2,6 +2,7 @@ package org.mesohub.routing;
 
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -21,9 +22,12 @@ import org.mesohub.observation.StationKey;
  * @param joint the networks held jointly with a partner; null for any other peer
  * @param apart the names that are qualified even if the peer is not a partner
  * @param behind the clusters that the peer forwards to; null before it has announced them
- * @param excluded the clusters whose networks never arrive by this link, including this one
+ * @param excluded the clusters whose networks do not arrive by this link, including this one
  * @param behindPartners the clusters that any partner forwards to
  * @param own tests whether a name that looks qualified is that of an own network
+ * @param partners the excluded clusters that a request may {@link #using reach} by this link too,
+ *     each with the networks that it holds jointly with this cluster
+ * @param use what a request has chosen for this link
  */
 @Internal(shared = true)
 public record LinkNames(
@@ -33,18 +37,58 @@ public record LinkNames(
     @Nullable Set<String> behind,
     Set<String> excluded,
     Set<String> behindPartners,
-    Predicate<String> own) {
+    Predicate<String> own,
+    Map<String, Set<String>> partners,
+    Routes.Use use) {
 
   /** Longer than any name with its qualifiers; bounds the work for an invalid one. */
   private static final int LENGTH_MAX = 4 * StationKey.ID_BYTES_MAX;
 
+  /** Creates the names of a link that is no second route to any partner. */
+  public LinkNames(
+      String peer,
+      @Nullable Set<String> joint,
+      Set<String> apart,
+      @Nullable Set<String> behind,
+      Set<String> excluded,
+      Set<String> behindPartners,
+      Predicate<String> own,
+      Map<String, Set<String>> partners) {
+    this(peer, joint, apart, behind, excluded, behindPartners, own, partners, Routes.Use.DEFAULT);
+  }
+
   /** The names of a link, without regard to other clusters. */
   public static LinkNames of(String peer, @Nullable Set<String> joint) {
-    return new LinkNames(peer, joint, Set.of(), null, Set.of(), Set.of(), network -> false);
+    return new LinkNames(
+        peer, joint, Set.of(), null, Set.of(), Set.of(), network -> false, Map.of());
   }
 
   public LinkNames withBehind(Set<String> clusters) {
-    return new LinkNames(peer, joint, apart, clusters, excluded, behindPartners, own);
+    return new LinkNames(
+        peer, joint, apart, clusters, excluded, behindPartners, own, partners, use);
+  }
+
+  /** The names for a request that has chosen its routes. */
+  public LinkNames using(Routes.Use chosen) {
+    var reached = new HashSet<>(chosen.reached());
+    reached.retainAll(partners.keySet());
+    var others = new HashSet<>(excluded);
+    others.removeAll(reached);
+    return new LinkNames(
+        peer,
+        joint,
+        apart,
+        behind,
+        others,
+        behindPartners,
+        own,
+        partners,
+        new Routes.Use(reached, chosen.refused()));
+  }
+
+  /** The names for learning what the link offers, also of the partners behind it. */
+  public LinkNames unrouted() {
+    return using(new Routes.Use(partners.keySet(), Set.of()));
   }
 
   public boolean isPartner() {
@@ -58,6 +102,11 @@ public record LinkNames(
 
   /** This cluster's name for a network of the peer; null if it is not accepted from the peer. */
   public @Nullable String toLocal(String remote) {
+    String local = translated(remote);
+    return local == null || use.refused().contains(local) ? null : local;
+  }
+
+  private @Nullable String translated(String remote) {
     if (remote.length() > LENGTH_MAX) {
       return null;
     }
@@ -66,13 +115,15 @@ public record LinkNames(
     }
     String owner = QualifiedName.owner(remote);
     if (!owner.isEmpty() && !owner.equals(peer) && !own.test(remote)) {
-      if (excluded.contains(owner)) {
+      // A joint network arrives by its own link, under its bare name.
+      if (excluded.contains(owner)
+          || partners.getOrDefault(owner, Set.of()).contains(QualifiedName.bare(remote))) {
         return null;
       }
       if (behind == null || behind.contains(owner)) {
         return remote;
       }
-      if (behindPartners.contains(owner)) {
+      if (behindPartners.contains(owner) || partners.containsKey(owner)) {
         return null;
       }
     }

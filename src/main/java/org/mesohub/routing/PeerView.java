@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -103,5 +104,18 @@ public record PeerView(
     Long required = versions.get(peer);
     return (required == null || (digest != null && digest.version() >= required))
         && behind.stream().allMatch(other -> other.view().hasReached(versions));
+  }
+
+  /** Returns a copy whose digests do not list the given networks. */
+  @Internal(shared = true)
+  public PeerView withoutNetworks(SortedSet<String> networks) {
+    return new PeerView(
+        peer,
+        digest == null ? null : digest.without(networks),
+        version,
+        confirmedNanos,
+        behind.stream()
+            .map(other -> new Behind(other.hops, other.view.withoutNetworks(networks)))
+            .toList());
   }
 }

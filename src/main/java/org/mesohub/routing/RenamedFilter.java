@@ -1,5 +1,6 @@
 package org.mesohub.routing;
 
+import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.mesohub.Internal;
@@ -28,10 +29,24 @@ public record RenamedFilter(
    * pairs.
    */
   public DayFilter build() {
-    if (filter.isSaturated() || probes() > Forwarding.PAIRS_MAX) {
+    return union(List.of(this));
+  }
+
+  /** As {@link #build}, for the pairs of several filters, whose sizes add up. */
+  public static DayFilter union(List<RenamedFilter> parts) {
+    if (parts.stream()
+        .anyMatch(part -> part.filter.isSaturated() || part.probes() > Forwarding.PAIRS_MAX)) {
       return DayFilter.of(1, 1, new byte[] {1});
     }
-    DayFilter renamed = DayFilter.of(filter.bits(), filter.hashes(), new byte[0]);
+    long bits = parts.stream().mapToLong(part -> part.filter.bits()).sum();
+    DayFilter all =
+        DayFilter.of(
+            (int) Math.min(bits, DayFilter.BITS_MAX), parts.get(0).filter.hashes(), new byte[0]);
+    parts.forEach(part -> part.addTo(all));
+    return all;
+  }
+
+  private void addTo(DayFilter renamed) {
     for (int day : IntStream.rangeClosed(firstDay, lastDay).filter(filter::mayHold).toArray()) {
       renamed.add(day);
       for (Map.Entry<String, String> name : names.entrySet()) {
@@ -45,6 +60,5 @@ public record RenamedFilter(
           .filter(filter::mayHoldObjects)
           .forEach(renamed::addObjects);
     }
-    return renamed;
   }
 }

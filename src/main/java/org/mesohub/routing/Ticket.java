@@ -17,6 +17,7 @@ import org.mesohub.Internal;
  * @param asked the clusters that a cluster on the path queries directly, or has ruled out
  * @param hopsLeft how many more times in sequence the query may be forwarded
  * @param callsLeft how many more calls between clusters the query may cause in total
+ * @param routes this cluster's choice among its links, which is not sent
  */
 public record Ticket(
     RequestId requestId,
@@ -24,8 +25,8 @@ public record Ticket(
     List<String> path,
     Set<String> asked,
     int hopsLeft,
-    int callsLeft) {
-
+    int callsLeft,
+    @Internal(shared = true) Routes routes) {
   public static final int PATH_MAX = 16;
 
   /** Maximum number of calls that one query may cause. */
@@ -41,6 +42,18 @@ public record Ticket(
   @Internal(shared = true)
   public static final String BACKGROUND = "(background)";
 
+  /** Creates a header whose routes are not chosen yet. */
+  public Ticket(
+      RequestId requestId,
+      String origin,
+      List<String> path,
+      Set<String> asked,
+      int hopsLeft,
+      int callsLeft) {
+    this(requestId, origin, path, asked, hopsLeft, callsLeft, Routes.NONE);
+  }
+
+  @Internal(shared = true)
   public Ticket {
     path = List.copyOf(path);
     asked = Set.copyOf(asked);
@@ -88,14 +101,16 @@ public record Ticket(
     return path.contains(cluster);
   }
 
-  /** Whether a cluster is neither on the path nor already queried by another route. */
+  /** Whether a cluster is neither on the path nor left to another route. */
   public boolean mayAsk(String cluster) {
-    return !hasVisited(cluster) && !asked.contains(cluster);
+    return !hasVisited(cluster) && !asked.contains(cluster) && !routes.bypassed().contains(cluster);
   }
 
   /** Returns this header with its hop limit capped at {@code hops}. */
   public Ticket within(int hops) {
-    return hops >= hopsLeft ? this : new Ticket(requestId, origin, path, asked, hops, callsLeft);
+    return hops >= hopsLeft
+        ? this
+        : new Ticket(requestId, origin, path, asked, hops, callsLeft, routes);
   }
 
   /** Returns a copy by which no cluster queries the given ones. */
@@ -103,12 +118,18 @@ public record Ticket(
   public Ticket skipping(Collection<String> clusters) {
     var skipped = new HashSet<>(asked);
     skipped.addAll(clusters);
-    return new Ticket(requestId, origin, path, skipped, hopsLeft, callsLeft);
+    return new Ticket(
+        requestId, origin, path, skipped, hopsLeft, callsLeft, routes.skipping(clusters));
+  }
+
+  @Internal(shared = true)
+  public Ticket with(Routes chosen) {
+    return new Ticket(requestId, origin, path, asked, hopsLeft, callsLeft, chosen);
   }
 
   /** Returns a copy with another request id. */
   public Ticket renamed(RequestId newId) {
-    return new Ticket(newId, origin, path, asked, hopsLeft, callsLeft);
+    return new Ticket(newId, origin, path, asked, hopsLeft, callsLeft, routes);
   }
 
   /** The header that {@code cluster} forwards to the targets, which divide the call budget. */
@@ -126,7 +147,8 @@ public record Ticket(
         extendedPath,
         queried,
         hopsLeft - 1,
-        Math.max(0, callsLeft - count) / count);
+        Math.max(0, callsLeft - count) / count,
+        routes);
   }
 
   /** The maximum number of peers to which the query may be forwarded. */

@@ -17,8 +17,8 @@ import org.mesohub.segment.vector.KeyGroups;
  * The MVCC version resolver: merges ("folds") the versions of each key into the row that a reader
  * sees. Each column takes the winning version's value; explicit missing marks win like values,
  * absent cells never do. A value also supersedes older ones in other units, and their quality
- * flags. A version's rank is (its cluster owns the network, origin commit time, cluster id, local
- * commit, position). Thread-safe.
+ * flags. {@link VersionRank} orders the versions; of equal ones, the later in the batch wins.
+ * Thread-safe.
  */
 public final class Fold {
   private final Visibility visibility;
@@ -28,14 +28,14 @@ public final class Fold {
    * @param asOfCommit versions and tombstones of later local commits do not exist; Long.MAX_VALUE
    *     for the latest
    * @param tombstones deletions, any order
-   * @param owned (network, cluster) pairs written {@code network + "\t" + cluster} whose versions
-   *     go before all others of the network
+   * @param owned pairs written {@code network + "\t" + cluster}; that cluster's versions outrank
+   *     all others of the network
    */
   public Fold(long asOfCommit, List<Tombstone> tombstones, Set<String> owned) {
     this(asOfCommit, tombstones, new VersionRank(owned));
   }
 
-  /** The same by a rank. */
+  /** Creates a resolver that orders versions by the given rank. */
   public Fold(long asOfCommit, List<Tombstone> tombstones, VersionRank rank) {
     this.visibility = new Visibility(asOfCommit, tombstones);
     this.rank = rank;
@@ -65,8 +65,8 @@ public final class Fold {
   }
 
   /**
-   * Per version, whether its folded row shows a cell of it in some columns. Of a row without such
-   * cells the newest version counts.
+   * Returns, for each version, whether it supplies a cell of the given columns to its folded row.
+   * If a row has no such cell, its newest version is marked.
    *
    * @param existing versions that passed {@link #filter}
    * @return null when no key has two versions
@@ -138,8 +138,9 @@ public final class Fold {
   }
 
   /**
-   * Leaves out versions that show in no fold, whatever others they are merged with: those that the
-   * next one replaces in every cell, and whose source it tells as well. Keys need not be complete.
+   * Drops the versions that can never be visible, whatever they are merged with later: those that
+   * the next version replaces in every cell, with the same source and licence. The batch need not
+   * have all versions of a key.
    */
   public VersionBatch withoutHidden(VersionBatch versions) {
     ObservationBatch rows = versions.rows();
@@ -179,7 +180,7 @@ public final class Fold {
     }
     Origin a = versions.originAt(earlier);
     Origin b = versions.originAt(later);
-    // Of one cluster, they rank alike whoever owns the network.
+    // Both are from one cluster, so their order does not depend on who owns the network.
     return a.isLicensedLike(b)
         && a.source().equals(b.source())
         && rank.compare(a, b, Set.of()) <= 0;
@@ -211,7 +212,7 @@ public final class Fold {
     return new FoldedBatch(folded, flags(versions, folded, newest));
   }
 
-  /** The rows of each group in ascending rank, in the place of the group. */
+  /** Returns the row indexes, with the versions of each key sorted by ascending rank. */
   private int[] rank(VersionBatch versions, KeyGroups groups) {
     ObservationBatch rows = versions.rows();
     var ranked = new int[rows.rows()];
@@ -236,8 +237,9 @@ public final class Fold {
   }
 
   /**
-   * Per group the row of the highest rank whose cell is not absent, else any whose cell is; -1
-   * where a later one tells a value in a column that supersedes this one.
+   * Returns, for each key, the highest-ranked row with a cell in the column, or a row with an
+   * absent cell if there is none. Returns -1 where a higher-ranked row has a cell in a superseding
+   * column.
    */
   private static int[] winners(
       List<ColumnVector> columns, int column, int[] superseding, KeyGroups groups, int[] ranked) {
@@ -254,7 +256,10 @@ public final class Fold {
     return winners;
   }
 
-  /** Per group the last place in the ranking whose cell is not absent; the first when all are. */
+  /**
+   * Returns, for each key, the last position in {@code ranked} whose cell is not absent, or the
+   * key's first position if all are absent.
+   */
   private static int[] highest(byte[] states, KeyGroups groups, int[] ranked) {
     var highest = new int[groups.count()];
     for (int group = 0; group < highest.length; group++) {

@@ -17,6 +17,9 @@ import java.util.function.Function;
  *                     │       └──────────┐
  *   height 1        [ block … 1,024 ]  [ block … ]
  * </pre>
+ *
+ * <p>Blocks have a fixed size: content-defined chunking would take an extra pass, and files of
+ * observations are not edited.
  */
 public final class ObjectPages {
   /** Ids of a page; three levels of pages name an exbibyte. */

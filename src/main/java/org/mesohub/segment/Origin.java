@@ -62,14 +62,17 @@ public record Origin(
 
   /** This origin with the placeholders filled in by the commit that introduced the run. */
   public Origin resolve(long introducedByCommit, long commitTimeMicros) {
-    if (commit != OWN && originCommit != OWN && originTimeMicros != 0) {
+    // An own version can be younger than its run only after recover --clock has dated the run back.
+    boolean hasTime =
+        originTimeMicros != 0 && !(cluster.isEmpty() && originTimeMicros > commitTimeMicros);
+    if (commit != OWN && originCommit != OWN && hasTime) {
       return this;
     }
     return new Origin(
         commit == OWN ? introducedByCommit : commit,
         cluster,
         originCommit == OWN ? introducedByCommit : originCommit,
-        originTimeMicros == 0 ? commitTimeMicros : originTimeMicros,
+        hasTime ? originTimeMicros : commitTimeMicros,
         source,
         licence);
   }

@@ -11,6 +11,9 @@ import org.mesohub.segment.vector.ColumnGather;
  * The cells of a column in little memory, any of them at hand: for keeping what was decoded. Most
  * columns of most blocks have one state for values and one for their lack; then a number alone says
  * both. Immutable.
+ *
+ * <p>A number takes 1, 2, 4 or 8 bytes, and the fixed width allows random access. A row of
+ * MesoWest's 13 columns takes about 30 bytes.
  */
 public final class PackedColumn {
   /** Says that there are several: then {@link #states} has them row by row. */

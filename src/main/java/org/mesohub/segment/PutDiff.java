@@ -12,10 +12,13 @@ import org.mesohub.segment.vector.KeySort;
 import org.mesohub.segment.vector.StationUnion;
 
 /**
- * Compares incoming rows with what is stored and keeps what changes: of a new row all its cells, of
- * a correction the cells that differ (numerically: 35.6 equals 35.60), with a value also what else
- * the row tells of it, of an equal row nothing. A row repeated within the input is compared with
- * what came before it.
+ * Compares incoming rows with the stored ones, and keeps the changes. A new row keeps all its
+ * cells, and an unchanged row none. A correction keeps the cells that differ numerically (35.6
+ * equals 35.60), and the row's cells that a changed value would supersede, such as its quality
+ * flag. A key that repeats within the input is compared with its earlier rows.
+ *
+ * <p>Stored chunks are compared independently, because the files of a day interleave, and a merge
+ * would cover the whole day.
  */
 public final class PutDiff {
   /** Counts of one put. */
@@ -31,9 +34,7 @@ public final class PutDiff {
    */
   @SuppressWarnings("ArrayRecordComponent")
   public record Result(@Nullable VersionBatch changed, boolean[] created, List<Counts> counts) {
-    /**
-     * Whether another comparison of the same rows has the same cells written, however they count.
-     */
+    /** Whether another diff of the same rows writes the same cells, even if its counts differ. */
     public boolean writesTheSame(Result other) {
       return changed == null || other.changed == null
           ? changed == null && other.changed == null
@@ -44,7 +45,7 @@ public final class PutDiff {
   private PutDiff() {}
 
   /**
-   * @param incoming sorted rows, several per key allowed, those of a key of one origin
+   * @param incoming sorted rows; a key may repeat, but all its rows must have the same origin
    * @param putOf per incoming row, which of the {@code puts} puts it belongs to
    * @param stored the store's rows, at least those whose keys occur in {@code incoming}, each key
    *     once, with all columns of {@code incoming} that exist; batches in any order, the rows of
@@ -62,11 +63,13 @@ public final class PutDiff {
   }
 
   /**
-   * {@link #diff(VersionBatch, int[], int, FoldedCursor)} with stored rows that need not be whole.
+   * As {@link #diff(VersionBatch, int[], int, FoldedCursor)}, for stored rows whose versions have
+   * not been merged across chunks.
    *
-   * @param parts may give a key several times, when its versions lie in several places; what it
-   *     gives once is the stored row
-   * @param merged gives the stored rows of some keys, each once; closed
+   * @param parts returns a key once for each chunk that has versions of it; a key that comes only
+   *     once is complete
+   * @param merged returns the merged rows of the keys that came several times; this method closes
+   *     the cursor
    */
   public static Result diff(
       VersionBatch incoming,

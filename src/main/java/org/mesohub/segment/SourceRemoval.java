@@ -1,6 +1,6 @@
 package org.mesohub.segment;
 
-import static org.mesohub.segment.diff.ShownCells.NONE;
+import static org.mesohub.segment.ShownCells.NONE;
 
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -19,7 +19,6 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.segment.diff.Revision;
-import org.mesohub.segment.diff.ShownCells;
 
 /**
  * Finds what a source stored and its new input lacks, in one pass over both in key order.

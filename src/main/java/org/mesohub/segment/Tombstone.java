@@ -10,14 +10,14 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 
 /**
- * A deletion: versions committed before it that match are gone for reads at or after its commit.
+ * A deletion. Reads at or after its commit do not see the matching versions of earlier commits.
  *
  * @param commit local commit of the deletion
  * @param range times deleted
  * @param networks networks deleted; empty for every network
  * @param stations stations deleted; empty for every station
- * @param author null if the deletion is this cluster's and is not replicated to others; with an
- *     author, range and networks are limited to the days and networks that lost rows
+ * @param author null for a local deletion that is not replicated to other clusters. Otherwise the
+ *     range and networks are narrowed to the days and networks that lost rows.
  */
 public record Tombstone(
     long commit,
@@ -26,20 +26,21 @@ public record Tombstone(
     List<StationSelector> stations,
     @Nullable Author author) {
   /**
-   * The cluster that deleted. Anywhere else, the deletion applies to that cluster's versions only.
+   * The cluster that made a deletion. At other clusters, the deletion hides only the versions that
+   * came from that cluster.
    *
    * @param cluster empty for this one
    * @param commit commit of the deletion at that cluster
    * @param timeMicros no deleted version was committed later. A restored cluster reuses commit
    *     numbers, and its new rows must survive the deletions of its lost history.
-   * @param retraction of a revert, the only versions that it hides; null for a deletion
+   * @param retraction for a revert, the versions that it hides; null for a deletion
    */
   public record Author(
       String cluster, long commit, long timeMicros, @Nullable Retraction retraction) {
     /** The time of a deletion that recorded none. */
     public static final long UNKNOWN_TIME = Long.MAX_VALUE;
 
-    /** Of a deletion. */
+    /** The author of a deletion, as opposed to a revert. */
     public Author(String cluster, long commit, long timeMicros) {
       this(cluster, commit, timeMicros, null);
     }
@@ -67,12 +68,18 @@ public record Tombstone(
         && (stations.isEmpty() || stations.stream().anyMatch(s -> s.matches(key)));
   }
 
-  /** Whether versions of an origin are deleted where the selector covers their key. */
+  /**
+   * Whether this tombstone hides a version of the given origin, provided that it covers the
+   * version's key.
+   */
   public boolean hides(Origin origin) {
     return origin.commit() < commit && (author == null || author.hides(origin));
   }
 
-  /** Whether it is of a revert, and so may hide a version without hiding the earlier ones. */
+  /**
+   * Whether this is the tombstone of a revert, which may hide a version and leave earlier ones
+   * visible.
+   */
   public boolean retracts() {
     return author != null && author.retraction != null;
   }
@@ -105,7 +112,10 @@ public record Tombstone(
             : known);
   }
 
-  /** The same without the names of other networks and their stations; empty if nothing is left. */
+  /**
+   * Returns this tombstone restricted to the wanted networks; empty if it names only other networks
+   * or their stations.
+   */
   public Optional<Tombstone> ofNetworks(Predicate<String> wanted) {
     Set<String> someNetworks = Set.copyOf(networks.stream().filter(wanted).toList());
     List<StationSelector> someStations =

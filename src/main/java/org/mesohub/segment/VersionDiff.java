@@ -12,6 +12,9 @@ import org.mesohub.segment.vector.KeyGroups;
  * What versions of other clusters change here: of each the cells that no better version of its key
  * has. One that is here already changes nothing. So it makes no difference in which order versions
  * come, on which ways, and how often: what readers see in the end is the same everywhere.
+ *
+ * <p>An equal value with a later commit time is stored too; otherwise the winner among corrections
+ * would depend on the order of arrival.
  */
 public final class VersionDiff implements AutoCloseable {
   private final VersionCursor merged;

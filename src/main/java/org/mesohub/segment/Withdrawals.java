@@ -16,7 +16,6 @@ import org.mesohub.observation.WholeReports;
 import org.mesohub.segment.diff.MovedCells;
 import org.mesohub.segment.diff.ReplacedReports;
 import org.mesohub.segment.diff.Revision;
-import org.mesohub.segment.diff.ShownCells;
 
 /**
  * The stored cells that a put withdraws although its rows do not mention them. A withdrawn cell is

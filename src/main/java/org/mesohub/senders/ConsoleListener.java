@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -25,10 +24,12 @@ import org.mesohub.api.Right;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.SenderSettings;
 import org.mesohub.format.ConsoleReport;
+import org.mesohub.format.SensorRecords;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.LeaderPuts;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.Principals;
+import org.mesohub.observation.ClockReading;
 import org.mesohub.observation.StationKey;
 import org.mesohub.settings.StoredConsoles;
 import org.mesohub.settings.StoredConsoles.Writer;
@@ -62,10 +63,11 @@ public final class ConsoleListener extends VerticleBase {
   }
 
   private final StoredConsoles stored;
+  private final SensorRecords records;
   private final Supplier<LeaderPuts> newPuts;
   private final GrpcMetrics metrics;
   private final Principals principals;
-  private final LongSupplier clockMicros;
+  private final Supplier<ClockReading> clock;
   private final Shares connections = new Shares(CONNECTIONS_MAX);
   private final FailedKeys failedKeys = new FailedKeys();
   private final Map<StationKey, Long> warnedNanos = new HashMap<>();
@@ -78,15 +80,17 @@ public final class ConsoleListener extends VerticleBase {
    */
   public ConsoleListener(
       StoredConsoles stored,
+      SensorRecords records,
       Supplier<LeaderPuts> newPuts,
       GrpcMetrics metrics,
       Principals principals,
-      LongSupplier clockMicros) {
+      Supplier<ClockReading> clock) {
     this.stored = stored;
+    this.records = records;
     this.newPuts = newPuts;
     this.metrics = metrics;
     this.principals = principals;
-    this.clockMicros = clockMicros;
+    this.clock = clock;
   }
 
   /**
@@ -243,8 +247,11 @@ public final class ConsoleListener extends VerticleBase {
       principals.refusals().record(SOURCE, "(unknown)", address, Refusal.of(wrong));
       throw wrong;
     }
-    var report =
-        ConsoleReport.read(request.fieldsWithout(key), writer.station(), clockMicros.getAsLong());
+    ClockReading now = clock.get();
+    var report = ConsoleReport.read(request.fieldsWithout(key), writer.station(), now, records);
+    if (report.usesArrival() && now.isBehind()) {
+      throw ApiException.unavailable("the report is not stored: " + ClockReading.NO_TIME);
+    }
     return store(request.protocol(), report, writer, address);
   }
 

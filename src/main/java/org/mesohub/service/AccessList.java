@@ -44,9 +44,7 @@ public record AccessList(
         .map(FederationApi.PeerState::cluster)
         .filter(this::needsNoToken)
         .forEach(clusters::add);
-    tokens.stream()
-        .filter(token -> StoredTokens.has(token, Right.PEER))
-        .forEach(token -> clusters.add(token.getPrincipal()));
+    clusters.addAll(principals.peerTokenHolders());
     Principal visitor = principals.visitor();
     NetworkView anonymous = NetworkView.of(visitor.scope(), federation);
     var networks =
@@ -55,6 +53,7 @@ public record AccessList(
     for (String network : networks) {
       Readers.Builder readers = response.addNetworksBuilder().setNetwork(network);
       readers.setAnonymous(visitor.isAnonymous() && anonymous.shows(network));
+      readers.setIndoorWithheld(readers.getAnonymous() && visitor.scope().withholdsIndoor(network));
       readers.setPublished(visitor.scope().networks().contains(network));
       tokens.stream()
           .filter(token -> reads(token, network))

@@ -22,6 +22,7 @@ import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.recovery.FolderOwner;
 import org.mesohub.routing.NotedDays;
 import org.mesohub.routing.Sharing;
+import org.mesohub.settings.BackupPolicy;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.Settings;
 import org.slf4j.Logger;
@@ -36,8 +37,10 @@ public record ClusterName(
     String id, NodeConfig config, CatalogueLog catalogue, Settings settings, PeerRegistry peers) {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterName.class);
   private static final long ADOPT_INTERVAL_MS = 5_000;
+
+  /** A backup has the name in its notes, because it may also come from the configuration. */
   private static final Settings.Kind<NameSetting> KIND =
-      new Settings.Kind<>("cluster", NameSetting.parser());
+      new Settings.Kind<>("cluster", NameSetting.parser(), BackupPolicy.never());
 
   public String get() {
     return NameRegisters.cluster(catalogue.state().registers(), id);

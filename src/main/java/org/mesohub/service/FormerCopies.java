@@ -1,55 +1,70 @@
 package org.mesohub.service;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.concurrent.CompletionException;
-import java.util.regex.Pattern;
 import org.mesohub.Internal;
 import org.mesohub.catalog.NetworkRename;
 import org.mesohub.catalog.Registers;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.forward.ExchangedRows;
 import org.mesohub.observation.QualifiedName;
-import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.routing.AccessRules;
+import org.mesohub.settings.ArchivedCopy;
 import org.mesohub.upkeep.Upkeep;
 
 /**
- * Archives the copies from a former partner before a cluster with another key takes its name. That
- * cluster is a different one, or was restored, so the copied rules and deletions would falsify its
- * rows.
+ * Archives the copies from a partner whose history has changed: it was restored or reinstalled, or
+ * another cluster has taken its name. The copied rules and deletions would falsify its rows, and
+ * its new deletions could remove rows that only the copy still has. The methods block.
  */
 @Internal(shared = true)
 public record FormerCopies(CatalogueLog catalogue, Upkeep upkeep) {
-  private static final String ARCHIVED = ".old";
 
-  /** Renames {@code valley@lab} to {@code valley.old12@lab}, by the current commit. Blocks. */
-  synchronized void archive(String peer, String fingerprint) {
-    Registers registers = catalogue.confirmed().registers();
-    Registers.Value former = registers.get(AccessRules.REMOVED + peer);
-    if (former != null && former.bytes().toStringUtf8().equals(fingerprint)) {
-      return;
+  /**
+   * Archives the copies before a key takes a partner's name, unless it has had that name last.
+   *
+   * @param known the stored setting of that name, or an empty one
+   */
+  void beforeLink(String peer, PartnerSetting known, String fingerprint) {
+    Registers.Value removed = catalogue.confirmed().registers().get(AccessRules.REMOVED + peer);
+    String former =
+        known.hasLink()
+            ? known.getLink().getFingerprint()
+            : removed == null ? "" : removed.bytes().toStringUtf8();
+    if (!former.equals(fingerprint)) {
+      archive(peer);
     }
-    for (String network : new ExchangedRows(registers, peer).received()) {
-      String bare = QualifiedName.bare(network);
-      if (QualifiedName.owner(network).equals(peer)
-          && !bare.matches(".*" + Pattern.quote(ARCHIVED) + "[0-9]+")) {
-        String suffix = QualifiedName.of(ARCHIVED + catalogue.state().commit(), peer);
-        String name = StationKey.isTooLong(bare + suffix) ? suffix : bare + suffix;
-        var record =
-            CommitRecord.newBuilder()
-                .setPrincipal(peer)
-                .setSource(network + " to " + name)
-                .addNetworks(name);
-        try {
-          upkeep
-              .rename(
-                  new NetworkRename(network, name),
-                  record.build(),
-                  state -> new ExchangedRows(state.registers(), peer).renaming(network, name))
-              .join();
-        } catch (CompletionException e) {
-          throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+  }
+
+  /** The names of the copies from a partner, the archived ones too. */
+  List<String> of(String peer) {
+    return new ExchangedRows(catalogue.confirmed().registers(), peer)
+        .received().stream().filter(network -> QualifiedName.owner(network).equals(peer)).toList();
+  }
+
+  /** Renames each copy from a partner to an {@link ArchivedCopy}. */
+  public synchronized void archive(String peer) {
+    var current = new ArrayList<>(of(peer));
+    ArchivedCopy.in(catalogue.state().registers()).forEach(copy -> current.remove(copy.name()));
+    for (String network : current) {
+      String name = ArchivedCopy.of(network, catalogue.state().commit()).name();
+      var record =
+          CommitRecord.newBuilder()
+              .setPrincipal(peer)
+              .setSource(network + " to " + name)
+              .addNetworks(name);
+      try {
+        upkeep
+            .rename(
+                new NetworkRename(network, name),
+                record.build(),
+                state -> new ExchangedRows(state.registers(), peer).renaming(network, name))
+            .join();
+      } catch (CompletionException e) {
+        throw e.getCause() instanceof RuntimeException cause ? cause : e;
       }
     }
   }

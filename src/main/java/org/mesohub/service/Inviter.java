@@ -28,6 +28,7 @@ import org.mesohub.notice.Notice;
 import org.mesohub.proto.internal.v1.PartnerLink;
 import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.proto.internal.v1.PendingInvitation;
+import org.mesohub.proto.internal.v1.Renewal;
 import org.mesohub.proto.v1.Invitation;
 import org.mesohub.proto.v1.InvitePeerRequest;
 import org.mesohub.proto.v1.IssuedSecret;
@@ -63,8 +64,8 @@ public record Inviter(
   public IssuedSecret invite(InvitePeerRequest request) {
     String peer = request.getCluster();
     registry.requireFree(peer);
-    requireNoPartner(settings.all(Partner.KIND).get(peer));
     List<NetworkShare> shared = shares.validated(peer, request.getSharesList());
+    requireOption(request, settings.all(Partner.KIND).get(peer));
     long expiresMicros = expiry(request.getValidSeconds(), VALIDITY);
     var notes = new ArrayList<Notice>();
     List<String> addresses = addresses(request.getAddressesList(), notes);
@@ -72,22 +73,45 @@ public record Inviter(
       notes.add(nameAfterHost(peer));
     }
     Invitation invitation = create(peer, addresses);
+    PendingInvitation pending = pending(invitation, expiresMicros);
     PartnerSetting former =
-        settings.update(
-            Partner.KIND,
-            peer,
-            old -> {
-              requireNoPartner(old);
-              return PartnerSetting.newBuilder()
-                  .setCluster(peer)
-                  .addAllShares(shared)
-                  .setInvitation(pending(invitation, expiresMicros))
-                  .build();
-            });
-    if (former != null && former.hasInvitation()) {
+        Objects.requireNonNullElse(
+            settings.update(
+                Partner.KIND,
+                peer,
+                old -> {
+                  requireOption(request, old);
+                  return old != null && old.hasLink()
+                      ? old.toBuilder()
+                          .setRenewal(
+                              Renewal.newBuilder().setInvitation(pending).addAllShares(shared))
+                          .build()
+                      : PartnerSetting.newBuilder()
+                          .setCluster(peer)
+                          .addAllShares(shared)
+                          .setInvitation(pending)
+                          .setMayReclaim(request.getReplace())
+                          .build();
+                }),
+            PartnerSetting.getDefaultInstance());
+    if (former.hasInvitation() || former.hasRenewal()) {
       notes.add(Notice.note("the earlier invitation for " + peer + " is no longer valid"));
     }
-    List<Notice> described = shares.describe(peer, shared);
+    if (former.hasLink()) {
+      notes.add(
+          Notice.note(
+              "whoever uses the invitation takes the place of %s, whose present key then stops working"
+                  .formatted(peer)));
+    }
+    if (request.getReplace() && !copies.of(peer).isEmpty()) {
+      notes.add(
+          Notice.note(
+              "it can take back the copies of %s: mesohub peer reclaim %s"
+                  .formatted(String.join(", ", copies.of(peer)), name.get())));
+    }
+    List<Notice> described =
+        shares.describe(
+            peer, former.hasLink() ? Partner.joined(former.getSharesList(), shared) : shared);
     notes.add(Notice.note("once it has joined, " + described.get(0).text()));
     notes.addAll(described.subList(1, described.size()));
     notes.add(
@@ -119,8 +143,7 @@ public record Inviter(
 
   /** Fails as FORBIDDEN unless a request has the secret of an invitation that has not expired. */
   void requireValid(PendingInvitation pending, RedeemRequest request) {
-    byte[] hash = Sha256.newDigest().digest(request.getSecret().toByteArray());
-    if (!MessageDigest.isEqual(hash, pending.getSecretHash().toByteArray())) {
+    if (!hasSecret(pending, request)) {
       throw refusal(request, "was withdrawn or replaced");
     }
     if (clockMicros.getAsLong() > pending.getExpiresUs()) {
@@ -128,10 +151,19 @@ public record Inviter(
     }
   }
 
-  private static void requireNoPartner(@Nullable PartnerSetting stored) {
-    if (stored != null && stored.hasLink()) {
+  private static boolean hasSecret(PendingInvitation pending, RedeemRequest request) {
+    byte[] hash = Sha256.newDigest().digest(request.getSecret().toByteArray());
+    return MessageDigest.isEqual(hash, pending.getSecretHash().toByteArray());
+  }
+
+  private static void requireOption(InvitePeerRequest request, @Nullable PartnerSetting stored) {
+    if (stored != null && stored.hasLink() && !request.getReplace()) {
       throw ApiException.invalidField(
-          "cluster", ChangeCode.NAME_TAKEN_BY_PARTNER.of(stored.getCluster()));
+          "cluster",
+          ChangeCode.NAME_TAKEN_BY_PARTNER.of(
+              stored.getCluster(),
+              Partner.describe(
+                  Partner.joined(stored.getPausedSharesList(), stored.getSharesList()))));
     }
   }
 
@@ -171,45 +203,49 @@ public record Inviter(
 
   /** Makes a partner of the key with this fingerprint. Refusals are worded for the joiner. */
   public RedeemResponse redeem(String fingerprint, RedeemRequest request) {
+    if (request.getLeave()) {
+      return leave(fingerprint, request.getInvited());
+    }
     String peer = request.getInvited();
-    PartnerSetting former =
-        Objects.requireNonNull(
-            settings.update(
-                Partner.KIND,
-                peer,
-                old -> {
-                  PartnerSetting next =
-                      redeemed(
-                          old == null ? PartnerSetting.getDefaultInstance() : old,
-                          fingerprint,
-                          request);
-                  if (!request.getDryRun() && !next.equals(old)) {
-                    copies.archive(peer, fingerprint);
-                  }
-                  return request.getDryRun() ? old : next;
-                }));
-    return RedeemResponse.newBuilder()
-        .addAllShares(former.getSharesList())
-        .setRepeated(former.hasLink())
-        .setConnected(isConnected(federation, peer))
-        .build();
+    var response = RedeemResponse.newBuilder();
+    settings.update(
+        Partner.KIND,
+        peer,
+        old -> {
+          PartnerSetting stored = old == null ? PartnerSetting.getDefaultInstance() : old;
+          PartnerSetting next = redeemed(stored, fingerprint, request);
+          response.clear().addAllShares(next.getSharesList()).setRepeated(next.equals(stored));
+          if (request.getDryRun()) {
+            return old;
+          }
+          copies.beforeLink(peer, stored, fingerprint);
+          return next;
+        });
+    return response.setConnected(isConnected(federation, peer)).build();
+  }
+
+  private RedeemResponse leave(String fingerprint, String peer) {
+    settings.update(
+        Partner.KIND,
+        peer,
+        old ->
+            old != null && old.getLink().getFingerprint().equals(fingerprint)
+                ? old.toBuilder().setHasLeft(true).build()
+                : old);
+    return RedeemResponse.getDefaultInstance();
   }
 
   private PartnerSetting redeemed(
       PartnerSetting stored, String fingerprint, RedeemRequest request) {
-    if (stored.hasLink()) {
-      if (stored.getLink().getFingerprint().equals(fingerprint)
-          && stored.getLink().getAddressesCount() == 0) {
-        return stored;
-      }
-      throw refusal(
-          request,
-          "was already used by another cluster; if that is unexpected, the inviter should run mesohub peer remove "
-              + stored.getCluster());
+    Renewal renewal = stored.getRenewal();
+    boolean renews = stored.hasRenewal() && hasSecret(renewal.getInvitation(), request);
+    if (stored.hasLink() && !renews) {
+      return repeated(stored, fingerprint, request);
     }
-    requireValid(stored.getInvitation(), request);
+    requireValid(renews ? renewal.getInvitation() : stored.getInvitation(), request);
     for (PartnerSetting other : settings.all(Partner.KIND).values()) {
-      if (other.getLink().getFingerprint().equals(fingerprint)) {
+      if (other.getLink().getFingerprint().equals(fingerprint)
+          && !other.getCluster().equals(stored.getCluster())) {
         throw refusal(
             request,
             "cannot be used with the key of its partner "
@@ -221,7 +257,27 @@ public record Inviter(
         .anyMatch(one -> !one.added() && one.cluster().equals(stored.getCluster()))) {
       throw refusal(request, "is for a name that a configured peer has taken since");
     }
-    return stored.toBuilder().setLink(PartnerLink.newBuilder().setFingerprint(fingerprint)).build();
+    return stored.toBuilder()
+        .setLink(PartnerLink.newBuilder().setFingerprint(fingerprint))
+        .clearShares()
+        .addAllShares(Partner.joined(stored.getSharesList(), renewal.getSharesList()))
+        .setMayReclaim(renews || stored.getMayReclaim())
+        .clearRenewal()
+        .clearHasLeft()
+        .build();
+  }
+
+  /** The key that has used an invitation may present it again, also after it has left. */
+  private static PartnerSetting repeated(
+      PartnerSetting stored, String fingerprint, RedeemRequest request) {
+    if (!stored.getLink().getFingerprint().equals(fingerprint)
+        || stored.getLink().getAddressesCount() > 0) {
+      throw refusal(
+          request,
+          "was already used by another cluster, or replaced; if that is unexpected, the inviter should run mesohub peer remove "
+              + stored.getCluster());
+    }
+    return stored.toBuilder().clearHasLeft().build();
   }
 
   static boolean isConnected(FederationApi federation, String peer) {

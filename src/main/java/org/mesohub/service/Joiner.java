@@ -59,7 +59,7 @@ public record Joiner(
     String peer = invitation.getCluster();
     PartnerLink link = link(invitation, request);
     var keys = new ClusterKeys(settings);
-    PinnedKey trial = keys.stored().orElseGet(PinnedKey::create);
+    PinnedKey trial = keys.trial();
     if (trial.fingerprint().equals(link.getFingerprint())) {
       throw ApiException.invalidField(
           "token", ChangeCode.INVITATION_IS_OWN.of(invitation.getInvited()));
@@ -67,23 +67,33 @@ public record Joiner(
     requireInvitedName(invitation);
     registry.requireFree(peer);
     SortedMap<String, PartnerSetting> partners = settings.all(Partner.KIND);
-    partners.values().forEach(other -> requireNoClash(other, peer, link));
+    partners.values().forEach(other -> requireNoClash(other, peer, link, request.getReplace()));
     List<NetworkShare> shared = shares.validated(peer, request.getSharesList());
     var inviter = new InviterClient(vertx, invitation, link);
     PartnerSetting known = partners.getOrDefault(peer, PartnerSetting.getDefaultInstance());
     PartnerLink joined = known.getLink().toBuilder().clearMembers().clearVerified().build();
-    if (inviter.redeem(trial, true).getRepeated() && joined.equals(link)) {
+    if (trial(inviter, trial, known).getRepeated() && joined.equals(link)) {
       throw ApiException.invalidField("token", ChangeCode.INVITATION_WAS_USED.of(peer));
     }
 
-    if (!known.hasLink()) {
-      copies.archive(peer, link.getFingerprint());
-    }
+    copies.beforeLink(peer, known, link.getFingerprint());
+    settings.update(PendingRemovals.KIND, peer, undelivered -> null);
     PinnedKey key = keys.getOrCreate();
     RedeemResponse response = inviter.redeem(key, false);
     var lines = new ArrayList<>(Notice.notes("joined " + peer + " as " + invitation.getInvited()));
     name.set(invitation.getInvited());
-    List<NetworkShare> stored = store(peer, inviter.withMembers(key), shared);
+    List<NetworkShare> stored = store(peer, inviter.withMembers(key), shared, request.getReplace());
+    if (known.hasInvitation()) {
+      lines.add(
+          Notice.note(
+              "this cluster's own invitation for " + peer + " is not needed, and no longer valid"));
+    }
+    if (request.getReplace() && !copies.of(peer).isEmpty()) {
+      lines.add(
+          Notice.note(
+              "%s can take back the copies %s: mesohub peer reclaim %s"
+                  .formatted(peer, String.join(", ", copies.of(peer)), name.get())));
+    }
     lines.addAll(shares.describe(peer, stored));
     lines.add(
         Notice.note("this cluster can read " + received(peer, response.getSharesList(), stored)));
@@ -91,6 +101,24 @@ public record Joiner(
       lines.add(ChangeCode.LINK_IS_ONE_WAY.of());
     }
     return lines;
+  }
+
+  /** If both have invited each other, the first join has ended the other invitation. */
+  private static RedeemResponse trial(InviterClient inviter, PinnedKey key, PartnerSetting known)
+      throws InterruptedException {
+    try {
+      return inviter.redeem(key, true);
+    } catch (ApiException e) {
+      PartnerLink link = known.getLink();
+      if (e.reason() == ApiException.Reason.INVALID
+          && link.getAddressesCount() == 0
+          && link.getFingerprint().equals(inviter.link().getFingerprint())) {
+        throw ApiException.invalid(
+            "%s is already a partner, because it has joined this cluster, and its invitation is no longer valid: see mesohub peer status"
+                .formatted(known.getCluster()));
+      }
+      throw e;
+    }
   }
 
   private static PartnerLink link(Invitation invitation, JoinPeerRequest request) {
@@ -127,11 +155,17 @@ public record Joiner(
   }
 
   /** Names and keys of partners correspond one to one. */
-  private static void requireNoClash(PartnerSetting other, String peer, PartnerLink link) {
+  private static void requireNoClash(
+      PartnerSetting other, String peer, PartnerLink link, boolean replaces) {
     boolean sameName = other.getCluster().equals(peer);
     boolean sameKey = other.getLink().getFingerprint().equals(link.getFingerprint());
-    if (sameName && !sameKey && (other.hasLink() || other.hasInvitation())) {
-      throw ApiException.invalidField("token", ChangeCode.INVITER_NAME_TAKEN.of(peer));
+    if (sameName && !sameKey && other.hasLink() && !replaces) {
+      throw ApiException.invalidField(
+          "token",
+          ChangeCode.INVITER_NAME_TAKEN.of(
+              peer,
+              Partner.describe(
+                  Partner.joined(other.getPausedSharesList(), other.getSharesList()))));
     }
     if (sameKey && !sameName) {
       throw ApiException.invalidField(
@@ -140,9 +174,11 @@ public record Joiner(
   }
 
   /**
-   * Returns the stored shares. Joining a partner again without naming any keeps the former ones.
+   * Returns the stored shares. Joining without naming any keeps those of the partner, or of an
+   * unused invitation for it.
    */
-  private List<NetworkShare> store(String peer, PartnerLink link, List<NetworkShare> shared) {
+  private List<NetworkShare> store(
+      String peer, PartnerLink link, List<NetworkShare> shared, boolean replaces) {
     var next = PartnerSetting.newBuilder();
     settings.update(
         Partner.KIND,
@@ -150,15 +186,18 @@ public record Joiner(
         old -> {
           next.clear();
           if (old != null) {
-            requireNoClash(old, peer, link);
-            if (old.hasLink()) {
-              next.mergeFrom(old);
+            requireNoClash(old, peer, link, replaces);
+            if (old.hasLink() || old.hasInvitation()) {
+              next.mergeFrom(old).clearRenewal().clearHasLeft();
             }
           }
           if (!shared.isEmpty()) {
             next.clearShares().addAllShares(shared);
           }
-          return next.setCluster(peer).setLink(link).build();
+          return next.setCluster(peer)
+              .setLink(link)
+              .setMayReclaim(replaces || next.getMayReclaim())
+              .build();
         });
     return next.getSharesList();
   }

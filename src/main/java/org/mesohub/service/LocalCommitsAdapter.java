@@ -6,8 +6,10 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.util.List;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.CatalogueState;
@@ -36,8 +38,36 @@ public record LocalCommitsAdapter(
     Pins pins,
     Ingest ingest,
     BooleanSupplier leading,
-    IntSupplier featureLevel)
+    IntSupplier featureLevel,
+    @Internal(shared = true) Consumer<String> archive)
     implements LocalCommits {
+
+  @Internal(shared = true)
+  public LocalCommitsAdapter {}
+
+  /** Of a node that archives no copies. */
+  public LocalCommitsAdapter(
+      Vertx vertx,
+      WorkerExecutor workers,
+      CatalogueLog catalogue,
+      QueryEngine engine,
+      Pins pins,
+      Ingest ingest,
+      BooleanSupplier leading,
+      IntSupplier featureLevel) {
+    this(vertx, workers, catalogue, engine, pins, ingest, leading, featureLevel, partner -> {});
+  }
+
+  @Override
+  @Internal(shared = true)
+  public void archiveCopies(String partner) {
+    withApiErrors(
+        () -> {
+          archive.accept(partner);
+          return partner;
+        });
+  }
+
   @Override
   public boolean leads() {
     return leading.getAsBoolean();

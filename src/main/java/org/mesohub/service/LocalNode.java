@@ -218,6 +218,7 @@ public final class LocalNode implements NodeApi {
   private final Parts parts;
   private final Self self;
   private final Overviews overviews;
+  private final UnnamedNetworks unnamed;
   private final boolean skipsDamage;
   private final long startedNanos;
 
@@ -227,11 +228,23 @@ public final class LocalNode implements NodeApi {
 
   @Internal(shared = true)
   public LocalNode(Parts parts, Self self, Overviews overviews) {
-    this(parts, self, overviews, false, System.nanoTime());
+    this(
+        parts,
+        self,
+        overviews,
+        new UnnamedNetworks(() -> parts.catalogue.state()),
+        false,
+        System.nanoTime());
   }
 
   private LocalNode(
-      Parts parts, Self self, Overviews overviews, boolean skipsDamage, long startedNanos) {
+      Parts parts,
+      Self self,
+      Overviews overviews,
+      UnnamedNetworks unnamed,
+      boolean skipsDamage,
+      long startedNanos) {
+    this.unnamed = unnamed;
     this.overviews = overviews;
     this.startedNanos = startedNanos;
     this.skipsDamage = skipsDamage;
@@ -326,7 +339,10 @@ public final class LocalNode implements NodeApi {
 
   @Override
   public Future<AnswerStream> query(Query query) {
-    return resolved(() -> parts.retrieval.query(canonical(query)), AnswerStream::close);
+    return read(
+        query.selection(),
+        rows -> parts.retrieval.query(selecting(query, rows)),
+        AnswerStream::close);
   }
 
   @Override
@@ -336,18 +352,23 @@ public final class LocalNode implements NodeApi {
 
   @Override
   public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
-    return resolved(
-        () -> parts.retrieval.count(canonical(selection), asOfCommit, quality), counted -> {});
+    return read(selection, rows -> parts.retrieval.count(rows, asOfCommit, quality), counted -> {});
   }
 
   @Override
   public Future<AnswerStream> latest(Query query) {
-    return resolved(() -> parts.retrieval.latest(canonical(query)), AnswerStream::close);
+    return read(
+        query.selection(),
+        rows -> parts.retrieval.latest(selecting(query, rows)),
+        AnswerStream::close);
   }
 
   @Override
   public Future<PreparedRead> prepare(Query query, boolean latest) {
-    return resolved(() -> parts.retrieval.prepare(canonical(query), latest), PreparedRead::close);
+    return read(
+        query.selection(),
+        rows -> parts.retrieval.prepare(selecting(query, rows), latest),
+        PreparedRead::close);
   }
 
   @Override
@@ -375,25 +396,31 @@ public final class LocalNode implements NodeApi {
     if (skipsDamage) {
       return readableStations(selection).map(ReadableStations::stations);
     }
-    return listed(state -> parts.stations.list(state, canonical(selection)));
+    return listed(
+        state -> unnamed.filter(selection, parts.stations.list(state, canonical(selection))));
   }
 
   @Internal(shared = true)
   @Override
   public Future<List<StationInfo>> knownStations(Selection selection) {
     return translated(
-        parts.retrieval.glance(state -> parts.stations.known(state, canonical(selection))));
+        parts.retrieval.glance(
+            state -> unnamed.filter(selection, parts.stations.known(state, canonical(selection)))));
   }
 
   @Internal(shared = true)
   @Override
   public Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
-    return listed(state -> parts.stations.listAsOf(state, canonical(selection), commit));
+    return listed(
+        state ->
+            unnamed.filter(
+                selection, parts.stations.listAsOf(state, canonical(selection), commit)));
   }
 
   @Override
   public Future<ReadableStations> readableStations(Selection selection) {
-    return listed(state -> parts.stations.readable(state, canonical(selection)));
+    return listed(state -> parts.stations.readable(state, canonical(selection)))
+        .map(all -> new ReadableStations(unnamed.filter(selection, all.stations()), all.gaps()));
   }
 
   @Override
@@ -499,7 +526,7 @@ public final class LocalNode implements NodeApi {
 
   @Override
   public NodeApi skippingDamage() {
-    return new LocalNode(parts, self, overviews, true, startedNanos);
+    return new LocalNode(parts, self, overviews, unnamed, true, startedNanos);
   }
 
   @Override
@@ -514,7 +541,7 @@ public final class LocalNode implements NodeApi {
   }
 
   private LocalNode with(Parts other) {
-    return new LocalNode(other, self, overviews, skipsDamage, startedNanos);
+    return new LocalNode(other, self, overviews, unnamed, skipsDamage, startedNanos);
   }
 
   /** Whether readers wait for others to end. */
@@ -658,10 +685,23 @@ public final class LocalNode implements NodeApi {
     return resolved(() -> parts.retrieval.pinned(list), outdated -> {});
   }
 
-  private Query canonical(Query query) {
-    return query
-        .of(parts.networks.canonical(query.selection()), query.limit())
-        .hinting(query.hint());
+  /** Repeats a read that was narrowed to some networks if its snapshot may have others. */
+  private <T> Future<T> read(
+      Selection asked, Function<Selection, Future<T>> open, Consumer<T> discard) {
+    Selection rows = unnamed.narrow(asked);
+    return resolved(() -> open.apply(canonical(rows)), discard)
+        .compose(
+            result -> {
+              if (rows.equals(unnamed.narrow(asked))) {
+                return Future.succeededFuture(result);
+              }
+              discard.accept(result);
+              return read(asked, open, discard);
+            });
+  }
+
+  private static Query selecting(Query query, Selection rows) {
+    return query.of(rows, query.limit()).hinting(query.hint());
   }
 
   private <T> Future<T> onContext(CompletableFuture<T> stage) {

@@ -30,12 +30,12 @@ import org.mesohub.proto.v1.SettingChange;
 import org.mesohub.retrieval.DescribedStations;
 import org.mesohub.retrieval.NetworkSpellings;
 import org.mesohub.retrieval.StationRegister;
-import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Digest;
 import org.mesohub.routing.Grant;
 import org.mesohub.routing.PeerView;
 import org.mesohub.settings.Names;
 import org.mesohub.settings.Partner;
+import org.mesohub.settings.PeerTable;
 import org.mesohub.settings.Settings;
 import org.mesohub.settings.StoredAccess;
 import org.mesohub.upkeep.Upkeep;
@@ -109,7 +109,8 @@ public record NetworkRenames(
         rename,
         "the new name is an alias of '%s'; choose another".formatted(now.network(to)));
     refuseIf(
-        settings.all(StoredAccess.PUBLISHED).keySet().stream()
+        Stream.of(StoredAccess.PUBLISHED, StoredAccess.OUTDOOR)
+            .flatMap(kind -> settings.all(kind).keySet().stream())
             .map(now::network)
             .anyMatch(to::equals),
         rename,
@@ -126,13 +127,20 @@ public record NetworkRenames(
                         .formatted(network, owner)));
   }
 
-  private void checkStored(NetworkRename rename, CatalogueState state) {
-    var withRows = new HashSet<String>();
-    state.days().values().forEach(day -> withRows.addAll(day.networks()));
-    var all = new HashSet<>(withRows);
+  /** The networks with rows, history, records or rules. */
+  static Set<String> storedNetworks(CatalogueState state, StationRegister stations) {
+    var all = new HashSet<String>();
+    state.days().values().forEach(day -> all.addAll(day.networks()));
     DescribedStations described = stations.described(state);
     described.undated().keySet().forEach(key -> all.add(key.network()));
     described.ledger().all().forEach(edit -> all.add(edit.station().network()));
+    return all;
+  }
+
+  private void checkStored(NetworkRename rename, CatalogueState state) {
+    var withRows = new HashSet<String>();
+    state.days().values().forEach(day -> withRows.addAll(day.networks()));
+    Set<String> all = storedNetworks(state, stations);
     refuseIf(
         !all.contains(rename.from()),
         rename,
@@ -159,20 +167,21 @@ public record NetworkRenames(
   private void checkCopies(NetworkRename rename, Registers registers) {
     String network = rename.from();
     var holders = new ArrayList<String>();
+    PeerTable peers =
+        PeerTable.of(
+            config.federation().peers().stream().map(NodeConfig.Peer::cluster).toList(), registers);
     for (ExchangedRows rows : ExchangedRows.all(registers)) {
-      Partner partner = Partner.all(Partner.KIND.in(registers)).get(rows.peer());
-      boolean copied = rows.isPulled(network) || (rows.hasPush() && mayPush(rows.peer(), network));
+      Partner partner = peers.get(rows.peer()).partner();
+      boolean pushed = rows.hasPush() && mayPush(rows.peer(), network);
+      boolean copied = rows.isPulled(network) || pushed;
+      boolean follows = !pushed && federation.followsRenames(rows.peer());
       refuseIf(
-          copied && partner != null && partner.granted(Grant.COPY).contains(network),
+          copied && !follows && partner != null && partner.granted(Grant.COPY).contains(network),
           rename,
           rows.peer()
-              + " would read its copy too; have it stop and delete the copy, and share the network without --allow copy first");
+              + " keeps a copy, and is not known to follow renames; try again when it is upgraded and connected, or have it delete the copy, and share the network without --allow copy");
       // A former partner that has returned as an ordinary peer copies under the bare name.
-      boolean apart =
-          partner != null
-              || (registers.get(AccessRules.REMOVED + rows.peer()) != null
-                  && federation.peers().stream()
-                      .noneMatch(peer -> peer.cluster().equals(rows.peer())));
+      boolean apart = partner != null || peers.get(rows.peer()).isFormerPartner();
       if ((copied && !apart)
           || rows.received().contains(network)
           || rows.overflowed().contains(network)) {
@@ -247,8 +256,7 @@ public record NetworkRenames(
   private List<SetRegister> shares(NetworkRename rename, Registers registers) {
     var changes = new ArrayList<SetRegister>();
     for (PartnerSetting stored : Partner.KIND.in(registers).values()) {
-      PartnerSetting.Builder next = stored.toBuilder();
-      for (NetworkShare.Builder share : next.getSharesBuilderList()) {
+      for (NetworkShare share : Partner.allShares(stored)) {
         String step =
             "; run 'mesohub peer unshare %s %s' first"
                 .formatted(stored.getCluster(), share.getNetwork());
@@ -259,13 +267,12 @@ public record NetworkRenames(
               StationKey.isTooLong(QualifiedName.of(rename.to(), names.get().cluster())),
               rename,
               "its name at partners would be too long; choose a shorter one");
-          share.setNetwork(rename.to());
         }
       }
-      if (!next.build().equals(stored)) {
+      PartnerSetting next = Partner.renamed(stored, rename);
+      if (!next.equals(stored)) {
         changes.add(
-            registers.change(
-                Partner.KIND.register(stored.getCluster()), next.build().toByteString()));
+            registers.change(Partner.KIND.register(stored.getCluster()), next.toByteString()));
       }
     }
     return changes;
@@ -285,7 +292,9 @@ public record NetworkRenames(
                 .formatted(peer.cluster(), rename.from(), rename.to()));
       } else if (partner.shares().containsKey(rename.to())) {
         lines.add(
-            "%1$s now reads it as %3$s@%4$s, no longer as %2$s@%4$s"
+            (federation.followsRenames(peer.cluster())
+                    ? "%1$s now reads it as %3$s@%4$s; %2$s@%4$s stays an alias there"
+                    : "%1$s now reads it as %3$s@%4$s; if it runs 0.4.0 or earlier, it must repeat its rules, tokens and shares of %2$s@%4$s under the new name")
                 .formatted(peer.cluster(), rename.from(), rename.to(), names.get().cluster()));
       }
     }

@@ -17,14 +17,18 @@ import org.mesohub.grpc.Principals;
 import org.mesohub.notice.ChangeCode;
 import org.mesohub.notice.Notice;
 import org.mesohub.retrieval.ApiErrors;
-import org.mesohub.routing.AccessRules;
-import org.mesohub.settings.Partner;
+import org.mesohub.settings.PeerTable;
 import org.mesohub.settings.StoredAccess;
 import org.mesohub.tls.ClusterTrust;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Ends the access of removed peers, and watches what trusted certificates grant. Thread-safe. */
+/**
+ * Ends the access of removed peers, and watches what trusted certificates grant. Thread-safe.
+ *
+ * <p>Removed peers and token holders are recorded in plain registers and not as settings, so that a
+ * cluster without settings keeps its feature level.
+ */
 @Internal(shared = true)
 public final class PeerCredentials implements SharedPeers {
   private static final Logger LOG = LoggerFactory.getLogger(PeerCredentials.class);
@@ -61,17 +65,17 @@ public final class PeerCredentials implements SharedPeers {
 
   @Override
   public Future<List<Notice>> removal(String cluster) {
-    Registers registers = catalogue.state().registers();
-    boolean partner = Partner.all(Partner.KIND.in(registers)).containsKey(cluster);
-    if (registers.get(StoredAccess.ADDED + cluster) == null && !partner) {
+    PeerTable.Entry known = principals.stored().peers().get(cluster);
+    boolean partner = known.isPartner();
+    if (known.added() == null && !partner) {
       return peers
           .removal(cluster)
           .recover(
               failure ->
                   failure instanceof ApiException e
                           && e.reason() == ApiException.Reason.NOT_FOUND
-                          && principals.stored().removed().contains(cluster)
-                          && registers.get(AccessRules.REMOVED + cluster) == null
+                          && known.isRemoved()
+                          && !known.isFormerPartner()
                       ? discardRemoval(cluster).map(Notice::notes)
                       : Future.<List<Notice>>failedFuture(failure));
     }

@@ -8,8 +8,8 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -44,6 +43,8 @@ import org.mesohub.retrieval.Blocking;
 import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.NotedDays;
 import org.mesohub.settings.Partner;
+import org.mesohub.settings.PeerTable;
+import org.mesohub.settings.PeerTable.Connection;
 import org.mesohub.settings.Settings;
 import org.mesohub.settings.StoredAccess;
 import org.mesohub.tls.ClusterTrust;
@@ -54,6 +55,9 @@ import org.slf4j.LoggerFactory;
  * The peer clusters stored in the catalogue, one replicated key-value entry each. They are
  * validated like configured peers, and take effect on each node as soon as it has applied the
  * entry.
+ *
+ * <p>Peer tokens are stored unencrypted, because every node needs them, and a key would be stored
+ * beside them.
  */
 public final class PeerRegistry implements SharedPeers {
   private static final Logger LOG = LoggerFactory.getLogger(PeerRegistry.class);
@@ -78,6 +82,7 @@ public final class PeerRegistry implements SharedPeers {
   private final List<NodeConfig.Peer> configured;
   private final IntSupplier featureLevel;
   private final Settings settings;
+  private final Supplier<PeerTable> table;
 
   /**
    * @param cluster name of this one
@@ -105,6 +110,10 @@ public final class PeerRegistry implements SharedPeers {
     this.configured = configured;
     this.featureLevel = featureLevel;
     this.settings = new Settings(catalogue, featureLevel);
+    this.table =
+        PeerTable.following(
+            configured.stream().map(NodeConfig.Peer::cluster).toList(),
+            () -> catalogue.state().registers());
   }
 
   /** Random, in hexadecimal: tells this cluster from others of its name. Empty: not made yet. */
@@ -131,17 +140,38 @@ public final class PeerRegistry implements SharedPeers {
 
   /** Those of now, by name. One that this release cannot read is left out, and told of. */
   public List<NodeConfig.Peer> peers() {
-    List<NodeConfig.Peer> peers = new ArrayList<>();
-    entries()
-        .forEach(
-            (name, value) -> {
-              try {
-                peers.add(read(parse(value.bytes()), List.of()));
-              } catch (ApiException | InvalidProtocolBufferException e) {
-                LOG.error("{} is not queried: {}", name, e.getMessage());
-              }
-            });
-    return peers;
+    return table().entries().values().stream()
+        .flatMap(entry -> added(entry).stream())
+        .sorted(Comparator.comparing(NodeConfig.Peer::cluster))
+        .toList();
+  }
+
+  /** The current table; the same instance while it is unchanged. */
+  @Internal(shared = true)
+  public PeerTable table() {
+    return table.get();
+  }
+
+  /**
+   * The settings of a configured or added peer; empty for any other.
+   *
+   * @param inFile the configured peers
+   */
+  @Internal(shared = true)
+  public Optional<NodeConfig.Peer> connection(PeerTable.Entry entry, List<NodeConfig.Peer> inFile) {
+    return entry.connection() == Connection.CONFIGURED
+        ? inFile.stream().filter(peer -> peer.cluster().equals(entry.cluster())).findFirst()
+        : added(entry);
+  }
+
+  private Optional<NodeConfig.Peer> added(PeerTable.Entry entry) {
+    ByteString stored = entry.added();
+    try {
+      return stored == null ? Optional.empty() : Optional.of(read(parse(stored), List.of()));
+    } catch (ApiException | InvalidProtocolBufferException e) {
+      LOG.error("{}{} is not queried: {}", PREFIX, entry.cluster(), e.getMessage());
+      return Optional.empty();
+    }
   }
 
   private static PeerSettings parse(ByteString bytes) throws InvalidProtocolBufferException {
@@ -197,7 +227,7 @@ public final class PeerRegistry implements SharedPeers {
     if (isConfigured(name)) {
       throw invalid(name + " is defined under peers in the nodes' configuration: change it there");
     }
-    PartnerSetting partner = settings.all(Partner.KIND).get(name);
+    PartnerSetting partner = table().get(name).setting();
     if (partner != null
         && (partner.hasLink() || partner.hasInvitation() || peer.dial().equals("contract"))) {
       throw invalid(
@@ -274,6 +304,10 @@ public final class PeerRegistry implements SharedPeers {
     if (former != null && former.hasInvitation()) {
       return Notice.notes("the invitation of " + name + " is cancelled");
     }
+    if (partner.getLink().getAddressesCount() > 0) {
+      PendingRemovals.add(settings, partner, cluster.get());
+      result += "; if it is down, the removal is sent when it can be reached again";
+    }
     ExchangedRows rows = exchangedWith(name);
     String outcome =
         rest == null
@@ -289,9 +323,7 @@ public final class PeerRegistry implements SharedPeers {
 
   /** The configured or added peer of a name. */
   Optional<NodeConfig.Peer> find(String name) {
-    return Stream.concat(configured.stream(), peers().stream())
-        .filter(peer -> peer.cluster().equals(name))
-        .findFirst();
+    return connection(table().get(name), configured);
   }
 
   ExchangedRows exchangedWith(String name) {
@@ -339,15 +371,14 @@ public final class PeerRegistry implements SharedPeers {
           ChangeCode.INVALID_VALUE.of(
               "the name " + name + " is taken by this cluster itself: name the other cluster"));
     }
-    if (isConfigured(name) || entries().containsKey(PREFIX + name)) {
+    if (table().get(name).isConfiguredOrAdded()) {
       throw ApiException.invalidField(
           "cluster",
           ChangeCode.NAME_TAKEN_BY_PEER.of(
               name, isConfigured(name) ? "from the configuration" : "with mesohub peer remove"));
     }
-    Set<String> others = new HashSet<>(Partner.KIND.in(catalogue.state().registers()).keySet());
-    Stream.concat(configured.stream(), peers().stream())
-        .forEach(peer -> others.add(peer.cluster()));
+
+    Set<String> others = table().names(one -> one.isConfiguredOrAdded() || one.setting() != null);
     others.remove(name);
     if (others.size() >= PEERS_MAX) {
       throw invalid("the limit of " + PEERS_MAX + " peers and invitations is reached: remove one");
@@ -355,7 +386,7 @@ public final class PeerRegistry implements SharedPeers {
   }
 
   private boolean isConfigured(String name) {
-    return configured.stream().anyMatch(peer -> peer.cluster().equals(name));
+    return table().get(name).connection() == Connection.CONFIGURED;
   }
 
   /** Whether there was a value before. */

@@ -5,12 +5,15 @@ import static org.mesohub.api.ApiException.invalid;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -19,6 +22,7 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.forward.ExchangedRows;
+import org.mesohub.grpc.Principals;
 import org.mesohub.notice.ChangeCode;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.QualifiedName;
@@ -38,7 +42,11 @@ import org.mesohub.settings.Settings;
 /** Changes what partners may read. Thread-safe; its methods block. */
 @Internal(shared = true)
 public record PeerShares(
-    Settings settings, PeerRegistry registry, NodeApi local, FederationApi federation) {
+    Settings settings,
+    PeerRegistry registry,
+    NodeApi local,
+    FederationApi federation,
+    Principals principals) {
   /** Time for a change to reach a connected partner, so that a script can read there next. */
   private static final long ANNOUNCE_MS = 400;
 
@@ -135,6 +143,13 @@ public record PeerShares(
             Notice.note("network %s has no rows here yet: check its name".formatted(network)));
       }
     }
+    PartnerSetting partner = settings.all(Partner.KIND).get(peer);
+    if (partner != null && partner.getPausedSharesCount() > 0) {
+      lines.add(
+          Notice.note(
+              "paused until 'mesohub access resume': "
+                  + Partner.describe(partner.getPausedSharesList())));
+    }
     return lines;
   }
 
@@ -143,8 +158,10 @@ public record PeerShares(
     if (settings.all(Partner.KIND).containsKey(name)) {
       throw invalid(name + " is already a partner or invited: use mesohub peer share and unshare");
     }
-    NodeConfig.Peer peer = registry.find(name).orElseThrow(() -> noPartner(name));
-    if (peer.dial() == NodeConfig.Peer.Dial.CONTRACT) {
+    NodeConfig.Peer peer = registry.find(name).orElse(null);
+    if (peer == null && request.getInAdvance()) {
+      registry.requireFree(name);
+    } else if (peer == null ? !isReader(name) : peer.dial() == NodeConfig.Peer.Dial.CONTRACT) {
       throw noPartner(name);
     }
     if (name.contains("@") || name.contains("/")) {
@@ -153,12 +170,12 @@ public record PeerShares(
               + " cannot qualify network names, because it has '@' or '/': restrict it with federation.policies");
     }
     List<NetworkShare> requested = validated(name, request.getSharesList());
-    SortedSet<String> replicated = replicated(peer);
+    SortedSet<String> replicated = replicated(name, peer == null ? null : peer.push());
     List<Notice> described =
         change(
             name,
             PartnerSetting.newBuilder().setCluster(name).build(),
-            shares -> {
+            (shares, paused) -> {
               requested.forEach(share -> shares.put(share.getNetwork(), share));
               for (String network : replicated) {
                 NetworkShare share = shares.getOrDefault(network, Partner.share(network, Set.of()));
@@ -183,14 +200,13 @@ public record PeerShares(
   }
 
   /** The networks whose rows would be missed, or appear twice, if they were kept apart. */
-  private SortedSet<String> replicated(NodeConfig.Peer peer) {
-    ExchangedRows rows = registry.exchangedWith(peer.cluster());
-    NodeConfig.Chosen push = peer.push();
+  private SortedSet<String> replicated(String peer, NodeConfig.@Nullable Chosen push) {
+    ExchangedRows rows = registry.exchangedWith(peer);
     List<String> pushed =
         push == null
             ? null
             : push.networks().stream().map(name -> resolve(name, Set.of())).toList();
-    SortedSet<String> networks = federation.shares().to(peer.cluster()).among(stored());
+    SortedSet<String> networks = federation.shares().to(peer).among(stored());
     networks.removeIf(
         name ->
             !rows.isPulled(name)
@@ -204,17 +220,40 @@ public record PeerShares(
   private List<Notice> share(ShareRequest request) {
     List<NetworkShare> added = validated(request.getCluster(), request.getSharesList());
     Set<String> copyable = federation.shares().granted(request.getCluster(), Grant.COPY);
+    var ended = new TreeSet<String>();
     List<Notice> described =
         change(
             request.getCluster(),
             null,
-            shares ->
-                added.forEach(one -> shares.merge(one.getNetwork(), one, PeerShares::regranted)));
+            (shares, paused) -> {
+              for (NetworkShare one : added) {
+                endedGrants(shares.get(one.getNetwork()), one).ifPresent(ended::add);
+                shares.merge(one.getNetwork(), one, PeerShares::regranted);
+                paused.remove(one.getNetwork());
+              }
+            });
+    described = followedBy(described, String.join("\n", ended));
     return added.stream().anyMatch(one -> !one.getCopy() && copyable.contains(one.getNetwork()))
         ? followedBy(
             described,
             "copying ends; " + registry.exchangedWith(request.getCluster()).remainingThere())
         : described;
+  }
+
+  /** A line that names the grants which a new share of a network lacks; empty if it has all. */
+  private static Optional<String> endedGrants(@Nullable NetworkShare before, NetworkShare after) {
+    if (before == null) {
+      return Optional.empty();
+    }
+    var ended = new TreeSet<>(Partner.grants(before));
+    ended.removeAll(Partner.grants(regranted(before, after)));
+    String names =
+        ended.stream().map(Grant::name).collect(Collectors.joining(",")).toLowerCase(Locale.ROOT);
+    return ended.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "ended for %s: %s; --allow replaces all grants, so name every one that is to stay"
+                .formatted(after.getNetwork(), names));
   }
 
   /** A network stays joint when its other grants are replaced. */
@@ -230,8 +269,9 @@ public record PeerShares(
         change(
             peer,
             null,
-            shares -> {
-              var before = new TreeMap<>(shares);
+            (shares, paused) -> {
+              var before = new TreeMap<>(paused);
+              before.putAll(shares);
               for (String name : request.getNetworksList()) {
                 String network = before.containsKey(name) ? name : resolve(name, before.keySet());
                 NetworkShare share = before.get(network);
@@ -251,6 +291,7 @@ public record PeerShares(
                           .formatted(network, peer));
                 }
                 shares.remove(network);
+                paused.remove(network);
               }
             });
     return followedBy(described, String.join("", notes) + "\n" + rows.remainingThere());
@@ -258,9 +299,12 @@ public record PeerShares(
 
   /**
    * @param initial the setting of a peer that has none; null to refuse such a peer
+   * @param edit changes the shares in force and the paused ones, each by network
    */
   private List<Notice> change(
-      String peer, @Nullable PartnerSetting initial, Consumer<Map<String, NetworkShare>> edit) {
+      String peer,
+      @Nullable PartnerSetting initial,
+      BiConsumer<Map<String, NetworkShare>, Map<String, NetworkShare>> edit) {
     var shares = new TreeMap<String, NetworkShare>();
     settings.update(
         Partner.KIND,
@@ -272,8 +316,15 @@ public record PeerShares(
           }
           shares.clear();
           before.getSharesList().forEach(share -> shares.put(share.getNetwork(), share));
-          edit.accept(shares);
-          return before.toBuilder().clearShares().addAllShares(shares.values()).build();
+          var paused = new TreeMap<String, NetworkShare>();
+          before.getPausedSharesList().forEach(share -> paused.put(share.getNetwork(), share));
+          edit.accept(shares, paused);
+          return before.toBuilder()
+              .clearShares()
+              .addAllShares(shares.values())
+              .clearPausedShares()
+              .addAllPausedShares(paused.values())
+              .build();
         });
     try {
       Thread.sleep(ANNOUNCE_MS);
@@ -283,17 +334,21 @@ public record PeerShares(
     return describe(peer, List.copyOf(shares.values()));
   }
 
+  private boolean isReader(String name) {
+    return principals.readers(federation.subscribers()).contains(name);
+  }
+
   private ApiException noPartner(String name) {
-    return invalid(
-        registry
-            .find(name)
-            .map(
-                peer ->
-                    peer.dial() == NodeConfig.Peer.Dial.CONTRACT
-                        ? "%1$s supports only the 2018 contract, and cannot be a partner: restrict it with federation.policies"
-                        : "%1$s is not a partner, and reads all that no policy withholds: run mesohub peer separate %1$s --share NETWORK,...")
-            .orElse(
-                "there is no peer %1$s: see mesohub peer status, or run mesohub peer invite %1$s")
-            .formatted(name));
+    NodeConfig.Peer peer = registry.find(name).orElse(null);
+    if (peer == null && !isReader(name)) {
+      return invalid(
+          "there is no peer %1$s: see mesohub peer status, or run mesohub peer invite %1$s or mesohub peer separate %1$s --in-advance"
+              .formatted(name));
+    }
+    String text =
+        peer != null && peer.dial() == NodeConfig.Peer.Dial.CONTRACT
+            ? "%1$s supports only the 2018 contract, and cannot be a partner: restrict it with federation.policies"
+            : "%1$s is not a partner, and reads all that no policy withholds: run mesohub peer separate %1$s --share NETWORK,...";
+    return invalid(text.formatted(name));
   }
 }

@@ -43,16 +43,15 @@ public final class SettingsCalls {
 
   /** Adds a method whose handler describes what it has changed. */
   public <T> void addChange(String method, Parser<T> parser, Function<T, List<Notice>> handler) {
-    add(
-        method,
-        parser,
-        (principal, request) -> {
-          List<Notice> lines = handler.apply(request);
-          return SettingChange.newBuilder()
-              .setText(Notice.lines(lines))
-              .addAllTypedNotices(NoticeCodec.write(lines))
-              .build();
-        });
+    add(method, parser, (principal, request) -> change(handler.apply(request)));
+  }
+
+  /** The response that describes a change. */
+  public static Message change(List<Notice> lines) {
+    return SettingChange.newBuilder()
+        .setText(Notice.lines(lines))
+        .addAllTypedNotices(NoticeCodec.write(lines))
+        .build();
   }
 
   static IssuedSecret issued(String secret, List<Notice> lines) {

@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
@@ -20,6 +22,7 @@ import org.mesohub.api.Right;
 import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.config.ConfigProblem;
+import org.mesohub.config.FirstToken;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.grpc.Principals;
 import org.mesohub.hash.Sha256;
@@ -50,7 +53,6 @@ public record StoredTokens(
     NodeApi node,
     LongSupplier clockMicros,
     Supplier<String> awaitMembers) {
-  private static final int SECRET_BYTES = 24;
   private static final int ID_BYTES = 6;
 
   public void addTo(SettingsCalls calls) {
@@ -68,7 +70,7 @@ public record StoredTokens(
   }
 
   private synchronized IssuedSecret create(String admin, TokenInfo request) {
-    String secret = StoredAccess.SECRET_PREFIX + random(SECRET_BYTES);
+    String secret = StoredAccess.newSecret();
     NodeConfig.Token valid = validated(request, secret);
     TokenInfo token =
         TokenInfo.newBuilder()
@@ -85,6 +87,29 @@ public record StoredTokens(
         TokenSetting.newBuilder().setInfo(token).setHash(ByteString.copyFrom(Sha256.of(secret)));
     settings.update(StoredAccess.TOKEN, token.getId(), none -> stored.build());
     return SettingsCalls.issued(secret, Notice.notes(text + awaitMembers.get()));
+  }
+
+  /** Stores the {@link FirstToken}, in place of one whose secret was never shown. */
+  public void storeFirst(byte[] hash) {
+    // A backup of a node with the same secret has the same token, and one with another has not.
+    String id = HexFormat.of().formatHex(Sha256.of(HexFormat.of().formatHex(hash)), 0, ID_BYTES);
+    settings.all(StoredAccess.TOKEN).values().stream()
+        .map(TokenSetting::getInfo)
+        .filter(earlier -> earlier.getCreatedBy().equals(FirstToken.CREATOR))
+        .forEach(earlier -> settings.update(StoredAccess.TOKEN, earlier.getId(), stored -> null));
+    var token =
+        TokenInfo.newBuilder()
+            .setId(id)
+            .setCreatedBy(FirstToken.CREATOR)
+            .setPrincipal(FirstToken.PRINCIPAL)
+            .addAllRights(
+                Stream.of(Right.values())
+                    .filter(right -> right != Right.PEER)
+                    .map(Right::toString)
+                    .toList())
+            .setCreatedUs(clockMicros.getAsLong());
+    var stored = TokenSetting.newBuilder().setInfo(token).setHash(ByteString.copyFrom(hash));
+    settings.update(StoredAccess.TOKEN, id, none -> stored.build());
   }
 
   private static NodeConfig.Token validated(TokenInfo request, String secret) {
@@ -113,8 +138,13 @@ public record StoredTokens(
     return names.canonical(Selection.ALL.withNetworks(token.networks())).networks();
   }
 
+  /** Whether tokens would protect a cluster: its members must authenticate each other. */
+  public static boolean arePossible(NodeConfig.Cluster cluster) {
+    return cluster.members() == null || cluster.tls() != null;
+  }
+
   private void requireUsable(TokenInfo token) {
-    if (cluster.members() != null && cluster.tls() == null) {
+    if (!arePossible(cluster)) {
       throw invalid(ChangeCode.TOKENS_NEED_CERTIFICATES.of());
     }
     if (!principals.requiresTokens() && !has(token, Right.ADMIN)) {
@@ -156,13 +186,14 @@ public record StoredTokens(
   private synchronized List<Notice> revoke(RevokeTokenRequest request) {
     String name = request.getName();
     List<TokenInfo> all = principals.tokens();
-    List<TokenInfo> named =
-        all.stream()
-            .filter(
-                one ->
-                    one.getPrincipal().equals(name)
-                        || (!name.isEmpty() && one.getId().equals(name)))
+    Predicate<TokenInfo> isNamed =
+        one -> one.getPrincipal().equals(name) || (!name.isEmpty() && one.getId().equals(name));
+    List<TokenInfo> paused =
+        settings.all(StoredAccess.PAUSED_TOKEN).values().stream()
+            .map(TokenSetting::getInfo)
+            .filter(isNamed)
             .toList();
+    List<TokenInfo> named = Stream.concat(all.stream().filter(isNamed), paused.stream()).toList();
     if (named.isEmpty()) {
       throw new ApiException(ApiException.Reason.NOT_FOUND, ChangeCode.UNKNOWN_TOKEN.of());
     }
@@ -175,7 +206,10 @@ public record StoredTokens(
     if (all.stream().noneMatch(one -> has(one, Right.ADMIN) && !ids.contains(one.getId()))) {
       throw invalid("no token with the right admin would remain: first create another");
     }
-    ids.forEach(id -> settings.update(StoredAccess.TOKEN, id, stored -> null));
+    for (String id : ids) {
+      settings.update(StoredAccess.PAUSED_TOKEN, id, stored -> null);
+      settings.update(StoredAccess.TOKEN, id, stored -> null);
+    }
     return Notice.notes(
         "revoked token %s of %s; open requests end within seconds"
                 .formatted(String.join(", ", ids), named.get(0).getPrincipal())

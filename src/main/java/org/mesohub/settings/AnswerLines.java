@@ -1,5 +1,6 @@
 package org.mesohub.settings;
 
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -8,6 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -15,7 +17,9 @@ import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.SensorRecord;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.GivenUnits;
 import org.mesohub.format.table.mapping.MappingLine;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
@@ -53,6 +57,61 @@ public final class AnswerLines {
   /** Whether a line also holds for another station's table with the same headings. */
   public static boolean isReusable(MappingLine line) {
     return line.assigns() || REUSABLE.matcher(line.text()).matches();
+  }
+
+  /** The lines of a text that say nothing about one variable, by their subjects. */
+  public static Map<String, String> settings(String text) {
+    Map<String, String> settings = new TreeMap<>();
+    List<MappingLine> lines = of(text);
+    boolean isZoneComplete =
+        lines.stream().noneMatch(line -> line.key().matches("clock|zone before.*"));
+    for (MappingLine line : lines) {
+      boolean isOfVariable =
+          line.key().matches("ignore|scale\\s.*") || !parse(line.text()).values().isEmpty();
+      if (line.key().equals("zone") && isZoneComplete) {
+        settings.put(line.key(), "zone : " + line.text().split("[:=]", 2)[1].strip());
+      } else if (line.key().equals(GivenUnits.KEY) || (isReusable(line) && !isOfVariable)) {
+        settings.put(line.key(), line.text());
+      }
+    }
+    return settings;
+  }
+
+  /** The variables of a table's answer, as records. */
+  public static List<SensorRecord> sensors(RememberedAnswer answer) {
+    ColumnMapping mapping = parse(String.join("\n", answer.getLinesList()));
+    List<SensorRecord> sensors = new ArrayList<>();
+    mapping
+        .values()
+        .forEach(
+            (reference, column) -> {
+              if (answer.getHeadingsList().stream().anyMatch(reference::equalsIgnoreCase)
+                  && !POSITION.matcher(reference).matches()) {
+                String unit =
+                    answer.getHeadingsList().stream()
+                        .filter(one -> one.startsWith(reference + " ["))
+                        .map(one -> one.substring(reference.length() + 2, one.length() - 1))
+                        .findFirst()
+                        .orElse("");
+                sensors.add(
+                    new SensorRecord(
+                        reference,
+                        unit,
+                        false,
+                        column,
+                        mapping.scales().getOrDefault(reference, BigDecimal.ONE),
+                        0,
+                        SensorRecord.Basis.ANSWERED,
+                        false,
+                        null));
+              }
+            });
+    return sensors;
+  }
+
+  /** Whether a line, or a reference, names a column by its position. */
+  public static boolean isPositional(String text) {
+    return POSITION.matcher(text).find();
   }
 
   /** The older lines whose setting, target and columns the newer ones leave open. */

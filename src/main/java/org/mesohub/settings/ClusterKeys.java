@@ -10,9 +10,16 @@ import org.mesohub.tls.PinnedKey;
 /** The key of this cluster, which all members share. Thread-safe. */
 @Internal(shared = true)
 public final class ClusterKeys {
-  private static final Settings.Kind<ClusterKey> KIND =
-      new Settings.Kind<>("key", ClusterKey.parser());
-  private static final String NAME = "cluster";
+  public static final Settings.Kind<ClusterKey> KIND = kind("key", BackupPolicy.Part.ACCESS);
+
+  /**
+   * The key that a restore has brought back. It is not used yet, so that a trial restore does not
+   * disturb the partners of the cluster that still runs.
+   */
+  public static final Settings.Kind<ClusterKey> PAUSED =
+      kind("paused-key", BackupPolicy.Part.PAUSED);
+
+  public static final String NAME = "cluster";
 
   private final Settings settings;
   private final Supplier<Optional<PinnedKey>> stored;
@@ -23,21 +30,45 @@ public final class ClusterKeys {
         settings.view(KIND, all -> Optional.ofNullable(all.get(NAME)).map(ClusterKeys::read));
   }
 
+  private static Settings.Kind<ClusterKey> kind(String name, BackupPolicy.Part part) {
+    return new Settings.Kind<>(
+        name,
+        ClusterKey.parser(),
+        BackupPolicy.<ClusterKey>of(
+                part, "links to partners", (key, value) -> "the key of this cluster")
+            .withSecrets(
+                key -> null,
+                "%s, by which partners know it: invite or join each again with --replace"));
+  }
+
   /** Empty until this cluster invites or joins another. */
   public Optional<PinnedKey> stored() {
     return stored.get();
   }
 
-  /** The key, which is created if there is none. Blocks; call it on the leader. */
+  /** The key that {@link #getOrCreate} would return; a temporary one if it would create that. */
+  public PinnedKey trial() {
+    return stored().orElseGet(() -> read(pausedOrNew()));
+  }
+
+  /** The key; without one, the paused key or a new one is stored. Blocks; call it on the leader. */
   public PinnedKey getOrCreate() {
-    Certified created = PinnedKey.create().certified();
-    ClusterKey value =
-        ClusterKey.newBuilder()
-            .setCertificate(created.certificatePem())
-            .setPrivateKey(created.keyPem())
-            .build();
+    ClusterKey value = pausedOrNew();
     ClusterKey former = settings.update(KIND, NAME, old -> old == null ? value : old);
+    settings.update(PAUSED, NAME, old -> null);
     return read(former == null ? value : former);
+  }
+
+  private ClusterKey pausedOrNew() {
+    ClusterKey paused = settings.all(PAUSED).get(NAME);
+    if (paused != null) {
+      return paused;
+    }
+    Certified created = PinnedKey.create().certified();
+    return ClusterKey.newBuilder()
+        .setCertificate(created.certificatePem())
+        .setPrivateKey(created.keyPem())
+        .build();
   }
 
   private static PinnedKey read(ClusterKey key) {

@@ -17,8 +17,9 @@ import org.mesohub.observation.QualifiedName;
 /**
  * The current names of this cluster and its networks, and the configuration that refers to them.
  *
- * @param aliases the stored names of networks, by configured alias and by former name
- * @param former the current names of renamed networks, by each former name
+ * @param aliases the stored names of networks, by configured alias and by former name, also of a
+ *     partner's network
+ * @param former the current names of the own networks that were renamed, by each former name
  * @param closed the restricted networks, each with the clusters that may read it. Former names stay
  *     restricted, for results that were read before a rename.
  * @param owned (network, cluster) pairs written {@code network + "\t" + cluster}
@@ -33,6 +34,21 @@ public record Names(
   /** The stored name for any name of a network. */
   public String network(String name) {
     return aliases.getOrDefault(name, name);
+  }
+
+  /** The former names of an own network, ascending. */
+  public List<String> formerNamesOf(String network) {
+    return former.keySet().stream()
+        .filter(name -> network.equals(former.get(name)))
+        .sorted()
+        .toList();
+  }
+
+  /** The current names of partners' networks that their owners renamed, by each former name. */
+  public Map<String, String> followed() {
+    var followed = new HashMap<>(aliases);
+    followed.entrySet().removeIf(one -> !QualifiedName.haveSameOwner(one.getKey(), one.getValue()));
+    return followed;
   }
 
   /** {@link #closed}, and the parts of formerly joint networks that remain at some peers. */
@@ -78,7 +94,10 @@ public record Names(
               + "\t"
               + (parts[1].equals(cluster) ? name : parts[1]));
     }
-    return new Names(name, Map.copyOf(all), renamed, Map.copyOf(restricted), Set.copyOf(owners));
+    var own = new HashMap<>(renamed);
+    own.keySet().removeIf(QualifiedName::isQualified);
+    return new Names(
+        name, Map.copyOf(all), Map.copyOf(own), Map.copyOf(restricted), Set.copyOf(owners));
   }
 
   /** A network with policies under several names is open only to the clusters that all allow. */

@@ -8,7 +8,7 @@ import org.mesohub.proto.internal.v1.NodeInvitation;
 public final class NodeInvitations {
   /** By node id. */
   public static final Settings.Kind<NodeInvitation> KIND =
-      new Settings.Kind<>("node", NodeInvitation.parser());
+      new Settings.Kind<>("node", NodeInvitation.parser(), BackupPolicy.never());
 
   private NodeInvitations() {}
 

@@ -1,5 +1,6 @@
 package org.mesohub.settings;
 
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -8,7 +9,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.mesohub.Internal;
+import org.mesohub.catalog.NetworkRename;
 import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.proto.v1.NetworkShare;
 import org.mesohub.routing.Grant;
@@ -24,7 +27,14 @@ import org.mesohub.routing.Grant;
 public record Partner(Map<String, Set<Grant>> shares, Set<String> copies) {
   /** By cluster name; includes invitations that are not redeemed yet. */
   public static final Settings.Kind<PartnerSetting> KIND =
-      new Settings.Kind<>("partner", PartnerSetting.parser());
+      new Settings.Kind<>(
+          "partner",
+          PartnerSetting.parser(),
+          BackupPolicy.<PartnerSetting>of(
+                  BackupPolicy.Part.MEANING, "partners", (name, partner) -> name)
+              .withSecrets(
+                  Partner::withoutProxy,
+                  "the proxy of the link to %s: give --proxy when you join again"));
 
   /** The partners among the stored settings, by cluster name. */
   public static Map<String, Partner> all(Map<String, PartnerSetting> stored) {
@@ -33,7 +43,67 @@ public record Partner(Map<String, Set<Grant>> shares, Set<String> copies) {
         .collect(Collectors.toUnmodifiableMap(PartnerSetting::getCluster, Partner::of));
   }
 
-  private static Partner of(PartnerSetting stored) {
+  /** The URL of a proxy may have a password. */
+  private static PartnerSetting withoutProxy(PartnerSetting stored) {
+    return stored.hasLink()
+        ? stored.toBuilder().setLink(stored.getLink().toBuilder().clearProxy()).build()
+        : stored;
+  }
+
+  /** Some shares and further ones, by network. Of two shares of one network, the second counts. */
+  public static List<NetworkShare> joined(List<NetworkShare> first, List<NetworkShare> second) {
+    var all = new TreeMap<String, NetworkShare>();
+    first.forEach(share -> all.put(share.getNetwork(), share));
+    second.forEach(share -> all.put(share.getNetwork(), share));
+    return List.copyOf(all.values());
+  }
+
+  /** The shares of a setting: those in force, the paused ones, and those of a new invitation. */
+  public static List<NetworkShare> allShares(PartnerSetting stored) {
+    return Stream.of(
+            stored.getSharesList(),
+            stored.getPausedSharesList(),
+            stored.getRenewal().getSharesList())
+        .flatMap(List::stream)
+        .toList();
+  }
+
+  /** A setting whose shares and copies follow a rename. */
+  public static PartnerSetting renamed(PartnerSetting stored, NetworkRename rename) {
+    PartnerSetting.Builder next =
+        stored.toBuilder()
+            .clearShares()
+            .addAllShares(renamed(stored.getSharesList(), rename))
+            .clearPausedShares()
+            .addAllPausedShares(renamed(stored.getPausedSharesList(), rename))
+            .clearCopies();
+    if (stored.hasRenewal()) {
+      next.getRenewalBuilder()
+          .clearShares()
+          .addAllShares(renamed(stored.getRenewal().getSharesList(), rename));
+    }
+    stored.getCopiesList().stream()
+        .map(network -> network.equals(rename.from()) ? rename.to() : network)
+        .distinct()
+        .forEach(next::addCopies);
+    return next.build();
+  }
+
+  /** A share that already has the new name keeps its grants. */
+  private static List<NetworkShare> renamed(List<NetworkShare> shares, NetworkRename rename) {
+    boolean hasNewName = shares.stream().anyMatch(share -> share.getNetwork().equals(rename.to()));
+    var renamed = new ArrayList<NetworkShare>();
+    for (NetworkShare share : shares) {
+      if (!share.getNetwork().equals(rename.from())) {
+        renamed.add(share);
+      } else if (!hasNewName) {
+        renamed.add(share.toBuilder().setNetwork(rename.to()).build());
+      }
+    }
+    return renamed;
+  }
+
+  static Partner of(PartnerSetting stored) {
     return new Partner(
         stored.getSharesList().stream()
             .collect(Collectors.toUnmodifiableMap(NetworkShare::getNetwork, Partner::grants)),

@@ -10,11 +10,15 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.hash.Sha256;
+import org.mesohub.observation.StationKey;
+import org.mesohub.proto.internal.v1.StoredSensors;
 import org.mesohub.proto.v1.RememberedAnswer;
 
 /**
@@ -24,7 +28,13 @@ import org.mesohub.proto.v1.RememberedAnswer;
 @Internal(shared = true)
 public final class RememberedAnswers {
   public static final Settings.Kind<RememberedAnswer> KIND =
-      new Settings.Kind<>("answer", RememberedAnswer.parser());
+      new Settings.Kind<>(
+          "answer",
+          RememberedAnswer.parser(),
+          BackupPolicy.of(
+              BackupPolicy.Part.MEANING,
+              "sensor records and answers of the networks",
+              (id, answer) -> answer.getNetwork()));
 
   /** Leaves most of the registers to tokens and the other settings. */
   private static final int BYTES_MAX = 512 << 10;
@@ -34,22 +44,45 @@ public final class RememberedAnswers {
 
   private final Settings settings;
   private final UnaryOperator<String> canonical;
+  private final SensorStore records;
   private final Supplier<List<RememberedAnswer>> all;
   private final Supplier<Map<List<String>, List<RememberedAnswer>>> byHeadings;
 
   /**
    * @param canonical resolves the aliases and former names of networks
+   * @param currentId resolves the former ids of stations
    */
-  public RememberedAnswers(Settings settings, UnaryOperator<String> canonical) {
+  public RememberedAnswers(
+      Settings settings, UnaryOperator<String> canonical, UnaryOperator<StationKey> currentId) {
+    this.records = new SensorStore(settings, canonical, currentId);
     this.settings = settings;
     this.canonical = canonical;
-    this.all = settings.view(KIND, stored -> List.copyOf(stored.values()));
+    this.all = settings.view(KIND, stored -> answers(stored).toList());
     this.byHeadings =
         settings.view(
             KIND,
             stored ->
-                stored.values().stream()
-                    .collect(Collectors.groupingBy(one -> key(one.getHeadingsList()))));
+                answers(stored).collect(Collectors.groupingBy(one -> key(one.getHeadingsList()))));
+  }
+
+  private static Stream<RememberedAnswer> answers(Map<String, RememberedAnswer> stored) {
+    return stored.values().stream()
+        .filter(RememberedAnswers::hasAnswers)
+        .map(one -> one.toBuilder().clearRecords().build());
+  }
+
+  /** Whether a register has more than sensor records. */
+  static boolean hasAnswers(RememberedAnswer answer) {
+    return answer.getLinesCount() + answer.getZonesCount() > 0;
+  }
+
+  static String id(String network, List<String> headings) {
+    return HexFormat.of()
+        .formatHex(Sha256.of(network + "\n" + String.join("\n", headings)), 0, ID_BYTES);
+  }
+
+  public SensorStore records() {
+    return records;
   }
 
   private static List<String> key(List<String> headings) {
@@ -68,12 +101,8 @@ public final class RememberedAnswers {
         .or(
             () ->
                 found.stream()
-                    .filter(one -> !isPositional(one.getLinesList().toString()))
+                    .filter(one -> !AnswerLines.isPositional(one.getLinesList().toString()))
                     .findFirst());
-  }
-
-  private static boolean isPositional(String lines) {
-    return AnswerLines.POSITION.matcher(lines).find();
   }
 
   /** The lines for some headings; without headings, those for all fields of senders. */
@@ -111,12 +140,9 @@ public final class RememberedAnswers {
     String name = canonical.apply(network);
     Optional<RememberedAnswer> known = find(name, headings);
     RememberedAnswer.Builder next = known.orElse(RememberedAnswer.getDefaultInstance()).toBuilder();
-    if (known.isEmpty() || (isPositional(lines) && !next.getHeadingsList().equals(headings))) {
-      byte[] hash = Sha256.of(name + "\n" + String.join("\n", headings));
-      next.setId(HexFormat.of().formatHex(hash, 0, ID_BYTES))
-          .setNetwork(name)
-          .clearHeadings()
-          .addAllHeadings(headings);
+    if (known.isEmpty()
+        || (AnswerLines.isPositional(lines) && !next.getHeadingsList().equals(headings))) {
+      next.setId(id(name, headings)).setNetwork(name).clearHeadings().addAllHeadings(headings);
     }
     List<String> merged = AnswerLines.merged(next.getLinesList(), lines, headings);
     AnswerLines.parse(String.join("\n", merged));
@@ -125,7 +151,17 @@ public final class RememberedAnswers {
     requireRoom(answer, all.get(), BYTES_MAX, "the cluster");
     requireRoom(
         answer, list(NetworkScope.ALL, name), NETWORK_BYTES_MAX, "network '" + network + "'");
-    settings.update(KIND, answer.getId(), old -> answer);
+    settings.update(
+        KIND,
+        answer.getId(),
+        old -> {
+          StoredSensors kept =
+              old == null ? StoredSensors.getDefaultInstance() : SensorCodec.read(old);
+          return answer.toBuilder()
+              .setRecords(
+                  kept.toBuilder().setReachesConsoles(headings.size() == 1).build().toByteString())
+              .build();
+        });
     return answer.getId();
   }
 
@@ -180,8 +216,31 @@ public final class RememberedAnswers {
           ApiException.Reason.NOT_FOUND,
           "no answer has the id '" + id + "'; see 'mesohub answers list'");
     }
-    settings.update(KIND, id, old -> null);
+    settings.update(KIND, id, old -> old == null ? null : withoutAnswers(old));
     return "forgot answer " + id + "; stored values keep their columns";
+  }
+
+  /** The records that puts derived from the answers go with them. What curators have said stays. */
+  private static @Nullable RememberedAnswer withoutAnswers(RememberedAnswer old) {
+    StoredSensors stored = SensorCodec.read(old);
+    if (stored.getEntriesList().stream().noneMatch(StoredSensors.Entry::hasChange)) {
+      return null;
+    }
+    StoredSensors.Builder kept = stored.toBuilder().clearReachesConsoles();
+    for (StoredSensors.Entry.Builder entry : kept.getEntriesBuilderList()) {
+      if (!entry.hasChange()) {
+        entry
+            .clearSettings()
+            .getSensorsBuilderList()
+            .forEach(one -> one.setBasis(StoredSensors.Sensor.Basis.OPEN));
+      }
+    }
+    return old.toBuilder()
+        .clearLines()
+        .clearZones()
+        .clearConfirmed()
+        .setRecords(kept.build().toByteString())
+        .build();
   }
 
   /** Whether a scope includes a network under any of its names. */

@@ -28,7 +28,14 @@ import org.mesohub.proto.v1.AlertDefinition;
 @Internal(shared = true)
 public final class Settings {
   public static final Kind<AlertDefinition> ALERT_RULES =
-      new Kind<>("alert", AlertDefinition.parser());
+      new Kind<>(
+          "alert",
+          AlertDefinition.parser(),
+          BackupPolicy.<AlertDefinition>of(
+                  BackupPolicy.Part.MEANING, "alert rules", (name, rule) -> name)
+              .withSecrets(
+                  rule -> rule.toBuilder().clearWebhook().clearBody().clearMail().build(),
+                  "the destinations of the alert rules %s, which fire without messages until they are set again"));
 
   private final CatalogueLog catalogue;
   private final IntSupplier featureLevel;
@@ -37,11 +44,21 @@ public final class Settings {
   public static final class Kind<T extends Message> {
     private final String prefix;
     private final Parser<T> parser;
+    private final BackupPolicy<T> backup;
 
     /** The name is part of the stored format. */
-    public Kind(String name, Parser<T> parser) {
+    public Kind(String name, Parser<T> parser, BackupPolicy<T> backup) {
       this.prefix = Registers.SETTINGS + name + "/";
       this.parser = parser;
+      this.backup = backup;
+    }
+
+    public Parser<T> parser() {
+      return parser;
+    }
+
+    public BackupPolicy<T> backup() {
+      return backup;
     }
 
     /** The register that stores a setting. */
@@ -141,6 +158,11 @@ public final class Settings {
       throw ApiException.unavailable(
           "a member of this cluster has not responded, or runs a release without replicated settings: see mesohub status, and start or upgrade it");
     }
+  }
+
+  /** Whether every voter has reported a feature level. */
+  public boolean allVotersHave(int level) {
+    return featureLevel.getAsInt() >= level;
   }
 
   private boolean set(String register, long basis, ByteString value) {

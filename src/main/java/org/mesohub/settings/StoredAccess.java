@@ -1,7 +1,8 @@
 package org.mesohub.settings;
 
-import java.util.HashMap;
+import java.security.SecureRandom;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.catalog.Registers;
 import org.mesohub.proto.internal.v1.NameSetting;
-import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.proto.internal.v1.TokenSetting;
 
 /**
@@ -21,6 +21,8 @@ import org.mesohub.proto.internal.v1.TokenSetting;
  * @param removed the peers that were removed, and have not been added or configured again
  * @param tokenHolders the clusters that have had a token with the right {@code peer}
  * @param published the public networks, by the names that they had when they were made so
+ * @param withoutIndoor the networks whose indoor columns are withheld from anonymous readers, by
+ *     such names
  */
 @Internal(shared = true)
 public record StoredAccess(
@@ -28,16 +30,47 @@ public record StoredAccess(
     Map<String, String> invited,
     Set<String> removed,
     Set<String> tokenHolders,
-    Set<String> published) {
+    Set<String> published,
+    Set<String> withoutIndoor,
+    PeerTable peers) {
+  /** Creates credentials without a table of peers. */
+  public StoredAccess(
+      List<TokenSetting> tokens,
+      Map<String, String> invited,
+      Set<String> removed,
+      Set<String> tokenHolders,
+      Set<String> published) {
+    this(tokens, invited, removed, tokenHolders, published, Set.of(), PeerTable.EMPTY);
+  }
+
   public static final StoredAccess NONE =
       new StoredAccess(List.of(), Map.of(), Set.of(), Set.of(), Set.of());
 
   /** By token id. */
-  public static final Settings.Kind<TokenSetting> TOKEN =
-      new Settings.Kind<>("token", TokenSetting.parser());
+  public static final Settings.Kind<TokenSetting> TOKEN = tokens("token", BackupPolicy.Part.ACCESS);
 
+  /** The tokens that a restore has brought back, and that are not valid yet. */
+  public static final Settings.Kind<TokenSetting> PAUSED_TOKEN =
+      tokens("paused-token", BackupPolicy.Part.PAUSED);
+
+  /** The networks that are public with all their columns. */
   public static final Settings.Kind<NameSetting> PUBLISHED =
-      new Settings.Kind<>("public-network", NameSetting.parser());
+      publications("public-network", BackupPolicy.Part.ACCESS, "");
+
+  /** The publications that a restore has brought back, and that are not in force yet. */
+  public static final Settings.Kind<NameSetting> PAUSED_PUBLISHED =
+      publications("paused-public-network", BackupPolicy.Part.PAUSED, "");
+
+  /**
+   * The networks that are public without their indoor columns. It is a kind of its own, so that a
+   * release that cannot withhold them keeps those networks private.
+   */
+  public static final Settings.Kind<NameSetting> OUTDOOR =
+      publications("outdoor-network", BackupPolicy.Part.ACCESS, " without indoor sensors");
+
+  /** As {@link #PAUSED_PUBLISHED}. Their indoor columns are withheld even so. */
+  public static final Settings.Kind<NameSetting> PAUSED_OUTDOOR =
+      publications("paused-outdoor-network", BackupPolicy.Part.PAUSED, " without indoor sensors");
 
   /** Begins the secret of every stored token. */
   public static final String SECRET_PREFIX = "mht_";
@@ -47,20 +80,47 @@ public record StoredAccess(
   public static final String REMOVED = "peer-removed/";
   public static final String TOKEN_HOLDER = "peer-token/";
 
+  private static final int SECRET_BYTES = 24;
+
+  /** Returns the secret of a new token. */
+  public static String newSecret() {
+    var bytes = new byte[SECRET_BYTES];
+    new SecureRandom().nextBytes(bytes);
+    return SECRET_PREFIX + HexFormat.of().formatHex(bytes);
+  }
+
+  private static Settings.Kind<TokenSetting> tokens(String name, BackupPolicy.Part part) {
+    return new Settings.Kind<>(
+        name,
+        TokenSetting.parser(),
+        BackupPolicy.of(part, "tokens", (id, token) -> token.getInfo().getPrincipal()));
+  }
+
+  private static Settings.Kind<NameSetting> publications(
+      String name, BackupPolicy.Part part, String qualifier) {
+    return new Settings.Kind<>(
+        name,
+        NameSetting.parser(),
+        BackupPolicy.of(part, "public networks" + qualifier, (network, value) -> network));
+  }
+
   public static StoredAccess of(Registers registers, List<String> configuredPeers) {
-    var invited = new HashMap<String, String>();
-    Partner.KIND.in(registers).values().stream()
-        .filter(PartnerSetting::hasLink)
-        .forEach(partner -> invited.put(partner.getLink().getFingerprint(), partner.getCluster()));
-    Set<String> removed = names(registers, REMOVED);
-    removed.removeAll(names(registers, ADDED));
-    removed.removeAll(configuredPeers);
+    PeerTable peers = PeerTable.of(configuredPeers, registers);
     return new StoredAccess(
         List.copyOf(TOKEN.in(registers).values()),
-        invited,
-        removed,
+        peers.invited(),
+        peers.names(PeerTable.Entry::isRemoved),
         names(registers, TOKEN_HOLDER),
-        PUBLISHED.in(registers).keySet());
+        networks(registers, PUBLISHED, OUTDOOR),
+        networks(registers, OUTDOOR, PAUSED_OUTDOOR),
+        peers);
+  }
+
+  private static Set<String> networks(
+      Registers registers, Settings.Kind<NameSetting> one, Settings.Kind<NameSetting> other) {
+    var networks = new HashSet<>(one.in(registers).keySet());
+    networks.addAll(other.in(registers).keySet());
+    return networks;
   }
 
   private static Set<String> names(Registers registers, String prefix) {

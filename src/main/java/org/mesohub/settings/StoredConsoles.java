@@ -27,8 +27,14 @@ import org.mesohub.station.Renames;
 @Internal(shared = true)
 public final class StoredConsoles {
   /** By the hash of the key, with the ids that the station had at its creation. */
-  private static final Settings.Kind<ConsoleInfo> KIND =
-      new Settings.Kind<>("console", ConsoleInfo.parser());
+  public static final Settings.Kind<ConsoleInfo> KIND =
+      new Settings.Kind<>(
+          "console",
+          ConsoleInfo.parser(),
+          BackupPolicy.of(
+              BackupPolicy.Part.ACCESS,
+              "console keys",
+              (hash, console) -> console.getNetwork() + "/" + console.getStation()));
 
   /** On one keyboard of a phone, and unlike any digit. A key has 72 bits. */
   private static final String KEY_LETTERS = "abcdefghjkmnpqrstuvwxyz";

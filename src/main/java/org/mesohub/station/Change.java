@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.Assignment;
 import org.mesohub.station.Description.Field;
 
 /** What an {@link Edit} does. */
@@ -25,6 +26,31 @@ public sealed interface Change {
   sealed interface Rule extends Change {
     /** The columns that it covers, as {@code quality.Target} writes them. */
     String variable();
+
+    /**
+     * The zone of a rule of whole days, which covers values by their {@link Assignment}. Empty for
+     * a rule that covers rows by their times.
+     */
+    String daysZone();
+
+    default boolean isOfDays() {
+      return !daysZone().isEmpty();
+    }
+
+    /** The same rule for other columns. */
+    default Rule of(String target) {
+      return with(target, daysZone());
+    }
+
+    default Rule inDaysOf(String zone) {
+      return with(variable(), zone);
+    }
+
+    private Rule with(String target, String zone) {
+      return this instanceof Adjust adjust
+          ? new Adjust(target, adjust.operation, adjust.amount, adjust.unit, zone)
+          : new Flag(target, ((Flag) this).grade, zone);
+    }
 
     /** {@code bad}, {@code offset -1.2 Cel}. */
     default String effect() {
@@ -132,7 +158,11 @@ public sealed interface Change {
   }
 
   @Internal(shared = true)
-  record Flag(String variable, Grade grade) implements Rule {}
+  record Flag(String variable, Grade grade, String daysZone) implements Rule {
+    public Flag(String variable, Grade grade) {
+      this(variable, grade, "");
+    }
+  }
 
   @Internal(shared = true)
   enum Operation {
@@ -152,8 +182,13 @@ public sealed interface Change {
    * @param unit of an offset; empty for the other operations, and for columns without a unit
    */
   @Internal(shared = true)
-  record Adjust(String variable, Operation operation, BigDecimal amount, String unit)
+  record Adjust(
+      String variable, Operation operation, BigDecimal amount, String unit, String daysZone)
       implements Rule {
+    public Adjust(String variable, Operation operation, BigDecimal amount, String unit) {
+      this(variable, operation, amount, unit, "");
+    }
+
     public Adjust {
       amount = amount.stripTrailingZeros();
     }

@@ -37,11 +37,18 @@ public record Edit(
     return index == 0 ? stamp.batch() : stamp.batch() + "." + index;
   }
 
-  /**
-   * Its id, and whether it is a join: a cluster of 0.3.0 stores a copy of one as a plain rename.
-   */
+  /** Its id, and whether it is in a {@link #isNewerForm newer form}. */
   public String revision() {
-    return change instanceof Change.Rename rename && rename.join() != null ? id() + " join" : id();
+    return isNewerForm() ? id() + (change instanceof Change.Rule ? " days" : " join") : id();
+  }
+
+  /**
+   * Whether an earlier release stores its copy in a plain form: a join as a rename, and a rule of
+   * days as one of rows.
+   */
+  boolean isNewerForm() {
+    return (change instanceof Change.Rule rule && rule.isOfDays())
+        || (change instanceof Change.Rename rename && rename.join() != null);
   }
 
   /** Whether a text is its id or that of its batch. */

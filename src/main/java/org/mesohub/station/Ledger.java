@@ -44,9 +44,8 @@ public final class Ledger {
           || !distinct.get(distinct.size() - 1).station().station().equals(edit.station().station())
           || ORDER.compare(distinct.get(distinct.size() - 1), edit) != 0) {
         distinct.add(edit);
-      } else if (edit.change() instanceof Change.Rename rename && rename.join() != null) {
-        // A cluster below feature level 14 stores its copy without the join.
-        distinct.set(distinct.size() - 1, distinct.get(distinct.size() - 1).with(rename));
+      } else if (edit.isNewerForm()) {
+        distinct.set(distinct.size() - 1, distinct.get(distinct.size() - 1).with(edit.change()));
       }
     }
     // A withdrawal follows what it undoes, so the newest edit is always in force.

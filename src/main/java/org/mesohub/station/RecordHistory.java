@@ -1,10 +1,12 @@
 package org.mesohub.station;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
@@ -150,6 +152,28 @@ public record RecordHistory(List<Period> periods, List<Edit> notes, List<String>
   /** The same station with other periods, and without notes. */
   public RecordHistory withOnly(List<Period> others) {
     return new RecordHistory(others, List.of(), formerIds);
+  }
+
+  /** The history without the other sensors, and without the periods that only they began. */
+  public RecordHistory withSensors(Predicate<Change.Sensor> kept) {
+    if (periods.stream().allMatch(period -> period.sensors().stream().allMatch(kept))) {
+      return this;
+    }
+    var merged = new ArrayList<Period>();
+    for (Period whole : periods) {
+      List<Change.Sensor> sensors = whole.sensors().stream().filter(kept).toList();
+      var period =
+          new Period(
+              whole.range(), whole.description(), whole.identifiers(), whole.attributes(), sensors);
+      int last = merged.size() - 1;
+      if (last >= 0 && merged.get(last).hasFactsOf(period)) {
+        long fromMicros = merged.get(last).range().fromMicros();
+        merged.set(last, period.during(new TimeRange(fromMicros, period.range().toMicros())));
+      } else {
+        merged.add(period);
+      }
+    }
+    return new RecordHistory(List.copyOf(merged), notes, formerIds);
   }
 
   public RecordHistory mapNotes(UnaryOperator<Edit> change) {

@@ -1,12 +1,16 @@
 package org.mesohub.statistics;
 
+import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.IntervalExtremes;
@@ -16,6 +20,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Quality;
 import org.mesohub.query.VariableNames;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.statistics.series.SeriesInput;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
@@ -26,18 +31,43 @@ final class AdjustedPeriods {
 
   private static final int SPAN_BYTES = 200;
 
-  private record Use(int input, int intervalSeconds, boolean isDailyLow) {
+  private record Use(int input, Column column, boolean isAmount, boolean isDailyLow) {
     Use(int input, Column column, Subject subject) {
       this(
           input,
-          column.intervalSeconds(),
+          column,
+          subject.kind() == Subject.Kind.AMOUNT,
           subject.kind() == Subject.Kind.DAILY_EXTREMES && IntervalExtremes.isDailyLow(column));
     }
 
-    long anchor(long time, Periods periods) {
+    long anchor(long time, @Nullable LocalDate tableDate, Periods periods) {
+      if (isAmount || (tableDate != null && IntervalExtremes.coversDay(column))) {
+        return Assignment.of(column, time, tableDate, periods.zone());
+      }
       return isDailyLow && periods.isZoneStated() && IntervalExtremes.mayBeReading(time)
           ? time - IntervalExtremes.COLDEST_HOUR * Micros.HOUR
-          : PeriodAnchor.of(time, intervalSeconds);
+          : PeriodAnchor.of(time, column.intervalSeconds());
+    }
+  }
+
+  /** The ascending times of the rows {@code from} to {@code to - 1}. */
+  record Times(IntToLongFunction ofRow, int from, int to) {
+    Times within(TimeRange range) {
+      return new Times(ofRow, rowAt(range.fromMicros()), rowAt(range.toMicros()));
+    }
+
+    /** The first row at or after a time; {@code to} if there is none. */
+    int rowAt(long time) {
+      int low = from;
+      for (int high = to; low < high; ) {
+        int middle = (low + high) >>> 1;
+        if (ofRow.applyAsLong(middle) < time) {
+          low = middle + 1;
+        } else {
+          high = middle;
+        }
+      }
+      return low;
     }
   }
 
@@ -45,6 +75,7 @@ final class AdjustedPeriods {
 
   private final int position;
   private final Map<String, List<Use>> byLabel = new HashMap<>();
+  private final Map<String, List<Use>> byCell = new HashMap<>();
 
   /** The end of each span of consecutive periods, by its start. */
   private final Map<Key, NavigableMap<Long, Long>> spans = new HashMap<>();
@@ -92,29 +123,46 @@ final class AdjustedPeriods {
   /** Takes rows of one station. */
   void add(ObservationBatch batch, int from, int to, Periods periods) {
     var marks = (ColumnVector.Texts) batch.columns().get(position);
-    List<Use> uses = List.of();
-    TimeRange[] current = {};
-    for (int row = from, code = -1; row < to; row++) {
-      if (!marks.isPresent(row)) {
-        continue;
-      }
-      if (marks.codes()[row] != code) {
-        code = marks.codes()[row];
-        uses =
-            Arrays.stream(marks.dictionary()[code].split(" ", -1))
-                .flatMap(label -> byLabel.getOrDefault(label, List.of()).stream())
-                .toList();
-        current = new TimeRange[uses.size()];
-      }
-      for (int i = 0; i < current.length; i++) {
-        long anchor = uses.get(i).anchor(batch.timeMicros()[row], periods);
-        if ((current[i] == null || !current[i].contains(anchor))
-            && periods.range().contains(anchor)) {
-          current[i] = periods.at(anchor);
-          add(new Key(batch.stationAt(row), uses.get(i).input), current[i]);
-        }
+    ColumnVector dates = Assignment.tableDates(batch);
+    long[] times = batch.timeMicros();
+    for (int row = from, end; row < to; row = end) {
+      end = RunBounds.end(marks, row, to);
+      if (marks.isPresent(row)) {
+        String cell = marks.dictionary()[marks.codes()[row]];
+        add(batch.stationAt(row), cell, new Times(at -> times[at], row, end), dates, periods);
       }
     }
+  }
+
+  /**
+   * Takes rows of one station that have the same cell of {@link Quality#ADJUSTED}.
+   *
+   * @param dates their cells of the dates of a daily table; null for none
+   */
+  void add(
+      StationKey station, String cell, Times rows, @Nullable ColumnVector dates, Periods periods) {
+    ColumnVector stated = periods.usualMicros() < 23 * Micros.HOUR ? null : dates;
+    for (Use use : byCell.computeIfAbsent(cell, this::uses)) {
+      // Where all anchors are equally far from their rows, one row of each period is enough.
+      boolean isUniform = stated == null && !use.isDailyLow;
+      for (int row = rows.from; row < rows.to; ) {
+        long time = rows.ofRow.applyAsLong(row);
+        long anchor = use.anchor(time, Assignment.tableDate(stated, row), periods);
+        long next = anchor;
+        if (periods.range().contains(anchor)) {
+          TimeRange period = periods.at(anchor);
+          add(new Key(station, use.input), period);
+          next = period.toMicros();
+        }
+        row = isUniform && next > anchor ? rows.rowAt(time + (next - anchor)) : row + 1;
+      }
+    }
+  }
+
+  private List<Use> uses(String cell) {
+    return Arrays.stream(cell.split(" ", -1))
+        .flatMap(label -> byLabel.getOrDefault(label, List.of()).stream())
+        .toList();
   }
 
   private void add(Key key, TimeRange period) {

@@ -18,6 +18,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.DayBlock;
 import org.mesohub.query.DaySummaries;
+import org.mesohub.query.DaySummaries.Skipped;
 import org.mesohub.query.Query;
 import org.mesohub.query.Unadjustable;
 import org.mesohub.query.aggregate.RunBounds;
@@ -181,11 +182,11 @@ public final class Aggregation {
       }
 
       @Override
-      public boolean skip(StationKey station, TimeRange days, List<Map<String, DayBlock>> blocks) {
+      public boolean skip(Skipped rows, List<Map<String, DayBlock>> blocks) {
         // A series must have had all that precedes these days.
-        if (!days.equals(queued) || roundBytes > roundBytesMax) {
+        if (!rows.days().equals(queued) || roundBytes > roundBytesMax) {
           runRound();
-          queued = days;
+          queued = rows.days();
         }
         finishRound();
         long bytes =
@@ -195,7 +196,7 @@ public final class Aggregation {
                 .sum();
         roundBytes += bytes;
         workspace.hold(bytes);
-        return partition(station).skip(station, days, blocks);
+        return partition(rows.station()).skip(rows, blocks);
       }
     };
   }

@@ -42,7 +42,7 @@ public final class DayRecipes {
       Collections.addAll(
           words,
           rows.quality().name(),
-          rows.rules().name(),
+          rows.rules().general().name(),
           subject.name(),
           isAmount ? "sum" : ofValues);
       recipes.add(new Recipe(List.copyOf(words)));

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.LongStream;
 import org.mesohub.Internal;
+import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -15,6 +16,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.query.DayBlock;
 import org.mesohub.query.DaySummaries;
 import org.mesohub.query.Quality;
+import org.mesohub.query.Unadjustable;
 import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.statistics.series.SharedWorkspace;
 
@@ -22,12 +24,16 @@ import org.mesohub.statistics.series.SharedWorkspace;
 @Internal(shared = true)
 public final class DayRecorder implements DaySummaries.Recorder {
   private final Partition partition;
-  private final Set<StationKey> adjusted = new HashSet<>();
+  private final Map<StationKey, AdjustedRows> adjusted = new HashMap<>();
+
+  /** Blocks keep neither unadjustable values, nor the dates of adjusted rows in daily tables. */
+  private final Set<StationKey> needRows = new HashSet<>();
 
   /** The time of each removed value, by station and label. */
   private final Map<StationKey, Map<String, LongStream.Builder>> removed = new HashMap<>();
 
   private long removedCount;
+  private long adjustedRuns;
 
   public DayRecorder(StatisticsRequest request, List<Column> header, List<StationFacts> stations) {
     var facts = new HashMap<StationKey, StationFacts>();
@@ -43,7 +49,7 @@ public final class DayRecorder implements DaySummaries.Recorder {
       partition.assign(rows, from, to);
     }
     partition.addAssigned();
-    forEachMark(rows, Quality.ADJUSTED, (cell, row) -> adjusted.add(rows.stationAt(row)));
+    addAdjusted(rows);
     var labels = new HashMap<String, List<String>>();
     forEachMark(
         rows,
@@ -54,6 +60,22 @@ public final class DayRecorder implements DaySummaries.Recorder {
             own.computeIfAbsent(label, absent -> LongStream.builder()).add(rows.timeMicros()[row]);
             removedCount++;
           }
+        });
+  }
+
+  private void addAdjusted(ObservationBatch rows) {
+    Unadjustable.find(rows, 0, rows.rows(), (station, time, label) -> needRows.add(station));
+    ColumnVector dates = Assignment.tableDates(rows);
+    forEachMark(
+        rows,
+        Quality.ADJUSTED,
+        (cell, row) -> {
+          StationKey station = rows.stationAt(row);
+          if (dates != null && dates.isPresent(row)) {
+            needRows.add(station);
+          }
+          AdjustedRows own = adjusted.computeIfAbsent(station, absent -> new AdjustedRows());
+          adjustedRuns += own.add(cell, rows.timeMicros()[row]) ? 1 : 0;
         });
   }
 
@@ -69,14 +91,22 @@ public final class DayRecorder implements DaySummaries.Recorder {
 
   @Override
   public long bytes() {
-    return partition.bytes() + 2L * Long.BYTES * removedCount;
+    return partition.bytes()
+        + 2L * Long.BYTES * removedCount
+        + AdjustedRows.RUN_BYTES * adjustedRuns;
   }
 
   @Override
   public Map<String, DayBlock> blocks(StationKey station) {
-    return adjusted.contains(station)
-            || partition.notices.has(AmountNotices.Kind.UNKNOWN_PERIOD, station)
-        ? Map.of()
-        : partition.blocks(station, removed.getOrDefault(station, Map.of()));
+    if (needRows.contains(station)
+        || partition.notices.has(AmountNotices.Kind.UNKNOWN_PERIOD, station)) {
+      return Map.of();
+    }
+    var blocks = new HashMap<>(partition.blocks(station, removed.getOrDefault(station, Map.of())));
+    AdjustedRows own = adjusted.get(station);
+    if (own != null && !blocks.isEmpty()) {
+      blocks.put(AdjustedRows.NAME, own.block());
+    }
+    return blocks;
   }
 }

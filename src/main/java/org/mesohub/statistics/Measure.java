@@ -59,12 +59,22 @@ public enum Measure {
   /**
    * The amount that {@link #SUM} leaves out because it is too long for the period, and its time.
    */
-  @Internal
+  @Internal(shared = true)
   LONG_SUM(only(AMOUNT, UNKNOWN), Pooling.NONE, Trait.LONG, Trait.CONSECUTIVE),
-  @Internal
+  @Internal(shared = true)
   LONG_START(only(AMOUNT, UNKNOWN), Pooling.NONE, Trait.LONG, Trait.TIME, Trait.CONSECUTIVE),
   @Internal
-  LONG_END(only(AMOUNT, UNKNOWN), Pooling.NONE, Trait.LONG, Trait.TIME, Trait.CONSECUTIVE);
+  LONG_END(only(AMOUNT, UNKNOWN), Pooling.NONE, Trait.LONG, Trait.TIME, Trait.CONSECUTIVE),
+  /**
+   * The size of the steps that may be rain or a fault, and the times of their first and last
+   * readings.
+   */
+  @Internal
+  DOUBT(only(AMOUNT), Pooling.NONE, Trait.DOUBT, Trait.CONSECUTIVE),
+  @Internal
+  DOUBT_FIRST(only(AMOUNT), Pooling.NONE, Trait.DOUBT, Trait.TIME, Trait.CONSECUTIVE),
+  @Internal
+  DOUBT_LAST(only(AMOUNT), Pooling.NONE, Trait.DOUBT, Trait.TIME, Trait.CONSECUTIVE);
 
   /** How a {@link Pool} combines the values of several stations or periods. */
   enum Pooling {
@@ -93,6 +103,8 @@ public enum Measure {
     OF_MAXIMA,
     /** It describes an amount that is too long for its period. */
     LONG,
+    /** It describes the doubtful steps of a gauge. */
+    DOUBT,
     /** It depends only on when there are values. */
     OF_TIMES
   }

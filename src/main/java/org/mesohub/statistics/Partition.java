@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.query.DayBlock;
+import org.mesohub.query.DaySummaries.Skipped;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Unadjustable;
-import org.mesohub.statistics.series.AmountSeries;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.statistics.series.DailyCycle;
 import org.mesohub.statistics.series.PeriodResult;
 import org.mesohub.statistics.series.PeriodStore;
@@ -170,7 +170,8 @@ final class Partition {
   }
 
   /** As {@link DaySummaries.Reader#skip}; the blocks are queued before the next rows. */
-  boolean skip(StationKey station, TimeRange days, List<Map<String, DayBlock>> blocks) {
+  boolean skip(Skipped rows, List<Map<String, DayBlock>> blocks) {
+    StationKey station = rows.station();
     Periods periods;
     try {
       periods = periods(station);
@@ -178,12 +179,13 @@ final class Partition {
       return false; // an error only if its rows have values
     }
     @Nullable Series[] all = stations.computeIfAbsent(station, absent -> new Series[inputs.size()]);
-    Runnable feed = stored.skip(all, periods, calendar(station), days, blocks);
+    Runnable feed = stored.skip(all, periods, calendar(station), rows, blocks);
     if (feed != null) {
       skips.add(
           () -> {
             stateBytes -= bytesOf(all);
             feed.run();
+            blocks.forEach(recipe -> AdjustedRows.replay(recipe, rows, periods, adjusted));
             stateBytes += bytesOf(all);
           });
     }
@@ -220,7 +222,8 @@ final class Partition {
       ZoneId zone,
       boolean isFallback,
       NavigableMap<Long, Long> intervals,
-      @Nullable ZoneId recorded) {}
+      @Nullable ZoneId recorded,
+      GaugeRecord gauges) {}
 
   private Periods periods(StationKey station) {
     StationFacts known = facts.get(station);
@@ -242,13 +245,15 @@ final class Partition {
             choice.of(station, listed, longitude),
             choice.fallsBack(listed, longitude),
             known == null ? Collections.emptyNavigableMap() : known.intervals(),
-            listed.isEmpty() ? null : StationZones.recordedOrUtc(station, listed)),
+            listed.isEmpty() ? null : StationZones.recordedOrUtc(station, listed),
+            known == null ? GaugeRecord.NONE : known.gauges()),
         key ->
             request
                 .timing()
                 .in(key.zone, key.isFallback)
                 .withIntervals(key.intervals)
-                .withStationZone(key.recorded));
+                .withStationZone(key.recorded)
+                .withGauges(key.gauges));
   }
 
   /** Adds a station to the result even if it has no values, provided it has a variable. */
@@ -355,9 +360,7 @@ final class Partition {
     Supplier<@Nullable PeriodResult> results = series.finish();
     StationFacts known = facts.get(station);
     boolean assumesZone = known != null && known.zoneChanged();
-    AmountSeries doubtful =
-        series instanceof AmountSeries amounts && amounts.needsEarlierRows() ? amounts : null;
-    if (!assumesZone && doubtful == null && !adjusted.isPossible()) {
+    if (!assumesZone && !adjusted.isPossible()) {
       return results;
     }
     return () -> {
@@ -366,9 +369,7 @@ final class Partition {
         return null;
       }
       String basis = assumesZone ? (one.basis() + " " + StationZones.ASSUMED).strip() : one.basis();
-      if (doubtful != null && doubtful.needsEarlierRows(one.period())) {
-        basis = (basis + " " + AmountNotices.POSSIBLE_OUTAGE).strip();
-      }
+
       return new PeriodResult(
           one.period(),
           one.values(),

@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.DayBlock;
+import org.mesohub.query.DaySummaries.Skipped;
 import org.mesohub.statistics.series.AmountInput;
 import org.mesohub.statistics.series.PeriodStore;
 import org.mesohub.statistics.series.Series;
@@ -85,8 +86,9 @@ final class StationBlocks {
       @Nullable Series[] all,
       Periods periods,
       String calendar,
-      TimeRange days,
+      Skipped rows,
       List<Map<String, DayBlock>> recipes) {
+    TimeRange days = rows.days();
     var blocks = new HashMap<String, DayBlock>();
     // Several recipes may read one column.
     var removedByLabel = new HashMap<String, Long>();
@@ -112,7 +114,7 @@ final class StationBlocks {
     return () -> {
       for (int i = 0; i < all.length; i++) {
         DayBlock block = blocks.get(names.get(i));
-        all[i] = block == null ? all[i] : inputs.get(i).skip(all[i], block, days, periods, store);
+        all[i] = block == null ? all[i] : inputs.get(i).skip(all[i], block, rows, periods, store);
       }
     };
   }

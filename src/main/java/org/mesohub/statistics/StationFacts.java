@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
+import org.mesohub.station.GaugeRecord;
 
 /**
  * What the station list says of a station with rows.
@@ -23,7 +24,8 @@ public record StationFacts(
     long lastMicros,
     List<String> variables,
     @Internal(shared = true) boolean zoneChanged,
-    @Internal(shared = true) NavigableMap<Long, Long> intervals) {
+    @Internal(shared = true) NavigableMap<Long, Long> intervals,
+    @Internal(shared = true) GaugeRecord gauges) {
   @Internal(shared = true)
   public StationFacts {}
 
@@ -43,6 +45,7 @@ public record StationFacts(
         lastMicros,
         variables,
         false,
-        Collections.emptyNavigableMap());
+        Collections.emptyNavigableMap(),
+        GaugeRecord.NONE);
   }
 }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.statistics.series.PeriodStore;
 import org.mesohub.statistics.series.Series;
 import org.mesohub.statistics.series.SeriesInput;
@@ -28,8 +29,16 @@ public final class StationStatistics {
     this.periods = request.timing().in(Objects.requireNonNull(request.timing().zone().fixed()));
   }
 
-  /** Takes all rows of a station, at least one, and holds them until the next call. */
-  public List<StatisticsRow> of(ObservationBatch batch, AmountNotices notices) {
+  /**
+   * Takes all rows of a station, at least one, and holds them until the next call.
+   *
+   * @param zone the recorded one, in which its counters reset; empty for none
+   */
+  public List<StatisticsRow> of(
+      ObservationBatch batch, String zone, GaugeRecord gauges, AmountNotices notices) {
+    periods
+        .withGauges(gauges)
+        .aligningOnly(zone.isEmpty() ? null : StationZones.recordedOrUtc(batch.stationAt(0), zone));
     var store = new PeriodStore(new SharedWorkspace(new HeapWorkspace(), 1));
     var rows = new ArrayList<StatisticsRow>();
     for (SeriesInput input : inputs) {

@@ -2,14 +2,15 @@ package org.mesohub.statistics;
 
 import java.time.ZoneId;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.function.Function;
 import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.StationTimeline;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.station.Period;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.statistics.time.ZoneChoice;
 
 /** Finds the zone and longitude that a station had in the range of a request. */
@@ -41,7 +42,7 @@ public final class StationZones {
       StationTimeline timeline,
       TimeRange rows,
       List<String> variables,
-      NavigableMap<Long, Long> intervals) {
+      RecordHistory history) {
     Timing timing = request.timing();
     ZoneChoice choice = timing.zone();
     Period site = timeline.at(rows.toMicros() - 1);
@@ -71,7 +72,8 @@ public final class StationZones {
         rows.toMicros() - 1,
         variables,
         changed,
-        intervals);
+        history.intervals(),
+        GaugeRecord.of(history));
   }
 
   /** The zone of a site by the option {@code zone}. Throws {@link InvalidQueryException}. */

@@ -42,7 +42,7 @@ public final class StatisticsRequest {
 
   /** Increase it whenever a release computes other statistics from the same rows. */
   @Internal(shared = true)
-  public static final int REVISION = 9;
+  public static final int REVISION = 12;
 
   private static final int SECTORS = 16;
   private static final long PERIODS_MAX = 200_000_000;
@@ -100,7 +100,7 @@ public final class StatisticsRequest {
     units = UnitChoice.parse(options.units.isEmpty() ? "source" : options.units);
     selection = Conditions.inUnits(options.selection, units);
     quality = options.quality;
-    rules = options.raw ? RuleMode.RAW : RuleMode.WITHOUT_BAD;
+    rules = options.raw ? RuleMode.RAW : rulesOf(subjects);
     derive = options.derive;
     minCoverage =
         OptionParser.minCoverage(
@@ -113,6 +113,18 @@ public final class StatisticsRequest {
     StatisticsOption.checkApplicable(options, false);
     checkMeaning();
     checkCombination();
+  }
+
+  /**
+   * Statistics of the reports of precipitation themselves need those of bad days removed from the
+   * rows.
+   */
+  private static RuleMode rulesOf(List<Subject> subjects) {
+    List<Subject> rain =
+        subjects.stream().filter(one -> Subject.isPrecipitation(one.variable())).toList();
+    return !rain.isEmpty() && rain.stream().allMatch(one -> one.kind() == Subject.Kind.AMOUNT)
+        ? RuleMode.FOR_TOTALS
+        : RuleMode.WITHOUT_BAD;
   }
 
   /** The greatest amount comes with the time in which it fell, and degree days with their base. */
@@ -239,6 +251,14 @@ public final class StatisticsRequest {
     return subjects.stream().anyMatch(subject -> subject.kind() == kind);
   }
 
+  /** Whether it adds up precipitation. */
+  @Internal(shared = true)
+  public boolean totalsRain() {
+    return subjects.stream()
+        .anyMatch(
+            one -> one.kind() == Subject.Kind.AMOUNT && Subject.isPrecipitation(one.variable()));
+  }
+
   /** Whether some requested statistic is of a kind. */
   public boolean has(Predicate<Measure> kind) {
     return has(statistics, kind);
@@ -261,23 +281,16 @@ public final class StatisticsRequest {
 
   /** The rows to aggregate, with a margin for values over an interval, counters and cadences. */
   public Query query() {
-    return query(true);
-  }
-
-  /** As {@link #query()}; the margin may be narrower for rows that have no counters of rain. */
-  @Internal(shared = true)
-  public Query query(boolean counters) {
     TimeRange range = timing.widest();
     boolean amounts = has(Subject.Kind.AMOUNT);
     long period = Math.min(Micros.length(range), timing.every().seconds() * Micros.SECOND);
     long margin = period >= 23 * Micros.HOUR ? 25 * Micros.HOUR : 0;
     if (amounts) {
-      margin = Reports.margin(range, counters);
+      margin = Reports.MARGIN;
     }
     margin = Math.max(margin, readsDays() ? DAY_MARGIN : 0);
-    var read =
-        new TimeRange(
-            range.fromMicros() - margin, range.toMicros() + Math.max(margin, Micros.DAY / 2));
+    long after = Math.max(Math.min(margin, Reports.MARGIN_AFTER), Micros.DAY / 2);
+    var read = new TimeRange(range.fromMicros() - margin, range.toMicros() + after);
     var variables = new LinkedHashSet<String>();
     for (Subject subject : subjects) {
       variables.addAll(subject.variables());
@@ -291,6 +304,7 @@ public final class StatisticsRequest {
     if (amounts) {
       variables.add(Reports.FLAGS);
     }
+
     variables.add(Day.TABLE_DATE.variable());
     if (removesValues()) {
       variables.add(Quality.FAILED_CHECKS.variable());

@@ -37,6 +37,7 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
   private static final Set<String> ALL_PRECIPITATION = Set.of(PRECIPITATION, "precip", "rain");
   private static final Pattern ELEMENT = Pattern.compile("(\\w+)\\.(min|max|mean|midrange)");
   private static final String SPEED = "wind_speed";
+  private static final String PEAK = "peak_wind_speed";
   private static final String DIRECTION = "wind_from_direction";
   private static final Set<String> OTHER_AMOUNTS =
       Set.of("thickness_of_snowfall_amount", "thickness_of_ice_accretion");
@@ -212,6 +213,9 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
 
   /** The variables whose values are aggregated. */
   public List<String> variables() {
+    if (isGust()) {
+      return List.of(variable, PEAK);
+    }
     if (kind == Kind.DAILY_EXTREMES) {
       Stream<String> reported =
           extremes(variable).stream()
@@ -236,6 +240,12 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
 
   /** Whether a column holds values of it. */
   public boolean matches(Column column) {
+    if (isGust() && !column.variable().equals(variable)) {
+      // The peaks between reports are gusts. A day's peak is a figure of its own.
+      return column.kind() != ValueKind.TEXT
+          && column.intervalSeconds() == 0
+          && List.of(PEAK, PlainNames.DAILY_GUST).contains(column.variable());
+    }
     return column.kind() != ValueKind.TEXT
         && variables().contains(column.variable())
         && (intervalSeconds == 0 || intervalSeconds == column.intervalSeconds());

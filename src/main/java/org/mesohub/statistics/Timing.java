@@ -86,6 +86,26 @@ public record Timing(
         : range(fixed);
   }
 
+  /** Contains, in every zone, the periods from the range's first day to its last whole day. */
+  public TimeRange wholePeriods() {
+    TimeRange widest = widest();
+    long length = every.seconds() * Micros.SECOND / 30 * 31;
+    var padded = new TimeRange(widest.fromMicros() - length, widest.toMicros() + length);
+    Periods west = in(ZoneOffset.MIN);
+    Periods east = in(ZoneOffset.MAX);
+    if (west.range().isEmpty() || east.range().isEmpty()) {
+      return padded;
+    }
+    // A bound's date never falls as the offset grows, so other zones have the periods of these two,
+    // or those between. Periods that count from the start may end anywhere.
+    TimeRange both = west.whole().span(east.whole());
+    long shift = 36 * Micros.HOUR;
+    return new TimeRange(
+            both.fromMicros() - shift,
+            west.isFromStart() ? padded.toMicros() : both.toMicros() + shift)
+        .intersect(padded);
+  }
+
   boolean isEmpty() {
     return widest().isEmpty() || from.isNeverBefore(to);
   }

@@ -19,7 +19,9 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.aggregate.RunBounds;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.statistics.precipitation.Amount;
+import org.mesohub.statistics.precipitation.Doubt;
 import org.mesohub.statistics.series.AmountInput;
 import org.mesohub.statistics.series.AmountSeries;
 import org.mesohub.statistics.series.PeriodStore;
@@ -53,6 +55,7 @@ public final class WindowTotals {
   private final StatisticsRequest request;
   private final long window;
   private final Function<StationKey, String> zones;
+  private final Function<StationKey, GaugeRecord> gauges;
   private final PeriodStore store = new PeriodStore(new SharedWorkspace(new HeapWorkspace(), 1));
   private final Map<StationKey, Station> stations = new HashMap<>();
 
@@ -61,7 +64,12 @@ public final class WindowTotals {
    * @param zones the recorded zone of a station; empty if it has none
    */
   public WindowTotals(
-      String variable, Selection ends, long window, Function<StationKey, String> zones) {
+      String variable,
+      Selection ends,
+      long window,
+      Function<StationKey, String> zones,
+      Function<StationKey, GaugeRecord> gauges) {
+    this.gauges = gauges;
     var options = new StatisticsOptions();
     TimeRange range = ends.range();
     options.selection =
@@ -78,9 +86,9 @@ public final class WindowTotals {
     this.zones = zones;
   }
 
-  /** See {@link StatisticsRequest#query(boolean)}. */
-  public Query query(boolean counters) {
-    return request.query(counters);
+  /** See {@link StatisticsRequest#query}. */
+  public Query query() {
+    return request.query();
   }
 
   /** The unit of the totals. */
@@ -107,7 +115,9 @@ public final class WindowTotals {
     String zone = zones.apply(key);
     Timing timing = request.timing();
     var periods =
-        timing.in(StationZones.recordedOrUtc(key, zone), timing.zone().fallsBack(zone, Double.NaN));
+        timing
+            .in(StationZones.recordedOrUtc(key, zone), timing.zone().fallsBack(zone, Double.NaN))
+            .withGauges(gauges.apply(key));
     var reports = new ArrayList<Amount>();
     var counts = new HashMap<Integer, Integer>();
     Consumer<Amount> reported =
@@ -142,6 +152,9 @@ public final class WindowTotals {
     if (!amounts.isEmpty() && lastMayRepeat(amounts, station)) {
       amounts.pollLastEntry(); // its report counts below, with its whole interval
     }
+    if (!amounts.isEmpty() && lastMayBeSpike(amounts, station)) {
+      amounts.pollLastEntry(); // it waits for the next reading
+    }
     var totals = new TreeMap<Long, Total>();
     for (Amount last : amounts.values()) {
       if (endsWindow(last)) {
@@ -172,6 +185,13 @@ public final class WindowTotals {
         && station.reports.stream()
             .filter(one -> one.kind() == last.kind() && one.end() == last.end())
             .anyMatch(one -> one.start() + one.length() / 24 < last.start());
+  }
+
+  private static boolean lastMayBeSpike(NavigableMap<Long, Amount> amounts, Station station) {
+    Amount last = amounts.lastEntry().getValue();
+    Map.Entry<Long, Amount> before = amounts.lowerEntry(last.end());
+    return station.series.isOfCounter(last)
+        && Doubt.mayBeSpike(last, before != null && before.getValue().isWet());
   }
 
   private boolean endsWindow(Amount last) {

@@ -30,9 +30,9 @@ public interface ChunkStore {
   Future<Void> put(List<Blob> chunks);
 
   /**
-   * Stores a chunk in place of what may be stored under its name, as {@link #put} does otherwise: a
-   * corrupt one is whole afterwards, and a removal that began before does not take it. Readers
-   * meanwhile find the one or the other, never nothing.
+   * Overwrites a chunk, as durably as {@link #put}. This repairs a corrupt copy, and a deletion
+   * that began earlier does not remove the new one. Concurrent readers find the old or the new
+   * copy, never neither.
    */
   Future<Void> replace(Blob chunk);
 
@@ -51,7 +51,7 @@ public interface ChunkStore {
    */
   Future<List<ChunkId>> list(@Nullable ChunkId after, int limit);
 
-  /** How many chunks are stored here, or were a moment ago. */
+  /** The number of stored chunks; it may be slightly out of date. */
   Future<Long> count();
 
   /**
@@ -59,7 +59,9 @@ public interface ChunkStore {
    */
   Future<Void> compact();
 
-  /** Writes and reads a probe document, for readiness; reads only where there is no room. */
+  /**
+   * Tests readiness by writing and reading a probe document. If the disk is full, it only reads.
+   */
   Future<Void> probe();
 
   /** A decorator that forwards every call it does not override to another store. */

@@ -332,6 +332,10 @@ public final class EmbeddedMongo implements AutoCloseable {
   }
 
   /**
+   * Compacts the file in slices. Each needs a change and a commit, because MVStore frees the pages
+   * of a version only in later versions; {@code MVStore.compactFile} alone reclaims half of an
+   * empty file at best.
+   *
    * @param moveBytesMax moved at once after a slice without gain
    * @param mayContinue checked before each slice
    */

@@ -29,6 +29,8 @@ import java.util.regex.Pattern;
 /**
  * A cluster's certificate authority: signs the certificates with which its nodes prove themselves
  * to each other. Certificates are of RFC 5280, keys EC P-256, signatures ECDSA with SHA-256.
+ *
+ * <p>They are encoded by {@link Der}, because Bouncy Castle would add 10 MB for one command.
  */
 public final class Authority {
   private static final String ECDSA_WITH_SHA256 = "1.2.840.10045.4.3.2";

@@ -12,6 +12,9 @@ import org.mesohub.segment.ChunkLimits;
 /**
  * Chooses the small runs of neighbouring days that are rewritten as one chunk. Every task lowers
  * the number of runs or removes a stale one, so repeated planning ends.
+ *
+ * <p>A run of over two chunks' rows or {@link #DAYS_MAX} days is not rewritten for being stale;
+ * otherwise one correction could rewrite ten years of a station.
  */
 final class CoalescingPlan {
   /**

@@ -34,16 +34,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Rewrites the runs of some days as one and puts it in their place by compare-and-set on exactly
- * those runs: what is committed meanwhile stays beside it. Every version is kept with its commit,
- * but for what no readable state shows. Blocks; for one background thread.
+ * Merges the runs of some days into one, and swaps it in by a compare-and-set on exactly those
+ * runs, so that concurrent commits are unaffected. Each version keeps its commit. Only versions
+ * that no readable snapshot shows are dropped. Blocks; for one background thread.
  */
 final class Compaction {
   private static final Logger LOG = LoggerFactory.getLogger(Compaction.class);
 
   /**
-   * With more runs in a day that is put to nobody rests: puts come faster than a third of the pace
-   * joins them, and every put and query pays for each run, and merges in two steps.
+   * Compaction is not throttled while a day that receives puts has more runs than this. It is then
+   * falling behind, every put and query pays for each run, and a merge of more runs needs two
+   * steps.
    */
   private static final int RUNS_BEHIND = ChunkLimits.FAN_IN_MAX;
 
@@ -81,14 +82,16 @@ final class Compaction {
   /**
    * Compacts some days; false when another commit replaced the same runs first.
    *
-   * @param between done after each batch of rows; may compact other runs
+   * @param between runs after each batch of rows; it may compact other runs
    * @param erasure the versions to leave out; null for none
    */
   boolean compact(CompactionPlan.Task task, Runnable between, @Nullable Erasure erasure) {
     return compact(task, true, between, erasure);
   }
 
-  /** The same without rests, for a short task that saves clients more CPU than it takes. */
+  /**
+   * Compacts without throttling, for a short task that saves clients more CPU time than it takes.
+   */
   boolean compactUnthrottled(CompactionPlan.Task task) {
     return compact(task, false, () -> {}, null);
   }
@@ -147,8 +150,8 @@ final class Compaction {
   }
 
   /**
-   * Chunks of a task that no other day reads. Left in the cache they would fill it, and a small
-   * heap with it, in the place of what queries want.
+   * Returns the input chunks that no other day uses. They are evicted after the compaction, so that
+   * they do not displace chunks that queries need.
    */
   private List<ChunkId> usedUp(CatalogueState state, CompactionPlan.Task task) {
     Map<RunRef.Body, Integer> days = new HashMap<>();
@@ -175,7 +178,7 @@ final class Compaction {
     return task.inputs().containsKey(Day.of(key.timeMicros()));
   }
 
-  /** Gives the days of which nothing is left. */
+  /** Writes the retained versions to the upload, and returns the days that have none left. */
   private Set<Day> rewrite(
       CatalogueState state,
       SortedMap<Day, List<RunRef>> inputs,
@@ -198,7 +201,8 @@ final class Compaction {
           rests.afterComputing(Rests.cpuNanos() - cpuStart, System.nanoTime() - start);
         }
         between.run();
-        if (Thread.currentThread().isInterrupted()) { // without rests nothing else would notice
+        // An unthrottled compaction never sleeps, so it must poll for interruption.
+        if (Thread.currentThread().isInterrupted()) {
           throw ApiException.shuttingDown(null);
         }
         start = System.nanoTime();
@@ -208,14 +212,17 @@ final class Compaction {
     return emptied;
   }
 
-  /** Whether these days are, or one that waits for them and was put to after a commit. */
+  /**
+   * Whether a day has more than {@link #RUNS_BEHIND} runs, and is either being compacted or has
+   * changed since {@code commit}.
+   */
   private boolean isBehind(Set<Day> days, long commit) {
     return catalogue.state().days().entrySet().stream()
         .filter(day -> day.getValue().runs().size() > RUNS_BEHIND)
         .anyMatch(day -> day.getValue().version() > commit || days.contains(day.getKey()));
   }
 
-  /** Removes the days of some times, which ascend by day. */
+  /** Removes the days of the given times from the set. The times are ordered by day. */
   private static void removeDays(Set<Day> days, long[] timeMicros, int rows) {
     int last = Integer.MIN_VALUE;
     for (int row = 0; row < rows; row++) {

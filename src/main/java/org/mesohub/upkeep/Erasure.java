@@ -24,6 +24,9 @@ import org.mesohub.segment.VersionCursor;
  * The versions that a purge erases: those of a selection that a tombstone hides. Erasing them
  * cannot change the current rows, whatever is committed meanwhile.
  *
+ * <p>A purge does not reach the small puts in the log and in checkpoints. They go when the log is
+ * trimmed, and two newer snapshots and checkpoints exist.
+ *
  * @param selector covers the versions that the selection had when the purge began
  * @param deletions the tombstones when the purge began
  */

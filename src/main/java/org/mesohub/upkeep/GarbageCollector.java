@@ -22,16 +22,16 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore;
 
 /**
- * Mark-and-sweep garbage collection of unreferenced chunks. No chunk that is reused meanwhile is
- * lost, and no commit waits for a reader:
+ * Mark-and-sweep garbage collection of unreferenced chunks. It loses no chunk that is reused
+ * meanwhile, and no commit waits for a reader.
  *
  * <ol>
- *   <li>Chunks that the state does not refer to are noted, and watched for whoever takes a lease.
- *   <li>Readers of older states, which may refer to them, are waited for, however long that takes.
- *   <li>A log entry condemns those that nobody has taken since; younger states cannot refer to
- *       them. Only this step takes the committer's turn.
- *   <li>The {@link Sweeper} deletes them. A commit that needs a condemned chunk waits for that, and
- *       stores it again.
+ *   <li>It finds the chunks that the catalogue does not refer to, and watches them for new leases.
+ *   <li>It waits for the readers of older snapshots, which may still need them.
+ *   <li>A log entry marks ("condemns") those that were not leased meanwhile, so that no later
+ *       commit can refer to them. Only this step runs on the committer's thread.
+ *   <li>The {@link Sweeper} deletes them. A commit that needs a marked chunk waits for the
+ *       deletion, and stores the chunk again.
  * </ol>
  *
  * <p>Blocks; for one background thread.
@@ -40,15 +40,21 @@ final class GarbageCollector {
   /** Ids read from the store at once. */
   private static final int PAGE = 4_096;
 
-  /** Chunks condemned by one entry. */
+  /**
+   * The search stops once it has this many chunks, so that their 32-byte ids fit into one log entry
+   * of 1 MiB.
+   */
   private static final int CONDEMNED_MAX = 16_384;
 
+  /** A backstop: the store's own, shorter deadline normally fails a call first. */
   private static final long STORE_TIMEOUT_MS = 60_000;
+
+  /** Equals the longest wait of {@link CatalogueLog#propose}. */
   private static final long LOG_TIMEOUT_MS = 30_000;
 
   /**
-   * Longest wait for readers of older states. Those that take longer are looked at again by {@link
-   * #resume}, so that compaction goes on meanwhile.
+   * Longest wait for readers of older snapshots. After it, {@link #resume} checks again later, so
+   * that compaction can continue meanwhile.
    */
   private static final long READERS_TIMEOUT_MS = 2_000;
 
@@ -61,12 +67,12 @@ final class GarbageCollector {
   private final Sweeper sweeper;
 
   /**
-   * Chunks that nothing refers to, not condemned yet.
+   * Unreferenced chunks that are not marked yet.
    *
-   * @param watch tells which of them somebody has taken since
-   * @param epoch of the references in which they were garbage
-   * @param reign term in which they were noted: the leases here see every commit of this node's
-   *     reign, and none of another's
+   * @param watch tracks which of them have been leased since
+   * @param epoch the {@code runsEpoch} in which they were unreferenced
+   * @param reign the term in which they were found; this node's leases cover only the commits of
+   *     its own term as leader
    */
   private record Garbage(Leases.Watch watch, long epoch, long reign) {}
 
@@ -120,7 +126,7 @@ final class GarbageCollector {
     return noted != null;
   }
 
-  /** Bytes of the chunks that were referred to when garbage was looked for last. */
+  /** The bytes of all referenced chunks at the last search for garbage. */
   long keptBytes() {
     return keptBytes;
   }
@@ -138,12 +144,13 @@ final class GarbageCollector {
     return leads && condemn(garbage) ? sweeper.sweep(waits) : 0;
   }
 
-  /** Notes what is garbage, and from which state on it is. */
+  /** Finds the unreferenced chunks, and starts watching them for leases. */
   private Garbage note() {
     long reign = cluster.reign();
     CatalogueState seen = catalogue.state();
     Leases.Watch watch = leases.watch(garbage(seen));
-    // What was taken and let go of before the watch began is referred to by this state.
+    // A chunk that was leased, committed and released before the watch began is referenced by this
+    // newer state.
     CatalogueState state = catalogue.state();
     if (state.runsEpoch() != seen.runsEpoch()) {
       watch.forget(Inventory.readable(state, chunks)::refersTo);
@@ -168,8 +175,8 @@ final class GarbageCollector {
   }
 
   /**
-   * Condemns what was noted and not taken since, between two commits. A turn that comes after it
-   * was waited for finds nothing once other garbage is noted.
+   * Marks the chunks that were not leased meanwhile, between two commits. If the wait times out and
+   * the task runs later, it marks nothing once a newer watch has started.
    */
   private boolean condemn(Garbage garbage) {
     if (garbage.watch.untouched().isEmpty()) {
@@ -191,16 +198,16 @@ final class GarbageCollector {
   }
 
   /**
-   * One try; uploads of objects change references beside the committer, and may come between. They
-   * take leases first, as all do.
+   * Makes one attempt, which may conflict: object uploads change references outside the committer's
+   * thread. They too lease their chunks first.
    */
   private boolean condemnUntouched(Garbage garbage) {
     CatalogueState state = catalogue.state();
     Set<ChunkId> ids = garbage.watch.untouched();
     var command = Condemn.newBuilder().setRunsEpoch(state.runsEpoch());
     ids.forEach(id -> command.addChunks(ByteString.copyFrom(id.hash())));
-    // Looked at after the epoch was read: commits of another reign come after it, and make this one
-    // a conflict.
+    // The term is checked after the epoch was read, so a commit of another leader changes the epoch
+    // and makes this entry conflict.
     if (ids.isEmpty()
         || cluster.reign() != garbage.reign
         || !catalogue.propose(Entry.newBuilder().setCondemn(command)).hasDone()) {

@@ -67,7 +67,11 @@ final class NetworkRewrite {
    * @param between runs after each batch of rows
    */
   RenameNetwork.Builder prepare(CatalogueState state, Runnable between) {
-    var command = RenameNetwork.newBuilder().setNetwork(rename.from()).setNewName(rename.to());
+    var command =
+        RenameNetwork.newBuilder()
+            .setNetwork(rename.from())
+            .setNewName(rename.to())
+            .setFollowsOwner(rename.followsOwner());
     Map<RunRef, SortedSet<Day>> days = state.daysByRun();
     for (RunRef run : rename.runs(state)) {
       SortedSet<Day> listing = Objects.requireNonNull(days.get(run));
@@ -80,10 +84,13 @@ final class NetworkRewrite {
                       : ByteString.EMPTY));
     }
     Set<ChunkId> ofEdits = state.edits().pages();
+    Set<ChunkId> kept = rename.keptPages(state);
     for (ChunkId page : state.stationPages()) {
       command.addPages(
-          pages.computeIfAbsent(
-              page, absent -> stored(upload -> copy(page, ofEdits.contains(page), upload))));
+          kept.contains(page)
+              ? ByteString.copyFrom(page.hash())
+              : pages.computeIfAbsent(
+                  page, absent -> stored(upload -> copy(page, ofEdits.contains(page), upload))));
     }
     return command.setRunsEpoch(state.runsEpoch());
   }

@@ -6,6 +6,7 @@ import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.station.Description;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.station.Located;
 
 /**
@@ -24,7 +25,8 @@ public record Site(
     long lastMicros,
     long rows,
     List<String> variables,
-    @Internal(shared = true) StationTimeline timeline)
+    @Internal(shared = true) StationTimeline timeline,
+    @Internal(shared = true) GaugeRecord gauges)
     implements Located {
   @Internal public static final double EARTH_RADIUS_METRES = 6_371_009;
 
@@ -39,7 +41,15 @@ public record Site(
       long lastMicros,
       long rows,
       List<String> variables) {
-    this(key, description, firstMicros, lastMicros, rows, variables, StationTimeline.NONE);
+    this(
+        key,
+        description,
+        firstMicros,
+        lastMicros,
+        rows,
+        variables,
+        StationTimeline.NONE,
+        GaugeRecord.NONE);
   }
 
   public Site(
@@ -80,7 +90,7 @@ public record Site(
 
   @Internal(shared = true)
   public Site with(Description other, StationTimeline records) {
-    return new Site(key, other, firstMicros, lastMicros, rows, variables, records);
+    return new Site(key, other, firstMicros, lastMicros, rows, variables, records, gauges);
   }
 
   /** The station as it was at a time. */
@@ -110,7 +120,9 @@ public record Site(
   @Override
   public String toString() {
     List<?> parts = List.of(key, description, firstMicros, lastMicros, rows, variables);
-    return timeline.equals(StationTimeline.NONE) ? parts.toString() : parts + " " + timeline;
+    return parts
+        + (timeline.equals(StationTimeline.NONE) ? "" : " " + timeline)
+        + (gauges.isEmpty() ? "" : " " + gauges);
   }
 
   /** The status; {@code ACTIVE} if it is unknown. */

@@ -13,6 +13,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
+import org.mesohub.station.Dismissal;
 import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
 import org.mesohub.station.Stamp;
@@ -45,5 +46,28 @@ class NetworkViewTest {
         .contains("mowed at open")
         .doesNotContain("closed", "alice", "gate code");
     assertThat(NetworkView.ALL.stations(all)).isSameAs(all);
+  }
+
+  @Test
+  void aVisitorSeesNeitherIndoorSensorsNorDismissedAlerts() {
+    var key = new StationKey("home", "ROOF");
+    var since = new TimeRange(5, TimeRange.TIME_END_MICROS);
+    var spike = new Dismissal(List.of("spike"), List.of("air_temperature"), "");
+    RecordHistory outdoor =
+        RecordHistory.NONE
+            .with(new Edit(key, TimeRange.ALL, new Change.Sensor("wind_speed", "2", "", ""), ""))
+            .with(new Edit(key, since, spike.note(), ""));
+    RecordHistory withSensor =
+        outdoor.with(new Edit(key, since, new Change.Sensor("indoor_humidity", "1", "", ""), ""));
+    var alert = new Dismissal(List.of(), List.of(), "frost");
+    RecordHistory all =
+        withSensor.with(
+            new Edit(key, since, alert.note(), "").stamped(new Stamp("b", "", 1, 1, "", ""), 0));
+    var visitor = NetworkView.of(new NetworkScope(Set.of(), true, Set.of("home")), null);
+
+    assertThat(all.notes()).hasSize(2);
+    assertThat(visitor.history("home", all)).isEqualTo(outdoor);
+    assertThat(visitor.history("other", all)).isEqualTo(withSensor);
+    assertThat(visitor.key()).isNotEqualTo(NetworkView.of(NetworkScope.PUBLIC, null).key());
   }
 }

@@ -11,6 +11,7 @@ import java.net.InetSocketAddress;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -20,11 +21,15 @@ import org.junit.jupiter.api.Timeout;
 import org.mesohub.alerts.Outbox.Result;
 import org.mesohub.config.AlertSettings.MailServer;
 import org.mesohub.config.HostPort;
+import org.mesohub.feed.fetch.Proxies;
 
 @Timeout(60)
 class CourierTest {
   private final Vertx vertx = Vertx.vertx();
   private final List<String> received = new CopyOnWriteArrayList<>();
+
+  private final Map<String, String> environment = new HashMap<>();
+  private final Map<String, String> responseHeaders = new HashMap<>();
 
   @AfterEach
   void close() {
@@ -33,7 +38,7 @@ class CourierTest {
 
   private Result send(String keys, MailServer mail, int stations) {
     var to = Destination.of(Rules.exactly("name: r, when: silent, " + keys));
-    return new Courier(vertx, WebhookRequestTest.TEXT, mail)
+    return new Courier(vertx, WebhookRequestTest.TEXT, mail, new Proxies(environment))
         .send(new Outbox.Attempt(WebhookRequestTest.message("Roof", stations), to))
         .await()
         .get(to.get(0));
@@ -48,6 +53,7 @@ class CourierTest {
           String body = new String(exchange.getRequestBody().readAllBytes(), UTF_8);
           received.add(body);
           exchange.getResponseHeaders().add("Retry-After", retryAfter);
+          responseHeaders.forEach(exchange.getResponseHeaders()::add);
           exchange.sendResponseHeaders(body.length() > sizeMax ? status : 200, 0);
           exchange.getResponseBody().write(error.getBytes(UTF_8));
           exchange.close();
@@ -149,5 +155,46 @@ class CourierTest {
     Result result = mail("235 ok");
     assertThat(result).isEqualTo(new Result(result.failure(), true, 0));
     assertThat(result.failure()).endsWith("554 spam");
+  }
+
+  @Test
+  void discords_wait_in_seconds_outranks_its_wait_in_milliseconds() throws IOException {
+    responseHeaders.put("X-RateLimit-Reset-After", "1.8");
+    assertThat(post(0, 429, "1800", "").pauseS()).isEqualTo(2);
+  }
+
+  @Test
+  void a_webhook_goes_through_the_proxy_of_the_environment() {
+    int port =
+        vertx
+            .createHttpServer()
+            .requestHandler(
+                request -> {
+                  received.add(
+                      "%s %s %s"
+                          .formatted(
+                              request.method(),
+                              request.uri(),
+                              request.getHeader("Proxy-Authorization")));
+                  request
+                      .response()
+                      .setStatusCode(request.uri().contains(":443") ? 403 : 200)
+                      .end();
+                })
+            .listen(0, "127.0.0.1")
+            .await()
+            .actualPort();
+    environment.put("all_proxy", "me:pass@127.0.0.1:" + port);
+
+    assertThat(send("webhook: 'http://chat.invalid/hook'", null, 1)).isEqualTo(Result.of(""));
+    assertThat(send("webhook: 'https://chat.invalid/hook'", null, 1).failure()).contains("403");
+    assertThat(received)
+        .containsExactly(
+            "POST http://chat.invalid/hook Basic bWU6cGFzcw==",
+            "CONNECT chat.invalid:443 Basic bWU6cGFzcw==");
+
+    environment.put("all_proxy", "socks5://127.0.0.1:" + port);
+    assertThat(send("webhook: 'http://chat.invalid/hook'", null, 1).failure())
+        .contains("is not supported");
   }
 }

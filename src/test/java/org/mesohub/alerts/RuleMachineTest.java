@@ -33,6 +33,7 @@ import org.mesohub.quality.check.Check;
 import org.mesohub.quality.check.Event;
 import org.mesohub.quality.check.Finding;
 import org.mesohub.query.ConditionProbe;
+import org.mesohub.station.GaugeRecord;
 
 @Tag("long")
 class RuleMachineTest {
@@ -118,7 +119,8 @@ class RuleMachineTest {
                     "",
                     0,
                     null,
-                    noticed);
+                    noticed,
+                    GaugeRecord.NONE);
             stations.add(health);
           });
       var position = machine.position(rule, ledger, stations, currentId, now);

@@ -36,10 +36,9 @@ class RuleSetTest {
     var stored = Map.of("a", rule("a"));
     assertThat(new RuleSet(CONFIGURED, stored).active.get("a").webhook())
         .isEqualTo(CONFIGURED.rules().get(0).webhook());
-    assertThat(new RuleSet(AlertSettings.NONE, stored).inactive.get(0).problems())
-        .singleElement()
-        .asString()
-        .contains("no rule 'r' has a destination");
+    var without = new RuleSet(AlertSettings.NONE, stored);
+    assertThat(without.active.get("a").webhook()).isNull();
+    assertThat(without.warning("a").orElseThrow().text()).contains("no destination");
   }
 
   @Test
@@ -93,9 +92,17 @@ class RuleSetTest {
   }
 
   @Test
-  void a_restored_rule_is_reported_until_it_has_a_destination() {
-    var restored = Map.of("a", rule("a").toBuilder().clearNotify().build());
-    assertThat(new RuleSet(CONFIGURED, restored).inactive.get(0).problems().get(0).text())
-        .contains("set again", "no destination");
+  void a_restored_rule_and_those_that_name_it_fire_and_are_reported_until_it_has_a_destination() {
+    var restored =
+        Map.of(
+            "a",
+            rule("a").toBuilder().clearNotify().build(),
+            "b",
+            rule("b").toBuilder().setNotify("a").build());
+    var rules = new RuleSet(CONFIGURED, restored);
+    assertThat(rules.active).containsKeys("a", "b");
+    assertThat(rules.warning("a").orElseThrow().text()).contains("set it again", "no destination");
+    assertThat(rules.warning("b")).isPresent();
+    assertThat(rules.warning("r")).isEmpty();
   }
 }

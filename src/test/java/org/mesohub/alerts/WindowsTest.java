@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -25,11 +26,13 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.overview.Health;
 import org.mesohub.query.Selection;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.statistics.WindowTotals;
 
 class WindowsTest {
   private static final long STEP = 300_000_000L;
   private static final String ZONE = "America/Denver";
+  private GaugeRecord gauges = GaugeRecord.NONE;
   private static final long MIDNIGHT =
       Instant.parse("2024-06-01T06:00:00Z").getEpochSecond() * 1_000_000;
   private static final StationKey KEY = new StationKey("n", "A");
@@ -80,12 +83,14 @@ class WindowsTest {
             rule.condition().variable(),
             Selection.ALL.withRange(new TimeRange(now, now + 1)),
             rule.window().toNanos() / 1_000,
-            key -> ZONE);
+            key -> ZONE,
+            key -> gauges);
     totals
         .rows(vectors.stream().map(ColumnVector::column).toList())
         .accept(new ObservationBatch(rows, List.of(KEY), new int[rows], times, vectors));
     var station =
-        new Health(KEY, "", now, STEP, null, false, "", now, maintenanceEnd, ZONE, 0, null, 0);
+        new Health(
+            KEY, "", now, STEP, null, false, "", now, maintenanceEnd, ZONE, 0, null, 0, gauges);
     var latest = new HashMap<StationKey, Reading>();
     var position = new Readings.Position(rule, new Progress(now, Map.of()), Set.of(), now);
     new Readings(position, rule.condition(), Map.of(KEY, station), latest).add(totals);
@@ -178,7 +183,7 @@ class WindowsTest {
 
   @Test
   void rain_that_was_tipped_during_maintenance_fires_nothing() {
-    Arrays.fill(rain, 598, 601, 150);
+    Arrays.fill(rain, 598, 601, 130);
     rain[602] = 20;
     maintenanceEnd = MIDNIGHT + 600 * STEP - STEP / 2;
     for (Kind kind : List.of(increments, counter, running, fixed(1, 1))) {
@@ -186,5 +191,48 @@ class WindowsTest {
       assertThat(read("rain > 1 in 1h", 603, List.of(kind)).value().text()).isEqualTo("2.0");
       assertThat(read("rain < 9 in 1h", 603, List.of(kind)).holds()).isFalse();
     }
+  }
+
+  /**
+   * Five-minute readings of a running total after three level days; the condition when each is the
+   * newest.
+   */
+  private List<String> downpour(int level, int... tenths) {
+    int first = 864;
+    Kind gauge =
+        new Kind(
+            "precipitation_gauge_total",
+            0,
+            row -> row < first - 288 ? level : tenths[Math.max(0, row - first)]);
+    return IntStream.range(0, tenths.length)
+        .mapToObj(i -> read("rain > 30 mm in 1h", first + i, List.of(gauge)))
+        .map(reading -> reading == null ? "waits" : reading.holds() ? reading.value().text() : "no")
+        .toList();
+  }
+
+  @Test
+  void the_first_storm_of_a_new_or_reset_gauge_fires() {
+    for (int level : new int[] {0, 80}) {
+      assertThat(downpour(level, 0, 90, 170, 240, 300, 340))
+          .containsExactly("no", "waits", "no", "no", "no", "34.0");
+    }
+  }
+
+  @Test
+  void a_storm_across_a_declared_wrap_fires() {
+    gauges =
+        new GaugeRecord(
+            new TreeMap<>(
+                Map.of(
+                    "rain_gauge_total",
+                    new TreeMap<>(Map.of(Long.MIN_VALUE, "tipping, wrap 100 mm")))),
+            List.of());
+    assertThat(downpour(850, 850, 940, 20, 90, 150, 190)).endsWith("no", "34.0");
+  }
+
+  @Test
+  void a_step_that_looks_like_a_spike_waits_for_the_next_reading() {
+    assertThat(downpour(4_123, 4_123, 4_891, 4_123)).containsExactly("no", "waits", "no");
+    assertThat(downpour(4_123, 4_123, 4_891, 4_895)).containsExactly("no", "waits", "77.2");
   }
 }

@@ -90,7 +90,10 @@ class MergedStatisticsTest {
                   case "asksPeers" -> Future.succeededFuture(false);
                   case "edits" ->
                       stub(
-                          StationEdits.class, histories -> Future.succeededFuture(new TreeMap<>()));
+                          StationEdits.class,
+                          call ->
+                              Future.succeededFuture(
+                                  call.equals("variablesOf") ? List.of() : new TreeMap<>()));
                   default -> Future.succeededFuture(read);
                 }));
     var statistics =

@@ -66,7 +66,12 @@ class LocalRestoreTest {
               .toArray(Row[]::new));
       BackupSnapshot copy =
           new BackupSnapshot(
-              from.catalogue.state(), null, from.chunks, from, bytes -> {}, () -> {});
+              from.catalogue.state(),
+              null,
+              from.chunks,
+              from,
+              BackedUpSettings.of(from.catalogue.state().registers(), ServiceAccess.NONE, false),
+              new BackupSnapshot.Observer(bytes -> {}, Future::succeededFuture, () -> {}));
       assertThat(copy.chunks()).isNotEmpty();
       var parts =
           new LocalBackups.Parts(
@@ -79,7 +84,9 @@ class LocalRestoreTest {
               to.committer,
               Space.UNLIMITED,
               () -> Snapshots.FEATURE_LEVEL);
-      var restore = new LocalRestore(parts, new QueryEngine(to.chunks), new AtomicBoolean());
+      var restore =
+          new LocalRestore(
+              parts, new QueryEngine(to.chunks), new AtomicBoolean(), ServiceAccess.NONE);
       await(restore.header(copy.header()));
       await(restore.catalogue(copy.catalogue()));
       await(

@@ -4,18 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.cli.option.ConnectionOptions;
 import picocli.CommandLine;
 
 class ArgumentsTest {
-  private static final Set<String> COMMANDS = Set.of("get", "peer", "serve");
 
   @Test
   void no_arguments_mean_serve() {
-    assertThat(Arguments.commandFirst(new String[0], COMMANDS)).containsExactly("serve");
+    assertThat(Arguments.commandFirst(new String[0])).containsExactly("serve");
   }
 
   @Test
@@ -48,8 +46,7 @@ class ArgumentsTest {
             var line = new ArrayList<>(words);
             line.addAll(at, typed);
             root.parseArgs(
-                Arguments.commandFirst(line.toArray(String[]::new), Cli.COMMANDS.keySet())
-                    .toArray(String[]::new));
+                Arguments.commandFirst(line.toArray(String[]::new)).toArray(String[]::new));
             assertThat(client.getParseResult().matchedOptionValue(name, ""))
                 .as("%s", line)
                 .isEqualTo("show");
@@ -76,6 +73,6 @@ class ArgumentsTest {
   }
 
   private static java.util.List<String> order(String... args) {
-    return Arguments.commandFirst(args, COMMANDS);
+    return Arguments.commandFirst(args);
   }
 }

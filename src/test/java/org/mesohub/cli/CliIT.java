@@ -282,7 +282,7 @@ class CliIT {
     assertThat(run("get", "--nonsense")).isEqualTo(2);
     assertThat(run("nonsense")).isEqualTo(2);
     assertThat(run("status", "--node", "127.0.0.1:" + FreePorts.one())).isEqualTo(3);
-    assertThat(text(err)).contains("mesohub: cannot reach a node at").contains("--node");
+    assertThat(text(err)).contains("mesohub: cannot reach a node at", "'mesohub serve'", "--node");
   }
 
   private static List<QueryResponse> answer() {

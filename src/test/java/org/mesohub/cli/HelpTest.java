@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -25,14 +26,61 @@ import picocli.CommandLine.Model.OptionSpec;
 class HelpTest {
   @Test
   void every_command_is_in_exactly_one_group() {
-    String overview = help("mesohub");
+    String overview = run(0, "help --all");
     List<String> grouped =
         matches("(?m)^[A-Z].*:\n((?:  [a-z]+ +[A-Z].*\n)+)", overview).stream()
             .flatMap(group -> matches("(?m)^  (\\w+)", group).stream())
             .toList();
 
     assertThat(grouped).containsExactlyInAnyOrderElementsOf(Cli.COMMANDS.keySet());
-    assertThat(overview).contains("Exit codes:", "--version");
+    assertThat(overview).contains("Exit codes:");
+  }
+
+  @Test
+  void the_first_screen_has_a_dozen_commands_and_leads_to_the_others() {
+    String first = run(0, "help");
+
+    assertThat(first).isEqualTo(help("mesohub")).contains("mesohub help --all", "--version");
+    assertThat(matches("(?m)^  ([a-z]+) ", first)).hasSize(12).contains("serve", "put", "get");
+    assertThat(first.lines()).hasSizeLessThan(24);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"get", "station set", "help"})
+  void help_with_a_command_is_its_page(String command) {
+    assertThat(run(0, "help " + command)).isEqualTo(help("mesohub " + command));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '"',
+      textBlock =
+          """
+          gte -s JFK            | unknown command 'gte'; did you mean get?
+          --node a:1 gte        | unknown command 'gte'; did you mean get?
+          help gte              | unknown command 'gte'; did you mean get?
+          xyzzy                 | unknown command 'xyzzy'
+          station shwo          | unknown command 'shwo'; did you mean show?
+          help station shwo     | unknown command 'shwo'; did you mean show?
+          get --form=2020       | unknown option '--form'; did you mean --format or --from?
+          get --xyzzy           | unknown option '--xyzzy'
+          get JFK               | unexpected argument 'JFK'; to select a station, write -s JFK
+          stats -v temp JFK     | unexpected argument 'JFK'; to select a station, write -s JFK
+          formats JFK           | unexpected argument 'JFK'
+          """)
+  void an_unknown_word_is_explained(String line, String message) {
+    assertThat(run(2, line)).startsWith("mesohub: " + message + "\n");
+  }
+
+  /** Both output streams. */
+  private static String run(int exitCode, String line) {
+    var out = new ByteArrayOutputStream();
+    String[] args = Arguments.commandFirst(line.split(" ")).toArray(String[]::new);
+    assertThat(Cli.commandLine(args[0], console(out)).execute(args))
+        .as("%s", out)
+        .isEqualTo(exitCode);
+    return out.toString(UTF_8);
   }
 
   @ParameterizedTest
@@ -106,7 +154,7 @@ class HelpTest {
     assertThat(entry("stats", "--qc")).doesNotContain("mark");
     assertThat(entry("stats", "--format")).contains("xlsx").doesNotContain("wis2box");
     assertThat(entry("indices", "--units")).doesNotContain("source");
-    assertThat(entry("delete", "--zone")).doesNotContain("solar");
+    assertThat(entry("put", "--zone")).doesNotContain("solar");
   }
 
   @Test

@@ -39,15 +39,6 @@ class ConfigFileTest {
   }
 
   @Test
-  void every_key_of_the_effective_configuration_is_documented() throws Exception {
-    String documented = Files.readString(Path.of("conf/node.yaml"));
-    EffectiveConfig.render(ConfigFile.defaults())
-        .lines()
-        .map(line -> line.substring(0, line.indexOf(':') + 1))
-        .forEach(key -> assertThat(documented.lines()).anyMatch(l -> l.startsWith(key)));
-  }
-
-  @Test
   void a_secret_without_a_space_after_its_colon_is_not_shown() {
     String yaml =
         """

@@ -108,6 +108,19 @@ class ConfigSourceTest {
   }
 
   @Test
+  void another_configuration_is_read_without_replacing_the_copy() throws Exception {
+    SharedConfiguration former = first("secret-in-a-file").shared();
+    ConfigSource second = member("b", "");
+    second.member().writeShared(former);
+    second.readForStart();
+
+    NodeConfig next = second.readWith(first("another-secret").shared()).config();
+
+    assertThat(next.tokens().get(0).secret()).isEqualTo("another-secret");
+    assertThat(second.read().shared().getYaml()).isEqualTo(former.getYaml());
+  }
+
+  @Test
   void every_key_is_either_shared_or_known_to_be_local() throws Exception {
     Map<String, Object> template = new Yaml().load(Files.readString(Path.of("conf/node.yaml")));
     assertThat(template.keySet())

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -75,31 +74,24 @@ class DeploymentIT {
   }
 
   @Test
-  void aContainerOfDockerHasItsOwnKeyOnlyAndAConfigurationThatIsRight() throws Exception {
-    String recipe = Path.of("deploy/docker").toAbsolutePath().toString();
-    run("mkdir -p deploy target; cp -r '%s' deploy; touch target/mesohub.jar".formatted(recipe));
-    run("deploy/docker/certificates.sh");
-    assertThat(Files.getPosixFilePermissions(folder.resolve("deploy/docker/certificates")))
-        .as("keys and tokens are the owner's alone")
-        .isEqualTo(PosixFilePermissions.fromString("rwx------"));
-    assertThat(folder.resolve("deploy/docker")).isDirectoryNotContaining("glob:**.token");
-    Map<String, ?> services = map(map(yaml("deploy/docker/compose.yaml").get(0)), "services");
-    for (int number = 1; number <= 3; number++) {
-      String node = "node" + number;
-      Path root = folder.resolve(node);
-      for (Object volume : (List<?>) map(services, node).get("volumes")) {
-        String[] mount = volume.toString().split(":");
-        if (mount[0].startsWith("./")) {
-          Path to = Path.of(root + mount[1]);
-          Files.createDirectories(to.getParent());
-          run("cp -rT 'deploy/docker/%s' '%s'".formatted(mount[0], to));
-        }
-      }
-      assertThat(keys(root)).as("keys that %s sees", node).hasSize(1);
-      run("sed -i 's|/etc/|%s/etc/|' '%s/etc/mesohub/node.yaml'".formatted(root, root));
-      NodeConfig config = ConfigFile.read(root.resolve("etc/mesohub/node.yaml"));
-      assertThat(config.cluster().members().self().id()).isEqualTo(node);
-    }
+  void theImageUsesAMountedConfigurationOrElseListensEverywhere() throws Exception {
+    command("java", "echo \"${@:3}\" >>started\n");
+    String entry = Files.readString(Path.of("deploy/docker/mesohub")).replace("/etc/mesohub/", "");
+    Files.writeString(folder.resolve("entry"), entry);
+
+    run("sh entry; touch node.yaml; sh entry; sh entry status -f json");
+
+    assertThat(Files.readAllLines(folder.resolve("started")))
+        .containsExactly(
+            "serve --listen 0.0.0.0:8080", "serve --config node.yaml", "status -f json");
+  }
+
+  @Test
+  void theConfigurationOfTheComposeClusterIsValidForANewNode() throws Exception {
+    run(
+        "MONGO_HOST=127.0.0.1 mesohub serve --check --config "
+            + Path.of("deploy/docker/cluster-node.yaml").toAbsolutePath());
+    assertThat(folder.resolve("said")).content().contains("0.0.0.0:8080", "memcached:11211");
   }
 
   /** Does what a container of the set does, with a folder for the root of its files. */

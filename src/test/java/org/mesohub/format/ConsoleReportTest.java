@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.observation.ClockReading;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
 
@@ -18,7 +19,10 @@ class ConsoleReportTest {
       fields.put(pair.split("=", 2)[0], pair.split("=", 2)[1]);
     }
     return ConsoleReport.read(
-        fields, new StationKey("home", "SHED"), Timestamps.parse("2024-05-01T12:00:30.5Z"));
+        fields,
+        new StationKey("home", "SHED"),
+        ClockReading.of(Timestamps.parse("2024-05-01T12:00:30.5Z")),
+        SensorRecords.NONE);
   }
 
   @ParameterizedTest

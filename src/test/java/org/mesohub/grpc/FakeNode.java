@@ -283,7 +283,17 @@ public final class FakeNode implements NodeApi {
 
   @Override
   public Backups backups() {
-    throw new UnsupportedOperationException("this node is fake");
+    return new Backups() {
+      @Override
+      public Future<Copy> copy() {
+        throw new UnsupportedOperationException("this node is fake");
+      }
+
+      @Override
+      public Restore restore() {
+        throw new UnsupportedOperationException("this node is fake");
+      }
+    };
   }
 
   @Override

@@ -121,4 +121,23 @@ class StoredAccessTest {
     stored = new StoredAccess(List.of(), Map.of(), Set.of("hub"), Set.of(), Set.of());
     assertThat(principals.authenticate("Bearer secret").rights()).containsExactly(Right.ADMIN);
   }
+
+  @Test
+  void the_leader_refuses_a_visitor_from_whom_another_member_withholds_less() {
+    principals.neverOpen();
+    stored = new StoredAccess(List.of(), Map.of(), Set.of(), Set.of(), Set.of("a"));
+    Principal withAllColumns = principals.visitor();
+    principals.confirm(withAllColumns);
+    principals.confirm(Principal.PUBLIC);
+
+    stored =
+        new StoredAccess(
+            List.of(), Map.of(), Set.of(), Set.of(), Set.of("a"), Set.of("a"), stored.peers());
+
+    principals.confirm(principals.visitor());
+    for (Principal outdated : List.of(withAllColumns, Principal.PUBLIC)) {
+      assertThat(isRevoked(outdated)).isTrue();
+      assertThatThrownBy(() -> principals.confirm(outdated)).hasMessageContaining("try again");
+    }
+  }
 }

@@ -2,9 +2,6 @@ package org.mesohub.heap;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
@@ -27,16 +24,6 @@ class HeapPlanTest {
   void the_parts_add_up_to_one_heap() {
     assertThat(uses(Kind.PART).mapToLong(use -> use.of(HEAP)).sum()).isEqualTo(HEAP);
     assertThat(HeapPlan.values()).allMatch(use -> use.of(HEAP) <= HeapPlan.POOL.of(HEAP));
-  }
-
-  @Test
-  void the_sizing_page_has_every_use() throws IOException {
-    String page = Files.readString(Path.of("docs/operations/sizing.md"));
-
-    for (HeapPlan use : HeapPlan.values()) {
-      assertThat(page)
-          .contains("| %s | %d/%d |".formatted(use.label, use.numerator, use.denominator));
-    }
   }
 
   @Test

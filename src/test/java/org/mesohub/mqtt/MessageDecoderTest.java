@@ -27,12 +27,15 @@ class MessageDecoderTest {
   private static final String ARRIVAL = "2024-10-27T01:30:00Z";
 
   private Answers answers = Answers.NONE;
+  private long behindMicros;
 
   private Decoded decode(String keys, String payload, boolean isRetained) {
     long arrival = Instant.parse(ARRIVAL).toEpochMilli() * 1_000;
     byte[] bytes = payload.replace('\'', '"').getBytes(UTF_8);
     return new MessageDecoder(Brokers.with(keys).subscriptions(), Profiles.SHIPPED, answers)
-        .decode(new ReceivedMessage("wx/shed/up", bytes, isRetained, false, 0, arrival, null));
+        .decode(
+            new ReceivedMessage(
+                "wx/shed/up", bytes, isRetained, false, 0, arrival, arrival + behindMicros, null));
   }
 
   private List<String> rows(String keys, String payload) {
@@ -376,5 +379,28 @@ class MessageDecoderTest {
     answers = answers.withStored((of, column) -> List.of("", "OLD").contains(of.station()));
     assertCells("", uplink, "air_temperature=15");
     assertThat(rows("stations: {S: OLD}", uplink).get(0)).endsWith("[Temparature_degC=15]");
+  }
+
+  @Test
+  void aClockThatIsBehindTheLogStampsNoRow() {
+    behindMicros = 3 * 86_400_000_000L;
+    String keys = "stationLevel: 2";
+    for (String untimed :
+        List.of(
+            "{'temperature_C':1.5}",
+            "PASSKEY=1&dateutc=now&tempf=50",
+            "PASSKEY=1&dateutc=2000-01-01+00:00:00&tempf=50")) {
+      Decoded refused = decode(keys, untimed, false);
+      assertThat(refused.rows).as(untimed).isEmpty();
+      assertThat(refused.fault).contains("the clock of the node is wrong");
+    }
+    for (String timed :
+        List.of(
+            "{'time':'2024-10-30T01:30:00Z','temperature_C':1.5}",
+            "PASSKEY=1&dateutc=2024-10-30+01:30:00&tempf=50")) {
+      Decoded kept = decode(keys, timed, false);
+      assertThat(kept.rows.get(0).timeMicros()[0]).isEqualTo(Timestamps.parse("2024-10-30T01:30Z"));
+      assertThat(kept.warnings).noneMatch(text -> text.contains("sender's clock"));
+    }
   }
 }

@@ -97,7 +97,16 @@ abstract class WithFakeNode {
           }
         };
     return new MqttSubscriber.Services(
-        vertx, "c", api, store, Profiles.SHIPPED, Answers.NONE, () -> true, registry, clock::get);
+        vertx,
+        "c",
+        api,
+        store,
+        Profiles.SHIPPED,
+        Answers.NONE,
+        () -> true,
+        registry,
+        clock::get,
+        clock::get);
   }
 
   static <T> T next(BlockingQueue<T> queue) throws InterruptedException {

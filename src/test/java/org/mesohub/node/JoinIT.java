@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.mesohub.node.NodeFixture.await;
 import static org.mesohub.node.NodeFixture.eventually;
 
+import com.google.protobuf.ByteString;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -16,12 +17,19 @@ import java.net.http.HttpResponse;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.FileTime;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -33,6 +41,10 @@ import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigSource;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.placement.Member;
+import org.mesohub.proto.internal.v1.SharedConfiguration;
+import org.mesohub.recovery.offline.Recovery;
+import org.mesohub.tls.Authority;
+import org.mesohub.tls.Certified;
 import org.mesohub.tls.Validity;
 
 /** Members by invitation, with their supervisors, in this process. */
@@ -102,10 +114,33 @@ class JoinIT {
     assertThat(members("a")).containsExactly("node1", "node2", "node3");
 
     assertThat(get("c", "first-guest-token")).contains("MAST");
+    await(nodes.remove("c").close());
     Files.writeString(folder.resolve("guest.token"), "second-guest-token");
     assertThat(nodes.get("a").reload(founder("secret"))).isTrue();
+    awaitTokens("b", OPS, "second-guest-token");
+    // Its folder is copied to a new disk.
+    Files.setLastModifiedTime(
+        folder.resolve("c/member/shared.yaml"), FileTime.from(Instant.now().plusSeconds(60)));
+    start("c", source("c", ""));
+    awaitTokens("c", OPS, "second-guest-token");
     eventually("the new token", () -> assertThat(get("c", "second-guest-token")).contains("MAST"));
     assertThat(get("c", "first-guest-token")).startsWith("401");
+    assertThat(folder.resolve("a/member/shared.yaml"))
+        .as("the founder's file still applies")
+        .doesNotExist();
+    assertThat(problem("a")).isEmpty();
+
+    var ofOlderRelease =
+        SharedConfiguration.newBuilder().setYaml("{}").setChangedMs(Long.MAX_VALUE - 1).build();
+    ClusterModule caller = nodes.get("c").node().cluster();
+    SharedConfiguration offered =
+        caller.sharedOf(caller.membership().now().all().get(1), ofOlderRelease);
+    assertThat(offered.getChangedMs())
+        .as("what a polling member adopts")
+        .isGreaterThan(ofOlderRelease.getChangedMs());
+    assertThat(offered.getFilesMap().values())
+        .extracting(ByteString::toStringUtf8)
+        .containsExactly("second-guest-token");
 
     Files.writeString(folder.resolve("guest.token"), "third-guest-token");
     NodeConfig pending = founder("open").read().config();
@@ -120,18 +155,117 @@ class JoinIT {
         () -> assertThat(get("c", null)).contains("open,ROOF,4.2").doesNotContain("MAST"));
     assertThat(get("b", OPS)).contains("secret,MAST,4.2");
 
-    Path copy = folder.resolve("c/member/shared.yaml");
-    Files.writeString(copy, Files.readString(copy).replace(OPS, "edited-without-the-founder"));
+    editCopy("c", OPS, "edited-without-the-founder");
     assertThat(nodes.get("c").reload(source("c", ""))).isTrue();
     eventually("the latest copy", () -> assertThat(get("b", OPS)).startsWith("401"));
 
+    // The founder's file has missed that revocation, so its edit must not count.
+    Files.writeString(folder.resolve("guest.token"), "outdated-guest-token");
     start("a", founder("secret"));
-    eventually("the founder follows", () -> assertThat(get("a", OPS)).startsWith("401"));
-    assertThat(get("b", OPS)).startsWith("401");
-    eventually(
-        "the warning",
-        () ->
-            assertThat(nodes.get("a").node().cluster().sharedProblem.get()).contains("overrides"));
+    awaitTokens("a", "edited-without-the-founder", "second-guest-token");
+    eventually("the refusal", () -> assertThat(get("b", OPS)).startsWith("401"));
+    eventually("the warning", () -> assertThat(problem("a")).contains("overrides"));
+
+    Files.delete(folder.resolve("a/member/shared.yaml"));
+    assertThat(nodes.get("a").reload(founder("secret"))).isTrue();
+    awaitTokens("b", OPS, "outdated-guest-token");
+    eventually("no warning", () -> assertThat(problem("a")).isEqualTo(""));
+  }
+
+  @Test
+  @Tag("slow")
+  void a_member_configured_by_hand_shares_its_file_from_the_first_invitation() throws Exception {
+    Files.writeString(folder.resolve("guest.token"), "first-guest-token");
+    Authority authority =
+        Authority.create("test", Instant.now(), Duration.ofDays(1), new SecureRandom());
+    Certified own =
+        authority.node("node1", List.of("127.0.0.1"), Instant.now(), Duration.ofDays(1));
+    Files.writeString(folder.resolve("authority.pem"), authority.certified().certificatePem());
+    Files.writeString(folder.resolve("authority-key.pem"), authority.certified().keyPem());
+    Files.writeString(folder.resolve("own.pem"), own.certificatePem());
+    Files.writeString(folder.resolve("own-key.pem"), own.keyPem());
+    start("a", source("a", "listen: 127.0.0.1:0\ncluster: {id: west}"));
+    await(nodes.remove("a").close());
+    ConfigSource byHand = founder("secret");
+    Files.writeString(
+        byHand.file(),
+        """
+        tls: {certificate: own.pem, key: own-key.pem, authority: authority.pem}
+        cluster:
+          id: west
+          members:
+            - {id: node1, number: 1, host: 127.0.0.1, discoveryPort: %d, busPort: %d, internalPort: %d, public: "127.0.0.1:%d"}
+        """
+            .formatted(FreePorts.one(), FreePorts.one(), FreePorts.one(), port),
+        StandardOpenOption.APPEND);
+    start("a", byHand);
+    put("a", "open,ROOF");
+    assertThat(version("a")).isZero();
+
+    join("b", run("a", "node", "invite").strip(), "");
+    Files.writeString(folder.resolve("guest.token"), "second-guest-token");
+    nodes.get("a").reload(byHand);
+
+    awaitTokens("b", OPS, "second-guest-token");
+    assertThat(version("a")).isPositive();
+  }
+
+  @Test
+  @Tag("slow")
+  void a_recovery_does_not_revive_a_token() throws Exception {
+    Files.writeString(folder.resolve("guest.token"), "first-guest-token");
+    start("a", founder("secret"));
+    put("a", "open,ROOF");
+    run("a", "node", "invite");
+    eventually("the first version", () -> assertThat(version("a")).isPositive());
+    long first = version("a");
+    await(nodes.remove("a").close());
+    Path earlier = RecoveryRig.copy(folder.resolve("a"), folder.resolve("earlier"));
+    Files.writeString(folder.resolve("guest.token"), "second-guest-token");
+    start("a", founder("secret"));
+    eventually("the second version", () -> assertThat(version("a")).isGreaterThan(first));
+    long second = version("a");
+    await(nodes.remove("a").close());
+
+    try (var recovery = new Recovery(founder("secret").read().config(), earlier.resolve("raft"))) {
+      recovery.apply();
+    }
+    start("a", founder("secret"));
+
+    eventually("the lost version", () -> assertThat(version("a")).isEqualTo(second));
+    assertThat(get("a", "first-guest-token")).startsWith("401");
+    join("b", run("a", "node", "invite").strip(), "");
+    awaitTokens("b", OPS, "second-guest-token");
+  }
+
+  @Test
+  @Tag("slow")
+  void members_report_an_outdated_edit_and_a_change_that_they_cannot_apply() throws Exception {
+    Files.writeString(folder.resolve("guest.token"), "first-guest-token");
+    start("a", founder("secret"));
+    join("b", run("a", "node", "invite").strip(), "");
+    join("c", run("a", "node", "invite").strip(), "");
+    await(nodes.remove("c").close());
+    Files.writeString(folder.resolve("guest.token"), "second-guest-token");
+    nodes.get("a").reload(founder("secret"));
+    awaitTokens("b", OPS, "second-guest-token");
+
+    editCopy("c", OPS, "edited-while-it-was-down");
+    start("c", source("c", ""));
+    awaitTokens("c", OPS, "second-guest-token");
+    eventually("the refusal", () -> assertThat(problem("c")).contains("refused.yaml"));
+    assertThat(folder.resolve("c/member/refused.yaml")).content().contains("while-it-was-down");
+    Files.delete(folder.resolve("c/member/refused.yaml"));
+
+    await(nodes.remove("a").close());
+    start("a", source("a", "listen: 127.0.0.1:" + port));
+    eventually("no tokens", () -> assertThat(problem("c")).contains("cannot apply"));
+    awaitTokens("c", OPS, "second-guest-token");
+
+    editCopy("c", OPS, "corrected-on-a-member");
+    nodes.get("c").reload(source("c", ""));
+    awaitTokens("b", "corrected-on-a-member", "second-guest-token");
+    eventually("no problem", () -> assertThat(problem("b") + problem("c")).isEqualTo(""));
   }
 
   @Test
@@ -161,8 +295,7 @@ class JoinIT {
         "the new policy", () -> assertThat(get("c", null)).contains("MAST").doesNotContain("ROOF"));
 
     run("b", "node", "remove", "node1");
-    Path copy = folder.resolve("b/member/shared.yaml");
-    Files.writeString(copy, Files.readString(copy).replace("open: private", "secret: private"));
+    editCopy("b", "open: private", "secret: private");
     await(nodes.remove("b").close());
     start("b", source("b", ""));
     run("b", "node", "add", "--no-wait", folder.resolve("a").toString());
@@ -177,18 +310,40 @@ class JoinIT {
 
   @Test
   @Tag("slow")
-  void a_node_that_members_cannot_reach_is_removed_again() throws Exception {
+  void a_node_that_members_cannot_reach_keeps_trying_and_can_change_its_host() throws Exception {
     start("a", source("a", "listen: 127.0.0.1:0"));
     run("a", "node", "invite", "--host", "127.0.0.3");
     String invitation = run("a", "node", "invite", "b", "--host", "127.0.0.1").strip();
-    try (NodeJoin join = NodeJoin.of(source("b", "cluster: {bind: 127.0.0.2}"), invitation)) {
-      join.voteTimeout = Duration.ofSeconds(10);
-      assertThatThrownBy(() -> join.run(null, Supervisor::start))
-          .hasMessageContainingAll("127.0.0.1", "the cluster is as it was");
+    var unreachable = new AtomicReference<Supervisor>();
+    ExecutorService joining = Executors.newSingleThreadExecutor();
+    try (var log = new CapturedLog();
+        NodeJoin join = NodeJoin.of(source("b", "cluster: {bind: 127.0.0.2}"), invitation)) {
+      var attempt =
+          joining.submit(
+              () ->
+                  join.run(
+                      "127.0.0.4",
+                      supervisor -> {
+                        unreachable.set(supervisor);
+                        return supervisor.start();
+                      }));
+      eventually(
+          "the obstacle",
+          () -> assertThat(log.text()).containsPattern("the join keeps trying: .*127.0.0.4"));
+      assertThat(attempt).isNotDone();
+      joining.shutdownNow();
+      assertThat(joining.awaitTermination(1, TimeUnit.MINUTES)).isTrue();
+      await(unreachable.get().abort());
     }
-    assertThat(members("a")).containsExactly("node1");
-    assertThat(folder.resolve("b")).isEmptyDirectory();
-    join("b", invitation, "listen: 0.0.0.0:" + port);
+    try (NodeJoin join = NodeJoin.of(source("b", "listen: 0.0.0.0:" + port), invitation)) {
+      await(
+          join.run(
+              "127.0.0.1",
+              supervisor -> {
+                nodes.put("b", supervisor);
+                return supervisor.start();
+              }));
+    }
     assertThat(members("a")).containsExactly("node1", "b");
 
     put("a", "open,ROOF");
@@ -237,6 +392,28 @@ class JoinIT {
                 return supervisor.start();
               }));
     }
+  }
+
+  private void editCopy(String at, String from, String to) throws IOException {
+    Path copy = folder.resolve(at + "/member/shared.yaml");
+    Files.writeString(copy, Files.readString(copy).replace(from, to));
+  }
+
+  private void awaitTokens(String at, String... secrets) throws InterruptedException {
+    eventually(
+        "the tokens of " + at,
+        () ->
+            assertThat(nodes.get(at).config().tokens())
+                .extracting(NodeConfig.Token::secret)
+                .containsExactly(secrets));
+  }
+
+  private String problem(String at) {
+    return nodes.get(at).node().cluster().sharedProblem.get();
+  }
+
+  private long version(String at) {
+    return nodes.get(at).node().cluster().configuration.current().getVersion();
   }
 
   private List<String> members(String at) {

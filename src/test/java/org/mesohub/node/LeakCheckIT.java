@@ -110,8 +110,14 @@ class LeakCheckIT {
     }
 
     assertThat(unchecked)
-        .as("without LeakCheck; only nodes that crash or fail to start are exempt")
-        .containsOnly("ExhaustingNode", "HaltingNode", "PutIT", "RecoveryRig", "StartFailuresIT");
+        .as("without LeakCheck; only nodes that crash, fail to start or are stubs are exempt")
+        .containsOnly(
+            "DeploymentIT",
+            "ExhaustingNode",
+            "HaltingNode",
+            "PutIT",
+            "RecoveryRig",
+            "StartFailuresIT");
   }
 
   @Test

@@ -183,4 +183,28 @@ class MqttIT {
       assertThat(log.text()).doesNotContain("hunter2");
     }
   }
+
+  @Test
+  void messages_follow_a_correction_of_their_field() throws Exception {
+    try (var broker = new Mosquitto(folder.resolve("broker"), "");
+        var node = node(PLAIN.formatted(broker.port))) {
+      awaitConnected(node);
+      String message = "{'time': '2024-05-0%dT10:00:00Z', 'humidity': 50, 'probe7': 28}";
+      broker.publish("wx/X", List.of(message.formatted(1)));
+      eventually("the first message", () -> assertThat(rows(node)).isEqualTo(1));
+      RecoveryRig.run(
+              node, "sensors", "set", "home/X", "probe7=soil_temperature[degF]@-0.1*2", "--apply")
+          .succeeded();
+      broker.publish("wx/X", List.of(message.formatted(2)));
+      eventually("the second message", () -> assertThat(rows(node)).isEqualTo(2));
+      assertThat(
+              RecoveryRig.run(node, "get", "--var=probe7", "--from=2024", "-f", "csv")
+                  .out()
+                  .lines())
+          .containsExactly(
+              "network,station,time,soil_temperature[[degF]]@-0.1",
+              "home,X,2024-05-01T10:00:00Z,56",
+              "home,X,2024-05-02T10:00:00Z,56");
+    }
+  }
 }

@@ -28,7 +28,7 @@ public final class Nginx implements AutoCloseable {
             .collect(Collectors.joining());
     Files.writeString(
         folder.resolve("nginx.conf"),
-        "daemon off; master_process off; pid nginx.pid; error_log stderr; events {} http { access_log off; %s%n%s }"
+        "daemon off; master_process off; pid nginx.pid; error_log stderr; events {} http { access_log access.log; %s%n%s }"
             .formatted(paths, http));
     Path log = folder.resolve("nginx.log");
     process =

@@ -577,13 +577,13 @@ public final class NodeFixture implements AutoCloseable {
     return new Talk<>(await(client.request(address(), method)));
   }
 
-  /** The node's words: in the trailers, encoded, when messages came before. */
+  /** After the first message of a response, the text of its status is in the trailers. */
   private static String text(GrpcClientResponse<?, ?> response) {
     String text = response.statusMessage();
-    return text != null
+    String encoded = response.trailers().get(GrpcHeaderNames.GRPC_MESSAGE);
+    return text != null || encoded == null
         ? text
-        : URLDecoder.decode(
-            response.trailers().get(GrpcHeaderNames.GRPC_MESSAGE), StandardCharsets.UTF_8);
+        : URLDecoder.decode(encoded, StandardCharsets.UTF_8);
   }
 
   private static <Q, R> void send(GrpcClientRequest<Q, R> request, List<Q> messages) {
@@ -603,7 +603,7 @@ public final class NodeFixture implements AutoCloseable {
           if (response.status() == GrpcStatus.OK) {
             done.tryComplete(answers);
           } else {
-            done.tryFail(new Refused(response.status(), response.statusMessage()));
+            done.tryFail(new Refused(response.status(), text(response)));
           }
         });
     return done.future();

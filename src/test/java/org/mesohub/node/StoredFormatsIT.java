@@ -7,6 +7,8 @@ import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.zip.ZipEntry;
@@ -227,47 +229,60 @@ class StoredFormatsIT {
     }
   }
 
-  @Test
+  /**
+   * The invited member's folder was copied, after it had missed the removal of a token from the
+   * founder's file.
+   */
+  @ParameterizedTest
+  @ValueSource(strings = {"9bb17a43", "49fe0c64"})
   @Tag("long")
-  void invited_members_keep_their_cluster_and_configuration() throws Exception {
-    unpack("9bb17a43");
-    Path token =
-        Files.writeString(
-            folder.resolve("founder.yaml"),
-            "security: {tokens: [{principal: ops, token: token-in-a-file, rights: [read]}]}\ntuning: {warmUp: false}");
-    Path plain = Files.writeString(folder.resolve("invited.yaml"), "tuning: {warmUp: false}");
-    var founder =
-        new Supervisor(
-            new ConfigSource(
-                token,
-                Map.of(
-                    "data",
-                    folder.resolve("founder").toString(),
-                    "listen",
-                    "127.0.0.1:" + FreePorts.one())));
-    var invited =
-        new Supervisor(
-            new ConfigSource(
-                plain,
-                Map.of(
-                    "data",
-                    folder.resolve("invited").toString(),
-                    "listen",
-                    "127.0.0.1:" + FreePorts.one())));
+  void invited_members_keep_their_cluster_and_configuration(String release) throws Exception {
+    unpack(release);
+    Files.setLastModifiedTime(
+        folder.resolve("invited/member/shared.yaml"), FileTime.from(Instant.now().plusSeconds(60)));
+    Supervisor founder =
+        member(
+            "founder",
+            "security: {tokens: [{principal: ops, token: the-current-token, rights: [read]}]}");
+    Supervisor invited = member("invited", "");
     assertThat(invited.config().tokens()).extracting("secret").containsExactly("token-in-a-file");
     try (var client = new NodeFixture(invited.config().listen().port())) {
       NodeFixture.await(Future.join(founder.start(), invited.start()));
+      for (Supervisor member : List.of(founder, invited)) {
+        NodeFixture.eventually(
+            "the founder's configuration, in the log",
+            () -> {
+              assertThat(member.node().cluster().configuration.current().getVersion()).isPositive();
+              return assertThat(member.config().tokens())
+                  .extracting("secret")
+                  .containsExactly("the-current-token");
+            });
+      }
+      assertThat(folder.resolve("founder/member/shared.yaml")).doesNotExist();
       String rows = Files.readString(folder.resolve("expected/get.csv"));
       NodeFixture.eventually(
           "the rows",
           () ->
               assertThat(
-                      RecoveryRig.run(client, "get", "-f", "csv", "--token", "token-in-a-file")
+                      RecoveryRig.run(client, "get", "-f", "csv", "--token", "the-current-token")
                           .out())
                   .isEqualTo(rows));
     } finally {
       NodeFixture.await(Future.join(founder.close(), invited.close()));
     }
+  }
+
+  private Supervisor member(String name, String yaml) throws Exception {
+    Path file =
+        Files.writeString(folder.resolve(name + ".yaml"), "tuning: {warmUp: false}\n" + yaml);
+    return new Supervisor(
+        new ConfigSource(
+            file,
+            Map.of(
+                "data",
+                folder.resolve(name).toString(),
+                "listen",
+                "127.0.0.1:" + FreePorts.one())));
   }
 
   /** The backup has an answer for a field, and one for a table with a row of units and a zone. */
@@ -286,6 +301,91 @@ class StoredFormatsIT {
           .succeeded();
       assertThat(RecoveryRig.run(node, "get", "--var=air_temperature", "-f", "csv").out())
           .contains("A,2024-02-01T10:00:00Z,4.5", "B,2024-01-01T00:00:00Z,21.5");
+    }
+  }
+
+  /**
+   * The backup has the records of a table with a zone, a factor and a corrected unit, and a field
+   * that holds.
+   */
+  @Test
+  void restored_sensor_records_keep_their_effect() throws IOException {
+    unpack("sensors");
+    Path table =
+        Files.writeString(folder.resolve("a.csv"), "time,Temp,tips\n2024-02-02 12:00,30,5\n");
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("backup").toString()).succeeded();
+      RecoveryRig.run(node, "put", table.toString(), "--network=lab", "--station=A").succeeded();
+      assertThat(
+              RecoveryRig.run(
+                      node,
+                      "get",
+                      "--station=A",
+                      "--var=TMPF,tips",
+                      "--from=2024-02-02",
+                      "-f",
+                      "csv")
+                  .out())
+          .contains("TMPF", "A,2024-02-02T10:00:00Z,30,1");
+      assertThat(
+              RecoveryRig.run(
+                      node,
+                      "latest",
+                      "--station=B",
+                      "--var=air_temperature",
+                      "--from=2024",
+                      "-f",
+                      "csv")
+                  .out())
+          .containsPattern("B,2024-01-01T01:00:00Z,+4");
+    }
+  }
+
+  /** The fixture also has the secrets of its token and of its console key. */
+  @Test
+  void a_restored_service_keeps_its_name_access_and_partner() throws IOException {
+    unpack("service");
+    String token = "--token=" + Files.readString(folder.resolve("token")).strip();
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      assertThat(RecoveryRig.run(node, "restore", folder.resolve("backup").toString()).out())
+          .containsSubsequence(
+              "cluster name: hub",
+              "alert rules: frost",
+              "partners: lab",
+              "missing:",
+              "frost",
+              "the key");
+      var http = new HttpProbe(node.port());
+      http.get("/erddap/tabledap/observations.csv").expect(401);
+      http.get(
+              "/data/report/"
+                  + Files.readString(folder.resolve("key")).strip()
+                  + "?dateutc=now&tempf=50")
+          .expect(200);
+      assertThat(RecoveryRig.run(node, "access", "resume", token).out())
+          .contains("shares with lab: uni (copy)");
+      assertThat(http.get("/erddap/tabledap/observations.csv").expect(200).text())
+          .contains("ROOF", "SHED");
+    }
+  }
+
+  /**
+   * The backup has three days of a running total, a flag of the second and a declared wrap in the
+   * third.
+   */
+  @Test
+  void restored_rules_of_days_keep_their_effect() throws IOException {
+    unpack("days");
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("backup").toString()).succeeded();
+      assertThat(
+              RecoveryRig.run(node, "stats", "--var=precipitation", "--stat=sum", "-f", "csv")
+                  .out()
+                  .lines()
+                  .skip(1))
+          .map(line -> line.split(",", -1))
+          .map(cells -> cells[2] + " " + cells[5] + " " + cells[6])
+          .containsExactly("2018-03-10 24.0 1.0", "2018-03-12 24.0 1.0");
     }
   }
 }

@@ -33,7 +33,6 @@ import org.mesohub.config.NodeConfig;
 import org.mesohub.node.access.Client;
 import org.mesohub.node.federation.Organisations;
 import org.mesohub.placement.Member;
-import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.routing.AccessRules;
 import org.mesohub.settings.Partner;
 import org.mesohub.tls.Authority;
@@ -289,7 +288,7 @@ class TokensIT {
   }
 
   @Test
-  void a_restore_keeps_names_and_partners_but_no_access() throws Exception {
+  void a_target_with_its_own_access_gets_names_and_partners_but_no_access() throws Exception {
     try (var all = new Organisations(folder)) {
       Client open = client(all.start("hub"), "");
       client(all.start("lab"), "").ok("put - --network valley", ROWS.replace("ROOF", "VALE"));
@@ -309,14 +308,11 @@ class TokensIT {
       assertThat(ops.ok("token list")).contains(",guest,read,valley@lab,", ",feed,put,valley,");
       assertThat(guest.ok(GET)).contains("VALE").doesNotContain("ROOF");
       Path backup = folder.resolve("backup");
-      assertThat(ops.ok("backup " + backup)).contains("no tokens");
+      assertThat(ops.ok("backup " + backup)).contains("--with-secrets", "added peers lab");
       Path catalogue = Generations.readExisting(backup).newest().orElseThrow().catalogue();
       Registers saved = Snapshots.decode(Files.readAllBytes(catalogue)).registers();
-      assertThat(saved.startingWith(Registers.SETTINGS))
-          .containsOnlyKeys("setting/network-name/old", "setting/partner/lab");
       assertThat(saved.get(AccessRules.REMOVED + "gone")).isNotNull();
-      assertThat(Partner.KIND.in(saved).values())
-          .containsExactly(PartnerSetting.newBuilder().setCluster("lab").build());
+      assertThat(Partner.KIND.in(saved)).containsOnlyKeys("lab");
 
       NodeFixture target =
           all.start(
@@ -326,7 +322,13 @@ class TokensIT {
       own.ok("put - --network old", ROWS.replace("ROOF", "YARD"));
       assertThat(own.refused("restore --merge " + backup, "")).contains("network rename old uni");
       own.ok("network rename old uni");
-      assertThat(own.ok("restore --merge " + backup)).contains("no tokens");
+      assertThat(own.ok("restore --merge " + backup))
+          .containsSubsequence(
+              "paused",
+              "tokens: feed, guest, ops",
+              "shares with lab: uni",
+              "missing",
+              "keeps its own, target");
 
       assertThat(own.ok(GET + " --network old")).contains("ROOF", "YARD");
       assertThat(own.ok(GET + " --scope local")).contains("VALE");

@@ -33,4 +33,9 @@ class WordingTest {
     assertThat(Wording.difference(Column.decimal("air_temperature", 0, "[degF]"), 18))
         .isEqualTo("18.0 °F");
   }
+
+  @Test
+  void everyVariable_hasALabelOfItsOwn() {
+    assertThat(VariableDictionary.everydayLabels().values()).doesNotHaveDuplicates();
+  }
 }

@@ -64,7 +64,7 @@ class PlainChannelTest {
   }
 
   @Test
-  void p24i_never_appears_under_the_plain_name() {
+  void a_daily_amount_in_inches_appears_under_the_plain_name() {
     Column p24i = Column.decimal(PlainNames.PRECIPITATION, 86_400, "[in_i]");
     var batch =
         new ObservationBatch(
@@ -79,7 +79,7 @@ class PlainChannelTest {
                 List.of(p24i), List.of(Column.decimal(PlainNames.PRECIPITATION, 0, "mm")))
             .apply(batch);
 
-    assertThat(shown.columns().get(0).isPresent(0)).isFalse();
+    assertThat(shown.columns().get(0).isPresent(0)).isTrue();
   }
 
   @Test

@@ -33,6 +33,7 @@ import org.mesohub.segment.VersionRank;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.station.Period;
 import org.mesohub.station.RecordHistory;
 import org.mesohub.web.Site;
@@ -226,7 +227,16 @@ class PrunedTablesTest {
       }
       var history = new RecordHistory(periods, List.of(), List.of());
       var timeline = new StationTimeline(history, periods, history);
-      sites.add(new Site(World.STATIONS.get(i), Description.NONE, 0, 0, 0, List.of(), timeline));
+      sites.add(
+          new Site(
+              World.STATIONS.get(i),
+              Description.NONE,
+              0,
+              0,
+              0,
+              List.of(),
+              timeline,
+              GaugeRecord.NONE));
     }
     return new Places(sites);
   }

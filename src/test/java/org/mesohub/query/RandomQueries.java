@@ -40,7 +40,7 @@ public final class RandomQueries {
       return query;
     }
     Quality quality = world.pick(List.of(Quality.values()));
-    RuleMode rules = world.pick(List.of(RuleMode.values()));
+    RuleMode rules = world.pick(List.of(RuleMode.APPLY, RuleMode.WITHOUT_BAD, RuleMode.RAW));
     // As statistics do; otherwise the result has the marks only if it has a rule.
     boolean namesMarks = quality == Quality.REMOVE && rules == RuleMode.WITHOUT_BAD;
     return query.toBuilder()

@@ -144,13 +144,25 @@ public final class World implements ChunkSource {
   }
 
   /** One more commit, of one row. */
-  void put(RowKey key) {
+  public void put(RowKey key) {
     put(key, cells(6));
   }
 
   void put(RowKey key, Map<Column, Object> cells) {
     commit++;
     add(List.of(new Version(key, cells, Origin.local("", ""))), false, 1, null);
+  }
+
+  /** One more commit, whose rows are in the catalogue itself. */
+  void putInline(List<Version> versions) {
+    commit++;
+    add(versions, true, 1, null);
+  }
+
+  /** One more commit, which merges the runs of each day. */
+  public void compactAll() {
+    commit++;
+    compact(List.copyOf(days.keySet()));
   }
 
   /** One more edit, as part of a commit that is not before those of the others. */

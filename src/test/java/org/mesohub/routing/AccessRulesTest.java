@@ -40,7 +40,7 @@ class AccessRulesTest {
     "other farm, false, f@lab open",
     "(anonymous) farm, false, open",
     "farm other, false, open plain",
-    "lab farm, true, ''",
+    "lab farm, true, open",
     "lab, true, ''",
     "gone, true, ''",
     "gone other, true, ''",

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.statistics.time.Micros;
 
 class CoverageTest {
@@ -107,7 +108,15 @@ class CoverageTest {
     var intervals = new TreeMap<>(Map.of(START + Micros.DAY, 15 * Micros.MINUTE));
     data.stations.add(
         new StationFacts(
-            Observations.STATION, "", Double.NaN, START, START, List.of(), false, intervals));
+            Observations.STATION,
+            "",
+            Double.NaN,
+            START,
+            START,
+            List.of(),
+            false,
+            intervals,
+            GaugeRecord.NONE));
     assertThat(data.run("var=TMPF&stat=max")).map(StatisticsRow::coverage).startsWith(1.0, 0.25);
     assertThat(data.run("var=TMPF&stat=max&cadence=1h"))
         .map(StatisticsRow::coverage)

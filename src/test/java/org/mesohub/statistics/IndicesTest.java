@@ -106,6 +106,15 @@ class IndicesTest {
   }
 
   @Test
+  void aStationWithoutAFinishedDayHasNoPeriodsBeforeAnEnd() {
+    data.nowMicros += 12 * Micros.HOUR;
+    addHours("2030-01-01", 3, "air_temperature[Cel]", hour -> 3);
+    place();
+
+    assertThat(data.run("index=TXx&every=month&to=2030")).isEmpty();
+  }
+
+  @Test
   void aYearWithoutFrostIsZeroAndOneWithTooManyMissingDaysUnknown() {
     Predicate<LocalDate> missing =
         between("2002-05-01", "2002-05-03")

@@ -20,11 +20,11 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.query.Query;
+import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.Condition;
 import org.mesohub.query.Selection;
 import org.mesohub.statistics.index.IndexRequest;
-import org.mesohub.statistics.precipitation.OutageSearch;
-import org.mesohub.statistics.precipitation.Reports;
+import org.mesohub.statistics.precipitation.EarlierReadings;
 import org.mesohub.web.statistics.StatisticsParams;
 
 /** Rows for tests, aggregated in batches of any size and with any buffer. */
@@ -109,16 +109,13 @@ final class Observations {
   private List<StatisticsRow> run(StatisticsRequest request) {
     List<Column> columns =
         rows.stream().flatMap(row -> row.cells.keySet().stream()).distinct().toList();
-    var search = new OutageSearch(request.query(columns.stream().anyMatch(Reports::isCounter)));
-    if (OutageSearch.appliesTo(columns.stream().map(Column::variable).toList())
-        && OutageSearch.appliesTo(request.query().variables())) {
-      for (Query query = search.next(); query != null; query = search.next()) {
-        search.rows(columns).accept(batch(columns, sorted(query.selection())));
-      }
-    }
-    List<Row> sorted = sorted(Selection.ALL.withRange(search.query().selection().range()));
+    var earlier = new EarlierReadings(request.query());
+    earlier.probes().forEach(this::readLatest);
+    earlier.searches().forEach(this::readLatest);
+    List<Row> sorted = sorted(Selection.ALL.withRange(request.query().selection().range()));
     var workers = new Workers(ForkJoinPool.commonPool(), threads);
     var aggregation = new Aggregation(request, columns, stations, new Heap(), workers);
+    earlier.rows().forEach(one -> aggregation.add(one.alignedWith(columns).rows()));
     for (int from = 0; from < sorted.size(); from += batchRows) {
       aggregation.add(
           batch(columns, sorted.subList(from, Math.min(sorted.size(), from + batchRows))));
@@ -130,6 +127,27 @@ final class Observations {
     removedValues = aggregation.removedValues();
     notices = Notice.texts(aggregation.notices());
     return result;
+  }
+
+  private void readLatest(EarlierReadings.Step step) {
+    Selection selection = step.latest().selection();
+    boolean aboveZero = selection.where().get(0).op() == Condition.Op.GT;
+    var latest = new TreeMap<StationKey, Row>();
+    for (Row row : sorted(selection)) {
+      row.cells.forEach(
+          (column, value) -> {
+            if (column.variable().equals("precipitation_gauge_total")
+                && (!aboveZero || Double.parseDouble(value) > 0)) {
+              latest.put(row.station, new Row(row.station, row.time, Map.of(column, value)));
+            }
+          });
+    }
+    List<Column> columns =
+        latest.values().stream().flatMap(row -> row.cells.keySet().stream()).distinct().toList();
+    step.rows()
+        .accept(
+            new AnswerBatch(
+                batch(columns, List.copyOf(latest.values())), null, List.of(), null, null));
   }
 
   private List<Row> sorted(Selection selection) {

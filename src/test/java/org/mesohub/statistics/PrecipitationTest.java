@@ -230,9 +230,9 @@ class PrecipitationTest {
       daily dip | gauge | 508*72 500.4*36 505.5*36 508*72 500.4*36 505.5*36 508*1 | 0 | true
       rain before a daily dip | gauge | 508*9 516*63 508*72 516*72 508*72 516*1 | 8 | true
       deep dip | gauge | 50*72 42*36 47*36 50*9 | 0 | false
-      long outage | gauge | 4*36 0*36 4*73 | 0 | true
-      outage or reset | gauge | 20*36 0*36 26*73 | 6 | false
-      outage of days | gauge | 20*36 0*300 21*9 | 1 | false
+      outage or reset at a low level | gauge | 4*36 0*36 4*73 | 4 | false
+      outage or reset | gauge | 20*36 0*36 26*73 | 26 | false
+      outage of days | gauge | 20*36 0*300 21*9 | 21 | false
       reset or outage | gauge | 4*36 0*36 10*73 | 10 | false
       spike | gauge | 100*50 160*8 100*87 | 0 | true
       long spike | gauge | 100*50 160*50 100*45 | 0 | false
@@ -249,7 +249,7 @@ class PrecipitationTest {
       correction | daily | 0*36 10*36 4*36 5*37 | 5 | false
       restart | daily | 0*36 10*36 0*36 2*37 | 12 | true
       """)
-  void countersInventNoRainAndAdmitDoubt(
+  void countersAdmitDoubt(
       String name, String kind, String readings, double millimetres, boolean certain) {
     long time = START;
     for (String run : readings.split(" ", -1)) {
@@ -260,7 +260,9 @@ class PrecipitationTest {
     }
     StatisticsRow row = data.run("var=precipitation&every=all&zone=UTC").get(0);
     assertThat(row.values()[0]).as(name).isEqualTo(millimetres);
-    assertThat(row.coverage() == 1).as(name + ": " + row.coverage()).isEqualTo(certain);
+    assertThat(row.coverage() == 1 && !row.basis().contains("doubtful"))
+        .as(name + ": " + row.coverage())
+        .isEqualTo(certain);
   }
 
   /** The counter resets at 07 UTC, and then regains its level in one step. */
@@ -688,5 +690,45 @@ class PrecipitationTest {
     assertThat(data.lines("var=precipitation&stat=sum")).containsExactly("2020-03-06 [1.0] 1.0");
     assertThat(data.lines("var=precipitation&stat=sum&every=month"))
         .containsExactly("2020-03 [41.0] 0.1613");
+  }
+
+  /**
+   * A console that resets at 10:30 showed that last four days ago, and now resets in rain without a
+   * fall.
+   */
+  @Test
+  void theHourOfAResetOutlastsDryDays() {
+    for (int minute = 0; minute <= 8 * DAY; minute += 10) {
+      int since = minute - 630;
+      String reading =
+          since > DAY - 300 && since <= DAY
+              ? "1"
+              : since > 5 * DAY - 300 && since <= 5 * DAY
+                  ? "2"
+                  : since > 5 * DAY && since <= 6 * DAY ? "2.6" : "0";
+      data.add(Observations.STATION, START + minute * 60_000_000L, LOCAL, reading);
+    }
+    assertThat(
+            data.lines("var=precipitation&stat=sum,doubt&zone=UTC&from=2020-01-06&to=2020-01-08"))
+        .containsExactly("2020-01-06 [4.6, 2.0] 1.0", "2020-01-07 [0.0, NaN] 1.0");
+  }
+
+  @Test
+  void aLoggersAmountsThatOverlapAtAClockChangeAllCount() {
+    data.add(
+        AMOUNT + "/7200s",
+        "1T19:00=0 1T21:00=0 1T23:00=1 2T01:00=0.4 2T02:00=0.4 2T04:00=0.6 2T06:00=4.2");
+    assertThat(data.run("var=precipitation&stat=sum&from=2020-03-02").get(0).values())
+        .containsExactly(5.6);
+  }
+
+  @Test
+  void amountsThatComeFasterThanTheirIntervalAllCount() {
+    data.add(
+        AMOUNT + "/1800s",
+        "1T09:15=0 1T09:30=0 1T09:45=0 1T10:00=1 1T10:15=6 1T10:30=0 1T10:45=4 1T11:00=2 1T11:15=0 1T11:30=7");
+    StatisticsRow day = data.run("var=precipitation&stat=sum").get(0);
+    assertThat(day.values()).containsExactly(20);
+    assertThat(day.basis()).endsWith("doubtful");
   }
 }

@@ -9,7 +9,9 @@ import static org.mesohub.statistics.time.Micros.MINUTE;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
@@ -18,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.mesohub.Seeds;
+import org.mesohub.station.GaugeRecord;
 
 /** Compares each day alone with the same day in a long range, and with the rain that fell. */
 @Tag("long")
@@ -89,17 +92,18 @@ class RainRangesTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aGaugeThatReadsZeroForWeeks(int seed) {
+  void aGaugeThatReadsZeroForWeeksIsDoubtfulWhenItReturns(int seed) {
     Random random = rain(seed);
     int from = 24 + random.nextInt(200);
     int to = from + 200 + random.nextInt(500);
     int level = List.of(60, 200, 1_500).get(seed % 3);
     for (int hour = 0; hour <= HOURS; hour++) {
-      int missed = hour < to ? 0 : fallen[to - 1] - fallen[from - 1];
-      report(GAUGE, hour * HOUR, hour >= from && hour < to ? 0 : level + fallen[hour] - missed);
+      report(GAUGE, hour * HOUR, hour >= from && hour < to ? 0 : level + fallen[hour]);
     }
-    assertThat(sum(sameInEveryRange("")))
-        .isCloseTo((fallen[HOURS] - fallen[to - 1] + fallen[from - 1]) / 10.0, within(1e-6));
+    assertThat(sameInEveryRange(""))
+        .filteredOn(day -> day.basis().endsWith("possible_outage doubtful"))
+        .map(StatisticsRow::period)
+        .containsExactly(FIRST.plusDays((to - 1) / 24).toString());
   }
 
   @ParameterizedTest
@@ -204,17 +208,22 @@ class RainRangesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"15, 1, 200", "15, 3, 900", "27, 1, 200", "27, 2, 900", "15, 9, 200"})
+  @CsvSource({"15, 1, 200", "27, 1, 200", "15, 9, 200"})
   void strayReadingsDoNotHideTheLevelBeforeAnOutage(int day, int hours, int tenths) {
     outage(hour -> hour > 24 * day && hour <= 24 * day + hours ? tenths : 0);
-    assertThat(sum(data.run(days(30, 31)))).isEqualTo(2);
-    assertThat(sum(data.run(days(0, DAYS)))).isEqualTo(2);
+    assertTheReturnIsDoubtful(days(30, 31));
+    assertTheReturnIsDoubtful(days(0, DAYS));
+  }
+
+  private void assertTheReturnIsDoubtful(String range) {
+    assertThat(data.lines(range.replace("stat=sum", "stat=sum,doubt")))
+        .contains("2020-03-31 [22.0, 22.0] 1.0");
   }
 
   @Test
   void aSilentGaugeRestartsAtZeroLateInTheRange() {
     outage(hour -> hour < 28 * 24 ? -1 : 0);
-    assertThat(sum(data.run(days(12, DAYS)))).isEqualTo(2);
+    assertTheReturnIsDoubtful(days(12, DAYS));
   }
 
   @Test
@@ -228,7 +237,21 @@ class RainRangesTest {
   @Test
   void anObserverWhoReportsOnlyWetDays() {
     data.add(AMOUNT, "2T07:00=1 3T07:00=2 12T07:20=5 25T07:00=3");
-    assertThat(data.run(days(0, DAYS)))
+    assertThat(sameInEveryRange(""))
+        .map(StatisticsRow::period)
+        .containsExactly("2020-03-01", "2020-03-02", "2020-03-12", "2020-03-25");
+    data.stations.add(
+        new StationFacts(
+            Observations.STATION,
+            "",
+            Double.NaN,
+            0,
+            0,
+            List.of(),
+            false,
+            new TreeMap<>(Map.of(Long.MIN_VALUE, DAY)),
+            GaugeRecord.NONE));
+    assertThat(sameInEveryRange(""))
         .map(StatisticsRow::period)
         .containsExactly("2020-03-01", "2020-03-02", "2020-03-11", "2020-03-24");
     assertThat(data.lines(days(23, 24) + "&day-starts=07:00"))

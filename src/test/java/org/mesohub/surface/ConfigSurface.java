@@ -1,6 +1,7 @@
 package org.mesohub.surface;
 
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import org.mesohub.config.ConfigException;
@@ -10,7 +11,7 @@ import org.mesohub.config.ConfigFile;
  * The configuration keys, as the reader lists them when it rejects an unknown key. {@code []}
  * stands for the items of a list.
  */
-final class ConfigSurface {
+public final class ConfigSurface {
   private static final String UNKNOWN = "{zzzzzzzzzzzzzzzz: 1}";
   private static final String HINT = "unknown key; valid keys: ";
 
@@ -18,18 +19,24 @@ final class ConfigSurface {
 
   static Surface read() {
     var surface = new Surface();
-    describe(surface, "", "%s");
+    keys().forEach(surface::add);
     return surface;
+  }
+
+  public static List<String> keys() {
+    List<String> keys = new ArrayList<>();
+    describe(keys, "", "%s");
+    return keys;
   }
 
   /**
    * @param template a configuration with {@code %s} in place of the mapping at {@code prefix}
    */
-  private static void describe(Surface surface, String prefix, String template) {
+  private static void describe(List<String> keys, String prefix, String template) {
     for (String key : validKeys(template.formatted(UNKNOWN))) {
-      surface.add(prefix + key);
-      describe(surface, prefix + key + ".", template.formatted("{" + key + ": %s}"));
-      describe(surface, prefix + key + "[].", template.formatted("{" + key + ": [%s]}"));
+      keys.add(prefix + key);
+      describe(keys, prefix + key + ".", template.formatted("{" + key + ": %s}"));
+      describe(keys, prefix + key + "[].", template.formatted("{" + key + ": [%s]}"));
     }
   }
 

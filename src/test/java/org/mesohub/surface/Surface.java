@@ -103,6 +103,11 @@ public final class Surface {
     }
   }
 
+  /** The sorted entries of each group of the named baseline. */
+  public static Map<String, Set<String>> released(String baseline) throws IOException {
+    return read(BASELINES.resolve(baseline)).groups;
+  }
+
   private static String section(String heading, List<String> lines) {
     return lines.isEmpty() ? "" : heading + "\n" + String.join("\n", lines).indent(2);
   }

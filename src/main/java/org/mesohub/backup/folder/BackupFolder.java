@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.config.UsageException;
+import org.mesohub.disk.Platform;
 import org.mesohub.segment.ChunkId;
 
 /**
@@ -111,8 +112,16 @@ public final class BackupFolder implements AutoCloseable {
   }
 
   /** Writes the catalogue; durable with {@link #finish}. */
-  public void writeCatalogue(byte[] catalogue) throws IOException {
-    disk.write(folder.resolve(CATALOGUE + ChunkId.of(catalogue)), catalogue);
+  public void writeCatalogue(byte[] catalogue, boolean hasSecrets) throws IOException {
+    write(folder.resolve(CATALOGUE + ChunkId.of(catalogue)), catalogue, hasSecrets);
+  }
+
+  private void write(Path file, byte[] bytes, boolean isPrivate) throws IOException {
+    if (isPrivate) {
+      disk.writePrivate(file, bytes);
+    } else {
+      disk.write(file, bytes);
+    }
   }
 
   /** Writes a chunk, in place of one that is damaged; durable with {@link #finish}. */
@@ -186,7 +195,7 @@ public final class BackupFolder implements AutoCloseable {
     byte[] bytes = Files.readAllBytes(file);
     Path target = directory.resolve(file.getFileName());
     if (ChunkId.of(bytes).equals(id) || Files.notExists(target)) {
-      disk.write(target, bytes);
+      write(target, bytes, Platform.isPrivate(file));
     }
   }
 

@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.mesohub.Internal;
 import org.mesohub.disk.DurableFile;
+import org.mesohub.disk.Platform;
 
 /**
  * The changes that a backup makes to files. Each is atomic, and durable once its directory is
@@ -19,6 +20,19 @@ public class DurableFiles {
   public void write(Path file, byte[] bytes) throws IOException {
     DurableFile.replace(
         file, file.resolveSibling(file.getFileName() + PART), ByteBuffer.wrap(bytes));
+  }
+
+  /** Writes a file that only its owner can read, at any moment. */
+  void writePrivate(Path file, byte[] bytes) throws IOException {
+    Path part = file.resolveSibling(file.getFileName() + PART);
+    Files.deleteIfExists(part);
+    Platform.createPrivateFile(part);
+    if (!Platform.isPrivate(part)) {
+      Files.delete(part);
+      throw new IOException(
+          "its file system cannot keep secrets from other users; choose another, or omit --with-secrets");
+    }
+    write(file, bytes);
   }
 
   void sync(Path folder) throws IOException {

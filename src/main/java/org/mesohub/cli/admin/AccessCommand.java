@@ -1,5 +1,6 @@
 package org.mesohub.cli.admin;
 
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
@@ -11,6 +12,8 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.proto.v1.ListAccessRequest;
 import org.mesohub.proto.v1.PublishRequest;
+import org.mesohub.proto.v1.PublishRequest.Indoor;
+import org.mesohub.proto.v1.ResumeAccessRequest;
 import org.mesohub.proto.v1.SettingsServiceGrpcClient;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -22,7 +25,7 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "access",
     description = "List who can read what, and make a network public or private.",
-    synopsisSubcommandLabel = "(list | publish)")
+    synopsisSubcommandLabel = "(list | publish | resume)")
 public record AccessCommand(Console console) implements Runnable {
   @Override
   public void run() {
@@ -37,7 +40,7 @@ public record AccessCommand(Console console) implements Runnable {
       @Mixin ConnectionOptions connection,
       @Mixin OutputOption output,
       @Mixin FormulaGuardOption guard) {
-    var list = new ListOutput(output.format(console), "network,access,principals,clusters");
+    var list = new ListOutput(output.format(console), "network,access,principals,clusters,indoor");
     try (NodeClient client = connection.connect(console)) {
       var request = ListAccessRequest.getDefaultInstance();
       for (var row : client.call(SettingsServiceGrpcClient.ListAccess, request).getNetworksList()) {
@@ -45,22 +48,76 @@ public record AccessCommand(Console console) implements Runnable {
             row.getNetwork(),
             row.getAnonymous() ? "public" : "private",
             String.join(" ", row.getPrincipalsList()),
-            String.join(" ", row.getClustersList().stream().map(one -> one.getCluster()).toList()));
+            String.join(" ", row.getClustersList().stream().map(one -> one.getCluster()).toList()),
+            row.getAnonymous() ? indoor(row.getIndoorWithheld()) : "");
       }
     }
-    output.write(console, list.render(guard.value()));
+    output.write(console, list, guard.value());
     return ExitCode.OK;
+  }
+
+  private static String indoor(boolean withheld) {
+    return withheld ? "withheld" : "shown";
   }
 
   @Command(
       name = "publish",
       mixinStandardHelpOptions = true,
-      description = "Let everyone read a network without a token.")
+      description =
+          "Let everyone read a network without a token, by default without its indoor sensors.")
   int publish(
       @Mixin ConnectionOptions connection,
       @Parameters(paramLabel = "NETWORK", description = "A network of this cluster.") String name,
+      @Option(
+              names = "--indoor",
+              paramLabel = "withhold|show",
+              description =
+                  "What visitors get of indoor sensors. A public network keeps its choice; any other withholds them.")
+          @Nullable String indoor,
+      @Option(names = "--dry-run", description = "Only list what would be public.") boolean dryRun,
       @Option(names = "--stop", description = "Make it private again.") boolean stop) {
-    var request = PublishRequest.newBuilder().setNetwork(name).setStop(stop).build();
+    if (stop && (dryRun || indoor != null)) {
+      throw CliException.usage("--stop takes neither --indoor nor --dry-run");
+    }
+    var request =
+        PublishRequest.newBuilder()
+            .setNetwork(name)
+            .setStop(stop)
+            .setIndoor(choice(indoor))
+            .build();
+    if (dryRun || request.getIndoor() == Indoor.INDOOR_WITHHOLD) {
+      // An older node, which would ignore the choice, refuses this call.
+      try (NodeClient client = connection.connect(console)) {
+        var preview = client.call(SettingsServiceGrpcClient.PreviewPublication, request);
+        if (dryRun) {
+          console.line(preview.getText());
+          return ExitCode.OK;
+        }
+      }
+    }
     return SettingChanges.run(console, connection, SettingsServiceGrpcClient.Publish, request);
+  }
+
+  private static Indoor choice(@Nullable String indoor) {
+    if (indoor == null) {
+      return Indoor.INDOOR_UNSPECIFIED;
+    }
+    return switch (indoor) {
+      case "withhold" -> Indoor.INDOOR_WITHHOLD;
+      case "show" -> Indoor.INDOOR_SHOW;
+      default -> throw CliException.usage("--indoor '" + indoor + "': expected withhold or show");
+    };
+  }
+
+  @Command(
+      name = "resume",
+      mixinStandardHelpOptions = true,
+      description =
+          "Confirm the shares, publications and tokens that a restore has brought back paused.")
+  int resume(
+      @Mixin ConnectionOptions connection,
+      @Option(names = "--dry-run", description = "Only list what is paused.") boolean dryRun) {
+    var request = ResumeAccessRequest.newBuilder().setDryRun(dryRun).build();
+    return SettingChanges.run(console, connection, SettingsServiceGrpcClient.ResumeAccess, request);
   }
 }

@@ -17,6 +17,7 @@ import org.mesohub.config.Units;
 import org.mesohub.config.UsageException;
 import org.mesohub.grpc.MessageJson;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.Wording;
 import org.mesohub.proto.v1.AlertDefinition;
 import org.mesohub.proto.v1.AlertDestination;
 import org.mesohub.proto.v1.AlertReplay;
@@ -178,7 +179,7 @@ public final class AlertsCommand extends ClientCommand {
               "alert,when,for,state,network,station,since:time,pending:number,failed"
                   + (peers ? ",cluster" : ""));
       response.getRulesList().forEach(rule -> addRows(list, rule, peers));
-      output.write(console, list.render(guard.value()));
+      output.write(console, list, guard.value());
     }
     if (response.getRulesCount() == 0) {
       console.message("there are no alert rules; add one with --set, or in the configuration");
@@ -239,9 +240,10 @@ public final class AlertsCommand extends ClientCommand {
       var list = new ListOutput(format, "network,station,time:time,value,unit");
       for (var one : replay.getLatestList()) {
         String time = Timestamps.format(one.getTimeUs());
-        list.row(one.getNetwork(), one.getStation(), time, one.getValue(), one.getUnit());
+        String unit = list.isTable() ? Wording.symbol(one.getUnit()) : one.getUnit();
+        list.row(one.getNetwork(), one.getStation(), time, one.getValue(), unit);
       }
-      output.write(console, list.render(guard.value()));
+      output.write(console, list, guard.value());
     }
     console.message(
         replay.getTestedStations() == 0
@@ -268,7 +270,7 @@ public final class AlertsCommand extends ClientCommand {
         String result = one.getFailure().isEmpty() ? "delivered" : "failed";
         list.row(one.getAlert(), one.getDestination(), result, one.getFailure());
       }
-      output.write(console, list.render(guard.value()));
+      output.write(console, list, guard.value());
     }
     return response.getResultsList().stream().allMatch(one -> one.getFailure().isEmpty())
         ? ExitCode.OK

@@ -53,7 +53,7 @@ public record AnswersCommand(Console console) implements Runnable {
         lines.forEach(line -> list.row(one.getId(), one.getNetwork(), line, headings));
       }
     }
-    output.write(console, list.render(guard.value()));
+    output.write(console, list, guard.value());
     return ExitCode.OK;
   }
 

@@ -1,24 +1,20 @@
 package org.mesohub.cli.admin;
 
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.WritableByteChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.disk.Platform;
 import org.mesohub.recovery.OwnerGuard;
 import org.mesohub.tls.Authority;
 import org.mesohub.tls.Certified;
@@ -38,8 +34,6 @@ import picocli.CommandLine.Parameters;
 public record CertCommand(Console console) implements Runnable {
   private static final String AUTHORITY = "authority";
   private static final Pattern NODE_ID = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,63}");
-  private static final String OWNER_ONLY = "rw-------";
-  private static final String EVERYBODY = "rw-r--r--";
 
   @Override
   public void run() {
@@ -161,8 +155,9 @@ public record CertCommand(Console console) implements Runnable {
           throw new FileAlreadyExistsException(file.toString());
         }
       }
-      create(key, OWNER_ONLY, made.keyPem());
-      create(certificate, EVERYBODY, made.certificatePem());
+      Platform.createPrivateFile(key);
+      Files.writeString(key, made.keyPem());
+      Files.writeString(certificate, made.certificatePem(), StandardOpenOption.CREATE_NEW);
     } catch (FileAlreadyExistsException e) {
       throw CliException.usage(e.getFile() + " already exists and is not overwritten");
     } catch (IOException e) {
@@ -182,18 +177,5 @@ public record CertCommand(Console console) implements Runnable {
 
   private static Path key(Path folder, String name) {
     return folder.resolve(name + "-key.pem");
-  }
-
-  private static void create(Path file, String mode, String text) throws IOException {
-    try (WritableByteChannel out =
-        Files.newByteChannel(
-            file,
-            Set.of(StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE),
-            PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString(mode)))) {
-      ByteBuffer bytes = StandardCharsets.US_ASCII.encode(text);
-      while (bytes.hasRemaining()) {
-        out.write(bytes);
-      }
-    }
   }
 }

@@ -17,7 +17,7 @@ final class ClusterTable {
 
   private ClusterTable() {}
 
-  static String render(ClusterStatusResponse status) {
+  static String render(ClusterStatusResponse status, int width) {
     var table = new TextTable(true);
     table.row(
         "member",
@@ -45,7 +45,7 @@ final class ClusterTable {
           member.getVersion().isEmpty() ? UNKNOWN : member.getVersion(),
           member.getPublicAddress());
     }
-    var out = new StringBuilder("\n").append(table.render());
+    var out = new StringBuilder("\n").append(table.render(width));
     for (MemberStatus member : status.getMembersList()) {
       member.getProblemsList().forEach(line -> out.append(member.getId() + ": " + line + "\n"));
     }

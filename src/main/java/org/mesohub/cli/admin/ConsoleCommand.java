@@ -62,7 +62,7 @@ public record ConsoleCommand(Console console) implements Runnable {
         list.row(one.getId(), one.getNetwork(), one.getStation(), created, one.getCreatedBy());
       }
     }
-    output.write(console, list.render(guard.value()));
+    output.write(console, list, guard.value());
     return ExitCode.OK;
   }
 

@@ -6,6 +6,7 @@ import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.proto.v1.InvitePeerRequest;
 import org.mesohub.proto.v1.SettingsServiceGrpcClient;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** The arguments and the action of {@code peer invite}. */
@@ -17,6 +18,12 @@ final class InviteOptions {
 
   @Mixin private ShareOptions shares = new ShareOptions();
 
+  @Option(
+      names = "--replace",
+      description =
+          "Invite a partner again, after either side was restored or reinstalled. Whoever uses the invitation gets its shares, and can take back the copies of its networks.")
+  private boolean replace;
+
   @Mixin private InvitationOptions options = new InvitationOptions();
 
   int invite(ConnectionOptions connection, Console console) {
@@ -24,6 +31,7 @@ final class InviteOptions {
     var request =
         InvitePeerRequest.newBuilder()
             .setCluster(name)
+            .setReplace(replace)
             .addAllShares(shares.shares())
             .addAllAddresses(options.addresses)
             .setValidSeconds(options.validSeconds());

@@ -45,6 +45,12 @@ final class JoinOptions {
           "HTTP proxy for the link, as http://[user:password@]host:port, or 'none' (default: by https_proxy and no_proxy).")
   private @Nullable String proxy;
 
+  @Option(
+      names = "--replace",
+      description =
+          "Accept a partner that has a new key, after it was restored or reinstalled. It keeps its shares, and can take back the copies of its networks.")
+  private boolean replace;
+
   int join(ConnectionOptions connection, Console console) throws IOException {
     String text =
         invitation.equals("-")
@@ -53,6 +59,7 @@ final class JoinOptions {
     var request =
         JoinPeerRequest.newBuilder()
             .setToken(text)
+            .setReplace(replace)
             .addAllShares(shares.shares())
             .addAllAddresses(addresses)
             .setProxy(proxy(text, console));

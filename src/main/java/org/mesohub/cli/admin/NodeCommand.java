@@ -4,6 +4,7 @@ import io.vertx.grpc.common.GrpcStatus;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
@@ -23,8 +24,10 @@ import org.mesohub.proto.v1.InviteNodeRequest;
 import org.mesohub.proto.v1.IssuedSecret;
 import org.mesohub.proto.v1.NodeAddresses;
 import org.mesohub.proto.v1.NodeChange;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.RemoveNodeRequest;
 import org.mesohub.proto.v1.SettingsServiceGrpcClient;
+import org.mesohub.proto.v1.StatusRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -39,8 +42,12 @@ import picocli.CommandLine.Parameters;
 public final class NodeCommand implements Runnable {
   private static final long PAUSE_MS = 1_000;
 
-  /** Failures in a row, each followed by a pause, after which it is given up. */
+  /** Failed attempts to invite, each followed by a pause, while the node restarts. */
   private static final int FAILURES_MAX = 60;
+
+  /** The advice of {@code status}. */
+  static final String NO_LEADER =
+      "no leader: start a majority of the members; if they are permanently lost, see 'mesohub recover'";
 
   final Console console;
 
@@ -198,6 +205,7 @@ public final class NodeCommand implements Runnable {
 
   /**
    * Repeats a call until what it asks for is done, and tells whenever something else is waited for.
+   * Gives up when calls have failed for the time of {@code --timeout}.
    *
    * @param whenGone what is said when it is found no more after it was under way; empty: a failure
    */
@@ -205,11 +213,11 @@ public final class NodeCommand implements Runnable {
       NodeClient client, boolean noWait, Supplier<NodeChange> call, String whenGone) {
     String told = "";
     boolean begun = false;
-    int failures = 0;
+    long answeredNanos = System.nanoTime();
     while (true) {
       try {
         NodeChange change = call.get();
-        failures = 0;
+        answeredNanos = System.nanoTime();
         begun = true;
         if (change.getDone() || noWait) {
           console.line(change.getText());
@@ -231,17 +239,41 @@ public final class NodeCommand implements Runnable {
         }
         begun |= e.kind() == CallException.Kind.INDETERMINATE;
         boolean nothingBegun = !begun && e.kind() == CallException.Kind.UNREACHABLE;
-        if (nothingBegun || !e.kind().retryable() || ++failures > FAILURES_MAX) {
-          boolean unknown = begun && e.kind().retryable();
-          throw (unknown ? CallException.lost(String.valueOf(e.getMessage())) : e).ofChange();
+        if (nothingBegun || !e.kind().retryable()) {
+          throw e.ofChange();
         }
-        if (!String.valueOf(e.getMessage()).equals(told)) {
-          told = String.valueOf(e.getMessage());
-          console.message(told + "; trying again");
+        boolean hasNoLeader = hasNoLeader(client);
+        String cause = hasNoLeader ? NO_LEADER : String.valueOf(e.getMessage());
+        long failingMs = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - answeredNanos);
+        if (failingMs + PAUSE_MS >= client.silenceMax().toMillis()) {
+          if (begun) {
+            throw CallException.lost(cause).ofChange();
+          }
+          if (!cause.equals(told)) {
+            console.message(cause);
+          }
+          return ExitCode.UNAVAILABLE;
+        }
+        // A change that is under way may itself cause an election.
+        if (hasNoLeader && !begun && !cause.equals(told)) {
+          told = cause;
+          console.message(cause + "; waiting until --timeout");
         }
         client.moveOn();
       }
       Retries.sleep(PAUSE_MS);
+    }
+  }
+
+  /** False if the node does not respond. */
+  private static boolean hasNoLeader(NodeClient client) {
+    try {
+      return client
+          .call(ObservationServiceGrpcClient.Status, StatusRequest.getDefaultInstance())
+          .getLeader()
+          .isEmpty();
+    } catch (CallException e) {
+      return false;
     }
   }
 }

@@ -74,6 +74,15 @@ public record PeerCommand(Console console) implements Runnable {
   }
 
   @Command(
+      name = "reclaim",
+      mixinStandardHelpOptions = true,
+      description =
+          "Take this cluster's networks back from a partner's copy, with their rules and station records.")
+  int reclaim(@Mixin ConnectionOptions connection, @Mixin ReclaimOptions options) {
+    return options.reclaim(connection, console);
+  }
+
+  @Command(
       name = "add",
       mixinStandardHelpOptions = true,
       description = {
@@ -154,12 +163,20 @@ public record PeerCommand(Console console) implements Runnable {
       name = "separate",
       mixinStandardHelpOptions = true,
       description =
-          "Make a partner of a configured or added peer: its networks stay apart from this cluster's, as NETWORK@NAME, and it reads only what is shared with it.")
+          "Make a partner of a peer, or of a cluster that holds a token: its networks stay apart from this cluster's, as NETWORK@NAME, and it reads only what is shared with it.")
   int separate(
       @Mixin ConnectionOptions connection,
       @Parameters(paramLabel = "NAME", description = "Name of the peer.") String name,
-      @Mixin ShareOptions options) {
-    var request = ShareRequest.newBuilder().setCluster(name).addAllShares(options.shares());
+      @Mixin ShareOptions options,
+      @Option(
+              names = "--in-advance",
+              description = "Limit a cluster before it is given a token, added or configured.")
+          boolean inAdvance) {
+    var request =
+        ShareRequest.newBuilder()
+            .setCluster(name)
+            .addAllShares(options.shares())
+            .setInAdvance(inAdvance);
     return SettingChanges.run(
         console, connection, SettingsServiceGrpcClient.SeparatePeer, request.build());
   }

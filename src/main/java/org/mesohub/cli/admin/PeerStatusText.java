@@ -24,7 +24,9 @@ final class PeerStatusText {
   static String of(PeersResponse peers) {
     if (peers.getPeersCount() == 0) {
       return peers.getCluster()
-          + " has no peers: see mesohub peer add --help\n"
+          + (peers.getReadersCount() == 0
+              ? " has no peers: see mesohub peer add --help\n"
+              : " queries no peers\n\n" + readers(peers.getReadersList()).stripTrailing() + "\n")
           + notices(peers.getNoticesList());
     }
     return peers.getCluster()
@@ -34,6 +36,7 @@ final class PeerStatusText {
         + tree(peers.getPeersList())
         + "\n"
         + shares(peers.getPeersList())
+        + readers(peers.getReadersList())
         + counts(peers.getPeersList())
         + replication(peers.getPeersList())
         + overflow(peers.getPeersList())
@@ -126,12 +129,28 @@ final class PeerStatusText {
             "%s (%s)\n  can read here: %s\n  shares with us: %s\n"
                 .formatted(
                     peer.getCluster(),
-                    peer.getPartner() ? "partner" : "not a partner: it also reads new networks",
+                    kind(peer),
                     Partner.describe(peer.getSharedList()),
                     peer.getReceivedCount() == 0 && (peer.getNetworks() > 0 || !peer.getCurrent())
                         ? "not announced"
                         : Partner.describe(peer.getReceivedList())));
       }
+    }
+    return out.isEmpty() ? "" : out + "\n";
+  }
+
+  private static String kind(PeerStatus peer) {
+    return peer.getPartner() ? "partner" : "not a partner: it also reads new networks";
+  }
+
+  /** What the clusters can read that this one does not query; empty if there are none. */
+  private static String readers(List<PeerStatus> readers) {
+    var out = new StringBuilder();
+    for (PeerStatus reader : readers) {
+      out.append(
+          "%s (%s)\n  can read here: %s\n  not queried from here\n"
+              .formatted(
+                  reader.getCluster(), kind(reader), Partner.describe(reader.getSharedList())));
     }
     return out.isEmpty() ? "" : out + "\n";
   }

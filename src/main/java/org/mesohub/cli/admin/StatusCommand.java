@@ -2,6 +2,8 @@ package org.mesohub.cli.admin;
 
 import com.google.gson.JsonObject;
 import io.vertx.grpc.common.GrpcStatus;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,6 +16,7 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.TextTable;
 import org.mesohub.grpc.MessageJson;
+import org.mesohub.observation.ClockReading;
 import org.mesohub.proto.v1.AlertSummary;
 import org.mesohub.proto.v1.CacheStatus;
 import org.mesohub.proto.v1.ClusterServiceGrpcClient;
@@ -68,7 +71,9 @@ public final class StatusCommand extends ClientCommand {
             console,
             human(status, down)
                 + DamageText.details(status.getDamage())
-                + (cluster.getMembersCount() > 1 ? ClusterTable.render(cluster) : "")
+                + (cluster.getMembersCount() > 1
+                    ? ClusterTable.render(cluster, output.target.width(console))
+                    : "")
                 + PeerStatusText.overflow(
                     peers.stream().filter(peer -> peer.getOverflow().getDays() > 0).toList()));
       }
@@ -180,10 +185,25 @@ public final class StatusCommand extends ClientCommand {
     }
     alerts.getProblemsList().forEach(line -> table.row("alerts", line));
     s.getMqttList().forEach(line -> table.row("mqtt", line));
+    if (s.hasLastBackupUs()) {
+      table.row("backup", backupAge(s.getLastBackupUs()));
+    }
     table.row("on disk", Numbers.bytes(s.getDiskBytes()));
     table.row("cache", cache(s.getCache()));
     s.getListeningList().forEach(line -> table.row("listens", line));
     return table.render();
+  }
+
+  private static String backupAge(long micros) {
+    if (micros == 0) {
+      return "never";
+    }
+    Instant end = Instant.ofEpochSecond(micros / 1_000_000);
+    if (new ClockReading(System.currentTimeMillis() * 1_000, micros).isBehind()) {
+      return "of unknown age: it is dated " + end;
+    }
+    long seconds = Math.max(0, Duration.between(end, Instant.now()).toSeconds());
+    return Numbers.duration(seconds) + " ago, at " + end;
   }
 
   private static String cache(CacheStatus c) {

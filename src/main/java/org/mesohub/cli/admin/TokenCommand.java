@@ -95,7 +95,7 @@ public record TokenCommand(Console console) implements Runnable {
             token.getCreatedBy());
       }
     }
-    output.write(console, list.render(guard.value()));
+    output.write(console, list, guard.value());
     return ExitCode.OK;
   }
 

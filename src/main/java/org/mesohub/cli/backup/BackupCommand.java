@@ -35,6 +35,7 @@ import org.mesohub.cli.terminal.ProgressMeter;
 import org.mesohub.cli.terminal.QuietOption;
 import org.mesohub.config.Units;
 import org.mesohub.proto.v1.BackupHeader;
+import org.mesohub.proto.v1.RestoreRequest;
 import org.mesohub.proto.v1.RestoreResponse;
 import org.mesohub.recovery.BackupLineage;
 import org.mesohub.recovery.BackupLineage.Relation;
@@ -114,6 +115,17 @@ public final class BackupCommand extends ClientCommand {
   boolean skipDamaged;
 
   @Option(
+      names = "--with-secrets",
+      description =
+          "Include the key that partners know, the destinations of alerts and added peers, in a file that only its owner can read.")
+  boolean withSecrets;
+
+  @Option(
+      names = "--without-access",
+      description = "With --to: copy no tokens, console keys, publications, shares or links.")
+  boolean withoutAccess;
+
+  @Option(
       names = "--rate",
       paramLabel = "SIZE",
       description = "Maximum bytes per second, such as 20MiB (default: unlimited).")
@@ -130,7 +142,14 @@ public final class BackupCommand extends ClientCommand {
     Path target = folder;
     if (listing.isRequested()) {
       boolean writes =
-          verify || prune || replace || skipDamaged || keep != null || rate != null || to != null;
+          verify
+              || prune
+              || replace
+              || skipDamaged
+              || withSecrets
+              || keep != null
+              || rate != null
+              || to != null;
       if (target == null || writes) {
         throw CliException.usage("--list takes no backup: specify only a folder and --format");
       }
@@ -147,6 +166,9 @@ public final class BackupCommand extends ClientCommand {
     }
     if (target != null && (toToken != null || toAuthority != null)) {
       throw CliException.usage("--to-token and --to-ca require --to");
+    }
+    if (target != null && withoutAccess) {
+      throw CliException.usage("--without-access requires --to; for a folder, give it to restore");
     }
     bytesPerSecond = rate == null ? Long.MAX_VALUE : bytesPerSecond(rate);
     try (NodeClient client = connection.connect(console)) {
@@ -175,13 +197,13 @@ public final class BackupCommand extends ClientCommand {
     Instant taken = Instant.now();
     try (var unused = OwnerGuard.of(target);
         BackupFolder files = BackupFolder.toWrite(target, disk);
-        BackupStream copy = BackupStream.open(client, skipDamaged)) {
+        BackupStream copy = BackupStream.open(client, skipDamaged, withSecrets)) {
       byte[] catalogue = catalogue(copy);
       boolean diverges = !replace && checkBefore(target, copy.header(), catalogue);
       if (keep != null || diverges) {
         files.enableGenerations();
       }
-      files.writeCatalogue(catalogue);
+      files.writeCatalogue(catalogue, withSecrets);
       Map<ChunkId, Integer> chunks = copy.chunks();
       Map<ChunkId, Long> sizes = present(copy, target, chunks);
       List<ChunkId> missing = new ArrayList<>(chunks.keySet());
@@ -192,7 +214,11 @@ public final class BackupCommand extends ClientCommand {
       BackupLabel label = BackupLabel.of(copy.header(), files.writeList(sizes));
       long number = files.finish(label, taken, leftOut(copy.header()).lines().toList());
       tell(copy.header(), target, fetched);
-      console.report(RestoreCommand.SETTINGS_LEFT_OUT);
+      if (copy.header().getOmittedSecretsCount() > 0) {
+        console.report(
+            "without --with-secrets, a restore will lack:\n  "
+                + String.join("\n  ", copy.header().getOmittedSecretsList()));
+      }
       reportLeftOut(copy.header());
       if (files.hasGenerations()) {
         console.report(
@@ -402,10 +428,14 @@ public final class BackupCommand extends ClientCommand {
     there.timeout = connection.timeout;
     var done = new AtomicLong();
     try (NodeClient into = there.connect(console);
-        BackupStream copy = BackupStream.open(from, skipDamaged);
+        BackupStream copy = BackupStream.open(from, skipDamaged, withSecrets);
         var restore =
             new RestoreStream(
-                into, copy.header().toBuilder().clearLeftOut().build(), false, done::addAndGet);
+                into,
+                RestoreRequest.newBuilder()
+                    .setHeader(copy.header().toBuilder().clearLeftOut())
+                    .setWithoutAccess(withoutAccess),
+                done::addAndGet);
         var meter = ProgressMeter.ofBytes(console, !quiet.quiet, done, copy.header().getBytes())) {
       copy.catalogue(restore::catalogue);
       copy.fetch(copy.chunks().keySet().iterator(), bytesPerSecond, restore::chunk);

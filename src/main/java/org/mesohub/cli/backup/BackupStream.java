@@ -74,7 +74,7 @@ final class BackupStream implements AutoCloseable {
    * Begins a copy. The reader is there before anything is sent: what comes while nobody takes it is
    * lost.
    */
-  static BackupStream open(NodeClient client, boolean skipDamaged) {
+  static BackupStream open(NodeClient client, boolean skipDamaged, boolean withSecrets) {
     Begun begun =
         client.await(
             client
@@ -86,12 +86,21 @@ final class BackupStream implements AutoCloseable {
                               .map(answers -> new Begun(request, answers));
                       request.write(
                           BackupRequest.newBuilder()
-                              .setBegin(BackupBegin.newBuilder().setSkipDamaged(skipDamaged))
+                              .setBegin(
+                                  BackupBegin.newBuilder()
+                                      .setSkipDamaged(skipDamaged)
+                                      .setWithSecrets(withSecrets))
                               .build());
                       return answering;
                     }),
             skipDamaged ? RepairCommand.PATIENCE : client.silenceMax());
-    return new BackupStream(begun.request(), begun.answers());
+    var stream = new BackupStream(begun.request(), begun.answers());
+    if (withSecrets && !stream.header.getHasSecrets()) {
+      stream.close();
+      throw CliException.refused(
+          client.node() + " cannot back up its secrets: upgrade it, or omit --with-secrets");
+    }
+    return stream;
   }
 
   BackupHeader header() {

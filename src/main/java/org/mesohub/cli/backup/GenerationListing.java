@@ -49,7 +49,7 @@ final class GenerationListing {
     } catch (IOException e) {
       throw CliException.usage(folder + ": cannot be read: " + e);
     }
-    output.write(console, generations.render(FormulaGuard.ON));
+    output.write(console, generations, FormulaGuard.ON);
     return exitCode;
   }
 

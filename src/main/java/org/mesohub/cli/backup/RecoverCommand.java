@@ -60,6 +60,11 @@ public final class RecoverCommand extends ClientCommand {
       description = "On a running node: the same as 'mesohub repair --drop-damaged'.")
   boolean dropDamaged;
 
+  @Option(
+      names = "--clock",
+      description = "This machine's clock is right: date back the commits that lie in the future.")
+  boolean clock;
+
   public RecoverCommand(Console console) {
     super(console);
   }
@@ -87,7 +92,7 @@ public final class RecoverCommand extends ClientCommand {
   }
 
   private int recover(NodeConfig settings) throws IOException {
-    try (var recovery = new Recovery(settings, log)) {
+    try (var recovery = new Recovery(settings, log, clock)) {
       Recovery.Report report = recovery.report();
       print(report);
       if (dryRun) {
@@ -146,9 +151,10 @@ public final class RecoverCommand extends ClientCommand {
   }
 
   private int repair() {
-    if (log != null) {
+    if (log != null || clock) {
       throw CliException.usage(
-          "--log is for a stopped node, --from and --drop-damaged for a running one: do not"
+          (clock ? "--clock" : "--log")
+              + " is for a stopped node, --from and --drop-damaged for a running one: do not"
               + " combine them");
     }
     if (config.isGiven() && connection.node == null) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.backup.folder.BackupCheck;
 import org.mesohub.backup.folder.BackupFolder;
@@ -26,6 +27,7 @@ import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.ProgressMeter;
 import org.mesohub.cli.terminal.QuietOption;
 import org.mesohub.proto.v1.ListEditsRequest;
+import org.mesohub.proto.v1.RestoreRequest;
 import org.mesohub.proto.v1.RestoreResponse;
 import org.mesohub.segment.ChunkId;
 import picocli.CommandLine.Command;
@@ -37,10 +39,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "restore",
     description =
-        "Restore a backup into a new cluster, keeping the rows that feeds have put there. The whole backup is verified first.")
+        "Restore a backup, with its name, tokens, rules and partners, into a new cluster, keeping the rows that feeds have put there. The whole backup is verified first.")
 public final class RestoreCommand extends ClientCommand {
-  static final String SETTINGS_LEFT_OUT =
-      "a backup has no tokens, console keys, added peers, invitations, links, shares, joint networks, destinations of alerts, choice of copies or cluster name: set them again after a restore; consoles are refused until they have new keys (mesohub console create)";
 
   @Parameters(paramLabel = "DIR", description = "Folder written by 'backup'.")
   @Nullable Path folder;
@@ -64,6 +64,12 @@ public final class RestoreCommand extends ClientCommand {
           "Restore even if the cluster holds other data. Its rows are kept, without their history;"
               + " of two values, the later put prevails.")
   boolean merge;
+
+  @Option(
+      names = "--without-access",
+      description =
+          "Leave out tokens, console keys, publications, shares and links, as for a trial copy.")
+  boolean withoutAccess;
 
   @Mixin QuietOption quiet = new QuietOption();
 
@@ -147,9 +153,14 @@ public final class RestoreCommand extends ClientCommand {
 
   private void send(Path source, Generations.Entry entry, Set<ChunkId> chunks) throws IOException {
     BackupLabel label = entry.label();
+    var first =
+        RestoreRequest.newBuilder()
+            .setHeader(label.header())
+            .setMerge(merge)
+            .setWithoutAccess(withoutAccess);
     var sent = new AtomicLong();
     try (NodeClient client = connection.connect(console);
-        var restore = new RestoreStream(client, label.header(), merge, sent::addAndGet);
+        var restore = new RestoreStream(client, first, sent::addAndGet);
         var meter = ProgressMeter.ofBytes(console, !quiet.quiet, sent, label.bytes())) {
       byte[] catalogue = Files.readAllBytes(entry.catalogue());
       restore.catalogue(UnsafeByteOperations.unsafeWrap(catalogue));
@@ -199,7 +210,8 @@ public final class RestoreCommand extends ClientCommand {
         + Numbers.chunks(restored.getChunks(), restored.getBytes())
         + "  "
         + node
-        + "\n"
-        + SETTINGS_LEFT_OUT;
+        + restored.getSettingsList().stream()
+            .map(line -> "\n" + line)
+            .collect(Collectors.joining());
   }
 }

@@ -8,7 +8,6 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.RequestStream;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.proto.v1.BackupChunk;
-import org.mesohub.proto.v1.BackupHeader;
 import org.mesohub.proto.v1.BackupServiceGrpcClient;
 import org.mesohub.proto.v1.RestoreChunks;
 import org.mesohub.proto.v1.RestoreRequest;
@@ -37,17 +36,17 @@ final class RestoreStream implements AutoCloseable {
   private int chunkBytes;
 
   /**
-   * @param merge whether the cluster may hold other data
+   * @param first the header and the options
    * @param sent told the bytes of chunks that are on the wire
    */
-  RestoreStream(NodeClient client, BackupHeader header, boolean merge, LongConsumer sent) {
+  RestoreStream(NodeClient client, RestoreRequest.Builder first, LongConsumer sent) {
     this.client = client;
     this.sent = sent;
     var request = client.begin(BackupServiceGrpcClient.Restore);
     CompletableFuture<RestoreResponse> answer =
         client.answer(request).toCompletionStage().toCompletableFuture();
     this.messages = new RequestStream<>(client, request, answer, IN_FLIGHT_MAX);
-    send(RestoreRequest.newBuilder().setHeader(header).setMerge(merge), 0);
+    send(first, 0);
   }
 
   /** The next bytes of the catalogue. */

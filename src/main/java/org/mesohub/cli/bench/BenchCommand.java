@@ -182,6 +182,7 @@ public final class BenchCommand extends ClientCommand {
               + Units.formatDuration(warm)
               + " of warm-up");
       console.print(run.report());
+      run.stats().emptyReadsWarning().ifPresent(console::message);
       if (hdr != null) {
         LatencyLog.write(
             hdr,

@@ -32,8 +32,7 @@ final class BenchMix {
     ping
   }
 
-  private static final Set<Op> ROW_READS =
-      EnumSet.of(Op.station, Op.hour, Op.day, Op.range, Op.latest);
+  static final Set<Op> ROW_READS = EnumSet.of(Op.station, Op.hour, Op.day, Op.range, Op.latest);
 
   private static final int WEIGHT_MAX = 1_000_000;
 

@@ -2,6 +2,7 @@ package org.mesohub.cli.bench;
 
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.HdrHistogram.Histogram;
@@ -20,6 +21,8 @@ final class BenchStats {
   private final Map<String, Long> failures = new TreeMap<>();
   private long succeeded;
   private long failed;
+  private long reads;
+  private long emptyReads;
   private long rowsRead;
   private long rowsPut;
   private long bytesRead;
@@ -33,6 +36,10 @@ final class BenchStats {
    */
   void success(BenchMix.Op op, long latencyNanos, long moved) {
     succeeded++;
+    if (BenchMix.ROW_READS.contains(op)) {
+      reads++;
+      emptyReads += moved == 0 ? 1 : 0;
+    }
     switch (op) {
       case put -> rowsPut += moved;
       case upload -> bytesPut += moved;
@@ -50,6 +57,19 @@ final class BenchStats {
   void failure(BenchMix.Op op, String status) {
     failed++;
     failures.merge(op + " " + status, 1L, Long::sum);
+  }
+
+  /** An empty result is faster than a real one, so the share of them is reported. */
+  Optional<String> emptyReadsWarning() {
+    return emptyReads == 0
+        ? Optional.empty()
+        : Optional.of(
+            String.format(
+                Locale.ROOT,
+                "warning: %,d of %,d reads (%.1f %%) returned no rows, and their latencies are included",
+                emptyReads,
+                reads,
+                100.0 * emptyReads / reads));
   }
 
   long succeeded() {

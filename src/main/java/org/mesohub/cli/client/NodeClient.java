@@ -434,7 +434,12 @@ public final class NodeClient implements AutoCloseable {
             + nodes.stream().map(HostPort::toString).collect(joining(", "))
             + ": "
             + why(e, trusts)
-            + "; check --node or MESOHUB_NODE");
+            + (isRefused(e) ? "; start one with 'mesohub serve', or" : ";")
+            + " check --node or MESOHUB_NODE");
+  }
+
+  private static boolean isRefused(Throwable failure) {
+    return failure instanceof ConnectException && !(failure instanceof ConnectTimeoutException);
   }
 
   /** Why there is no connection, as far as that is known. */
@@ -445,7 +450,7 @@ public final class NodeClient implements AutoCloseable {
     if (failure instanceof ConnectTimeoutException || failure instanceof TimeoutException) {
       return "connection timed out (the host may be down or behind a firewall)";
     }
-    return failure instanceof ConnectException
+    return isRefused(failure)
         ? "connection refused"
         : failure.getMessage() + (trusts ? "" : " (if the node uses TLS, pass --ca)");
   }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.disk.Platform;
 import org.mesohub.node.TrainingRun;
 
 /**
@@ -19,13 +20,19 @@ final class Sandbox implements AutoCloseable {
       "trap '' INT; exec 3<&0; (" + IGNORE_SIGNALS + "read _ <&3; kill -9 $$ 2>&-) & exec \"$@\"";
   private static final String DELETE = IGNORE_SIGNALS + "read _; sleep 1; rm -rf -- \"$0\"";
 
+  private final String shellPath =
+      Platform.shell()
+          .orElseThrow(
+              () ->
+                  CliException.usage(
+                      "the demonstration needs a POSIX shell, which Windows lacks: run mesohub serve, and load the sample on its first page"));
   private final List<Process> children = new ArrayList<>();
   private final Iterator<Integer> ports = TrainingRun.freePorts(6).iterator();
   final Path folder = Files.createTempDirectory("mesohub-demo-").toAbsolutePath();
   private boolean closed;
 
   Sandbox() throws IOException {
-    children.add(new ProcessBuilder("/bin/sh", "-c", DELETE, folder.toString()).start());
+    children.add(new ProcessBuilder(shellPath, "-c", DELETE, folder.toString()).start());
     Runtime.getRuntime().addShutdownHook(new Thread(this::close, "stop"));
   }
 
@@ -34,7 +41,7 @@ final class Sandbox implements AutoCloseable {
     if (closed) {
       throw CliException.interrupted();
     }
-    var shell = new ProcessBuilder("/bin/sh", "-c", RUN, name).directory(folder.toFile());
+    var shell = new ProcessBuilder(shellPath, "-c", RUN, name).directory(folder.toFile());
     shell.command().addAll(command);
     // MESOHUB_JOIN would make a temporary node a member of the user's own cluster.
     shell.environment().keySet().removeIf(variable -> variable.startsWith("MESOHUB_"));

@@ -111,7 +111,9 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
                   outcome.unchanged(),
                   outcome.removed()));
       outcome.notes().forEach(console::message);
-      for (String cluster : new ExportSource(client, query.build()).otherHolders()) {
+      var source = new ExportSource(client, query.build());
+      source.warnings().forEach(warning -> console.message("warning: " + warning));
+      for (String cluster : source.otherHolders()) {
         console.message(
             "warning: cluster "
                 + cluster

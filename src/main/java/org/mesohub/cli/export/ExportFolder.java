@@ -45,7 +45,10 @@ import org.mesohub.hash.Sha256;
 final class ExportFolder implements AutoCloseable {
   static final String MANIFEST = ".mesohub-export.json";
 
-  /** Not Parquet, and first in any listing: readers fail for as long as it exists. */
+  /**
+   * Not Parquet, and first in any listing: readers fail for as long as it exists. It does not
+   * protect a query that is already running.
+   */
   static final String MARKER = "month=0000-00/export-incomplete.parquet";
 
   private static final String MARKER_TEXT =

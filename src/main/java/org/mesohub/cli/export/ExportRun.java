@@ -40,6 +40,10 @@ import org.mesohub.query.Unadjustable;
  * One run of an export. A month is read if its basis has changed, and its file is replaced if the
  * result differs: compaction, or a change outside the selection, costs a read but no write. A
  * package needs all rows, so it reads every month.
+ *
+ * <p>The basis consists of fingerprints of the content, so a change is noticed even if a restored
+ * cluster has reused commit numbers. A column that has become DECIMAL(38, 18) stays so until {@code
+ * --overwrite}.
  */
 final class ExportRun {
   /** What a run did, in months, and what the user should know about its package. */

@@ -15,6 +15,7 @@ import org.mesohub.export.ExportException;
 import org.mesohub.export.MonthSorter;
 import org.mesohub.export.Snapshot;
 import org.mesohub.grpc.FederationCodec;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
@@ -100,6 +101,19 @@ final class ExportSource {
       // The export itself needs no station list.
     }
     return clusters;
+  }
+
+  /** The node's warnings about the selected copies of other clusters' rows. */
+  List<String> warnings() {
+    try (QueryResultReader result = open(query.toBuilder().setLimit(1))) {
+      while (result.next() != null) {
+        // Only the end is needed.
+      }
+      return FederationCodec.outcomes(result.end().getPeersList()).stream()
+          .flatMap(peer -> peer.warnings().stream())
+          .map(Notice::text)
+          .toList();
+    }
   }
 
   /** The commit whose rows are read: the one requested, else that of the snapshot. */

@@ -104,8 +104,9 @@ public final class ObjectsCommand extends ClientCommand implements RefusesOption
     if (listing.isJson()) {
       out.write(json(objects, listing));
     } else {
+      listing.prefer("id");
       objects.forEach(object -> row(listing, object));
-      out.write(listing.render(guard.value()));
+      out.write(listing.render(guard.value(), output.width(console)));
     }
     return peers;
   }

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.terminal.NoticeText;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.Severity;
 import org.mesohub.query.Conditions;
@@ -34,9 +35,10 @@ public final class NoticeLines {
   }
 
   public void print(List<Notice> notices) {
-    sentences(
-        Notice.texts(
-            notices.stream().filter(one -> !quiet || one.severity() != Severity.NOTE).toList()));
+    notices.stream()
+        .filter(one -> !quiet || one.severity() != Severity.NOTE)
+        .filter(one -> printed.add(one.text()))
+        .forEach(one -> console.message(NoticeText.of(console, one)));
   }
 
   /** For the released fields of text, which are all that an older node sends. */

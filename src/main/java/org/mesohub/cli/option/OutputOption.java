@@ -8,7 +8,10 @@ import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.cli.terminal.OutputFile;
+import org.mesohub.cli.terminal.TerminalWidth;
+import org.mesohub.format.FormulaGuard;
 import org.mesohub.web.table.OutputFormat;
 import org.mesohub.web.table.OutputFormat.Trait;
 import picocli.CommandLine.Mixin;
@@ -120,6 +123,16 @@ public final class OutputOption {
 
   public boolean isTerminal(Console console) {
     return path() == null && console.outTerminal();
+  }
+
+  /** The width into which a table must fit. The terminal is asked only if it gets one. */
+  public int width(Console console) {
+    boolean isTable = requested().orElse(OutputFormat.table) == OutputFormat.table;
+    return isTable && isTerminal(console) ? TerminalWidth.of(console) : TerminalWidth.UNLIMITED;
+  }
+
+  public void write(Console console, ListOutput list, FormulaGuard guard) {
+    write(console, list.render(guard, width(console)));
   }
 
   /** Writes a result to the file or to standard output. */

@@ -6,10 +6,12 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.OlderReleases;
+import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.NoticeText;
 import org.mesohub.notice.Noticed;
 import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.Column;
@@ -70,7 +72,7 @@ public final class WhereArgument {
    *     not matter
    * @throws CliException for a name that no column has
    */
-  public static List<String> check(NodeClient client, QueryRequest query) {
+  public static List<String> check(Console console, NodeClient client, QueryRequest query) {
     QueryRequest.Builder probe = query.toBuilder().clearCountOnly().clearVariables();
     probe.getSelectionBuilder().clearWhere();
     var where = new ArrayList<org.mesohub.query.Condition>();
@@ -100,7 +102,8 @@ public final class WhereArgument {
       return List.of();
     }
     var notes = new ArrayList<String>();
-    Conditions.unitNotes(where, columns).forEach(note -> notes.add(note.at("").text()));
+    Conditions.unitNotes(where, columns)
+        .forEach(note -> notes.add(NoticeText.of(console, note.at(""))));
     columns.forEach(column -> tested.remove(column.variable()));
     tested.stream()
         .filter(variable -> Derived.named(variable).isPresent())

@@ -3,6 +3,7 @@ package org.mesohub.cli.option;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Objects;
+import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.CommonZone;
 import org.mesohub.api.Listed;
@@ -33,6 +34,9 @@ public final class ZoneOption {
     FIXED(NAMED),
     /** It has one zone, on which the selected stations must agree. */
     COMMON(NAMED + "; if all selected stations share it, also " + OF_STATION),
+    /** It selects the own days of one station. */
+    @Internal
+    DAYS(NAMED + "; for the whole days of one station also " + OF_STATION),
     /** The node applies each station's zone. */
     EACH(NAMED + "; for each station also " + OF_STATION);
 
@@ -71,8 +75,14 @@ public final class ZoneOption {
 
   /** Whether the zone depends on the station, so that {@link #common} must resolve it. */
   public boolean needsStations() {
+    return needsStations(text());
+  }
+
+  /** The same for the text of another such option. */
+  @Internal
+  public static boolean needsStations(String text) {
     try {
-      return RequestZone.needsStations(text());
+      return RequestZone.needsStations(text);
     } catch (InvalidQueryException e) {
       throw CliException.usage("--" + e.getMessage());
     }

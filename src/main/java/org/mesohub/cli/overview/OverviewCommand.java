@@ -171,7 +171,8 @@ public final class OverviewCommand extends ClientCommand implements RefusesOptio
   private Overview write(Overview overview, OutputFormat format, OutputStream out)
       throws IOException {
     if (format == OutputFormat.table) {
-      out.write(OverviewText.render(overview).getBytes(StandardCharsets.UTF_8));
+      var table = new OverviewText(overview, !units.text().matches(".*(=|source).*"));
+      out.write(table.render(output.target.width(console)).getBytes(StandardCharsets.UTF_8));
       return overview;
     }
     var writer = new OverviewWriter(overview, format.name(), output.guard(), NoticeCodec::json);

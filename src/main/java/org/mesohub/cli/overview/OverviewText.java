@@ -3,7 +3,6 @@ package org.mesohub.cli.overview;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -14,34 +13,47 @@ import org.mesohub.cli.terminal.TextTable;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.Trace;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.Wording;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.Overview.Heading;
+import org.mesohub.query.VariableNames;
 import org.mesohub.web.overview.OverviewWriter;
 
-/** An overview for people: short headings, durations, few digits, and findings below the table. */
+/** An overview for people: labels, durations, few digits, and findings below the table. */
 final class OverviewText {
   private static final Set<String> HIDDEN =
       Set.of("time", "battery_unit", "findings", "latitude", "longitude", "elevation");
 
-  private static final Map<String, String> SHORT =
-      Map.ofEntries(
-          Map.entry("interval", "every"),
-          Map.entry("air_temperature", "temp"),
-          Map.entry("dew_point_temperature", "dew"),
-          Map.entry("relative_humidity", "rh"),
-          Map.entry("wind_speed", "wind"),
-          Map.entry("wind_speed_of_gust", "gust"),
-          Map.entry("wind_from_direction", "dir"),
-          Map.entry("air_pressure_at_mean_sea_level", "mslp"),
-          Map.entry("altimeter_setting", "qnh"),
-          Map.entry("surface_air_pressure", "pressure"),
-          Map.entry("today_min", "min"),
-          Map.entry("today_max", "max"),
-          Map.entry("today_rain", "rain"));
+  /** The columns that are no variables, with their titles. */
+  private static final Map<String, String> TITLES =
+      Map.of(
+          "network", "NETWORK",
+          "station", "STATION",
+          "name", "NAME",
+          "cluster", "CLUSTER",
+          "state", "STATE",
+          "age", "AGE",
+          "interval", "EVERY",
+          "zone", "ZONE",
+          "maintenance_until", "MAINTENANCE_UNTIL");
 
-  private OverviewText() {}
+  /** What a narrow terminal keeps first. */
+  private static final List<String> PREFERRED =
+      List.of("network", "station", "state", "age", "air_temperature", "wind_speed", "today_rain");
 
-  static String render(Overview overview) {
+  private final Overview overview;
+  private final boolean everydayUnits;
+
+  /**
+   * @param everydayUnits whether to show hPa for Pa, as the checks do; not if the user named units
+   */
+  OverviewText(Overview overview, boolean everydayUnits) {
+    this.overview = overview;
+    this.everydayUnits = everydayUnits;
+  }
+
+  String render(int width) {
     List<List<@Nullable Object>> rows = overview.rows();
     if (rows.isEmpty()) {
       return "";
@@ -50,13 +62,12 @@ final class OverviewText {
     List<Integer> shown =
         IntStream.range(0, headings.size())
             .filter(at -> !HIDDEN.contains(headings.get(at).name()))
-            .filter(at -> rows.stream().anyMatch(row -> !cell(overview, row, at).isEmpty()))
+            .filter(at -> rows.stream().anyMatch(row -> !cell(row, at).isEmpty()))
             .boxed()
             .toList();
     var table = new TextTable(true);
     table.row(shown.stream().map(at -> title(headings.get(at))).toArray(String[]::new));
-    rows.forEach(
-        row -> table.row(shown.stream().map(at -> cell(overview, row, at)).toArray(String[]::new)));
+    rows.forEach(row -> table.row(shown.stream().map(at -> cell(row, at)).toArray(String[]::new)));
     var findings = new StringBuilder();
     int phrases = overview.indexOf("findings");
     for (List<@Nullable Object> row : rows) {
@@ -64,21 +75,34 @@ final class OverviewText {
         open.forEach(one -> findings.append("%s/%s  %s\n".formatted(row.get(0), row.get(1), one)));
       }
     }
-    return table.render() + (findings.isEmpty() ? "" : "\n" + findings);
+    table.prefer(
+        PREFERRED.stream()
+            .flatMap(name -> headings.stream().filter(one -> one.name().equals(name)))
+            .map(this::title)
+            .toList());
+    return table.render(width) + (findings.isEmpty() ? "" : "\n" + findings);
   }
 
-  private static String title(Heading heading) {
-    String name = SHORT.getOrDefault(heading.name(), heading.name()).toUpperCase(Locale.ROOT);
-    return heading.unit().isEmpty() || isDuration(heading)
-        ? name
-        : name + "[" + heading.unit() + "]";
+  private String title(Heading heading) {
+    String title = TITLES.get(heading.name());
+    return title != null
+        ? title
+        : Wording.caption(VariableNames.label(heading.name()), unit(heading));
+  }
+
+  private String unit(Heading heading) {
+    return everydayUnits
+        ? VariableNames.find(heading.name())
+            .map(named -> Wording.shownUnit(named.column().withUnit(heading.unit())))
+            .orElse(heading.unit())
+        : heading.unit();
   }
 
   private static boolean isDuration(Heading heading) {
     return heading.name().equals("age") || heading.name().equals("interval");
   }
 
-  private static String cell(Overview overview, List<@Nullable Object> row, int at) {
+  private String cell(List<@Nullable Object> row, int at) {
     Heading heading = overview.headings().get(at);
     if (row.get(at) instanceof Long time) {
       return Timestamps.format(time);
@@ -100,7 +124,7 @@ final class OverviewText {
       return "T";
     }
     Object unit = heading.name().equals("battery") ? row.get(at + 1) : null;
-    return BigDecimal.valueOf(number)
+    return BigDecimal.valueOf(Units.convert(number, heading.unit(), unit(heading)))
             .setScale(2, RoundingMode.HALF_EVEN)
             .stripTrailingZeros()
             .toPlainString()

@@ -107,7 +107,9 @@ public final class CheckCommand implements Callable<Integer>, RefusesOptions {
               : table(events, format, style);
       var listing = new ListOutput(format, table.heading());
       table.rows().forEach(listing::row);
-      output.target.write(console, listing.renderLikeStatistics(style, output.guard()));
+      output.target.write(
+          console,
+          listing.renderLikeStatistics(style, output.guard(), output.target.width(console)));
       QueryEnd end = result.getEnd();
       var lines = new NoticeLines(console, output.quiet);
       lines.sentences(result.getWarningsList());

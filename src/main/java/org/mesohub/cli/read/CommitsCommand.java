@@ -159,7 +159,7 @@ public final class CommitsCommand extends ClientCommand {
           one.getRevertedBy() == 0 ? "" : Long.toString(one.getRevertedBy()),
           edits.getOrDefault(one.getCommit(), ""));
     }
-    output.write(console, list.render(guard.value()));
+    output.write(console, list, guard.value());
   }
 
   private static JsonObject json(CommitInfo commit, ListOutput list) {

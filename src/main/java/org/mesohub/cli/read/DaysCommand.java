@@ -67,7 +67,7 @@ public final class DaysCommand extends ClientCommand implements RefusesOptions {
         days = SelectedDays.read(client, rows.build(), days, contents);
       }
       days.getDaysList().forEach(day -> add(listing, day));
-      output.write(console, listing.render(guard.value()));
+      output.write(console, listing, guard.value());
       if ((listing.isEmpty() || !selected.isEmpty())
           && !PeerOutcomeText.isIncomplete(days.getPeersList())) {
         new NoticeLines(console, false)

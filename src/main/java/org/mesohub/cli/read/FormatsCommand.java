@@ -35,7 +35,7 @@ public final class FormatsCommand extends ClientCommand {
     shipped.keySet().removeAll(own.keySet());
     shipped.forEach((name, about) -> listing.row(name, "profile", about));
     new TreeMap<>(own).forEach((name, about) -> listing.row(name, "own profile", about));
-    output.write(console, listing.render(guard.value()));
+    output.write(console, listing, guard.value());
     return ExitCode.OK;
   }
 

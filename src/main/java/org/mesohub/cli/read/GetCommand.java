@@ -113,8 +113,7 @@ public final class GetCommand implements Callable<Integer> {
     try (NodeClient client = read.connect(console, query)) {
       if (rejects) {
         output.target.write(
-            console,
-            RejectsListing.of(client, console, putId, limit, format).render(output.guard()));
+            console, RejectsListing.of(client, console, putId, limit, format), output.guard());
         return ExitCode.OK;
       }
       var notices = new ReadNotices(console, client, query, zone, output.quiet);
@@ -141,7 +140,14 @@ public final class GetCommand implements Callable<Integer> {
                       client,
                       query,
                       new ResultWriter(
-                          format, output.guard(), style, history, contents, stations, out),
+                          format,
+                          output.guard(),
+                          style,
+                          output.target.width(console),
+                          history,
+                          contents,
+                          stations,
+                          out),
                       contents));
       return notices.print(end, contents, "");
     }

@@ -51,7 +51,14 @@ public final class LatestCommand implements Callable<Integer> {
                       client,
                       query,
                       new ResultWriter(
-                          format, output.guard(), style, false, contents, stations, out)));
+                          format,
+                          output.guard(),
+                          style,
+                          output.target.width(console),
+                          false,
+                          contents,
+                          stations,
+                          out)));
       return new ReadNotices(console, client, query, style.zone(), output.quiet)
           .print(end, contents, "");
     }

@@ -14,6 +14,7 @@ import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.OutputFile;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
+import org.mesohub.observation.Wording;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.table.OutputFormat;
 import org.mesohub.web.table.OutputFormat.Trait;
@@ -62,7 +63,9 @@ public final class OutputOptions {
           case xlsx -> Headings.dictionary;
           default -> Headings.mesowest;
         };
-    return new RowStyle((headings == null ? usual : headings)::of, zone);
+    Headings wanted = headings == null ? usual : headings;
+    boolean isLabelled = chosen == OutputFormat.table && wanted == Headings.readable;
+    return new RowStyle(isLabelled ? Wording::caption : wanted::of, zone);
   }
 
   /**

@@ -45,6 +45,9 @@ public record ReadNotices(
     lines.sentences(contents.sentences);
     lines.received(end.getTypedNoticesList());
     if (!quiet) {
+      if (contents.isTable || console.errTerminal()) {
+        contents.split.hint().ifPresent(console::message);
+      }
       LicenceNotes.lines(end).forEach(console::message);
       // What a failed peer would have contributed is unknown.
       if (!PeerOutcomeText.isIncomplete(end.getPeersList())) {

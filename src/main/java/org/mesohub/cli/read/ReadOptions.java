@@ -69,7 +69,7 @@ public final class ReadOptions {
   public NodeClient connect(Console console, QueryRequest rows) {
     NodeClient client = cache.tell(connection.connect(console));
     try {
-      WhereArgument.check(client, rows).stream()
+      WhereArgument.check(console, client, rows).stream()
           .filter(note -> !output.quiet)
           .forEach(console::message);
       return client;

@@ -42,6 +42,11 @@ public final class ResultContents {
   /** Whether values are adjusted, and the output does not mark them. */
   boolean hidesAdjustments;
 
+  /** Whether the output is a table for people. */
+  boolean isTable;
+
+  final SplitVariables split = new SplitVariables();
+
   /** Whether it has the running total of a gauge. */
   boolean hasCounter;
 
@@ -89,6 +94,7 @@ public final class ResultContents {
         }
       }
     }
+    split.add(batch);
     unadjustable.add(batch, 0, batch.rows(), TimeRange.ALL);
     count(batch.rows());
   }

@@ -5,6 +5,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.terminal.TextTable;
@@ -15,6 +16,10 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.Provenance;
+import org.mesohub.query.HistoryColumns;
+import org.mesohub.query.Quality;
+import org.mesohub.query.derived.Derivation;
 
 /**
  * Writes rows as a human-readable table, omitting empty columns. A long or slow result is split
@@ -25,13 +30,24 @@ final class ResultTableWriter implements BatchWriter {
   private static final int KEY_CELLS = 3;
   private static final long HELD_NANOS_MAX = TimeUnit.SECONDS.toNanos(1);
 
+  /** Without these, a value would seem to be a plain and current observation. */
+  private static final List<Column> MARKS =
+      List.of(
+          HistoryColumns.DELETED,
+          Provenance.COMMIT,
+          Quality.FAILED_CHECKS,
+          Quality.ADJUSTED,
+          Derivation.MARKS);
+
   private final List<Column> columns;
   private final RowStyle style;
+  private final int width;
   private final List<String[]> rows = new ArrayList<>();
   private boolean begun;
   private long heldSinceNanos;
 
-  ResultTableWriter(List<Column> columns, RowStyle style) {
+  ResultTableWriter(List<Column> columns, RowStyle style, int width) {
+    this.width = width;
     this.columns = columns;
     this.style = style;
   }
@@ -98,7 +114,10 @@ final class ResultTableWriter implements BatchWriter {
     var table = new TextTable(true);
     table.row(pick(heading, kept));
     rows.forEach(row -> table.row(pick(row, kept)));
-    out.append((begun ? "\n" : "") + table.render());
+    table.prefer(
+        Stream.concat(Stream.of(heading).limit(KEY_CELLS), MARKS.stream().map(style::heading))
+            .toList());
+    out.append((begun ? "\n" : "") + table.render(width));
     begun = true;
     rows.clear();
   }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.TerminalWidth;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.CsvWriter;
@@ -56,6 +57,7 @@ public final class ResultWriter {
   private final OutputStream out;
   private final ByteBuilder buffer = new ByteBuilder(BUFFER_BYTES);
   private final RowStyle style;
+  private final int width;
   private final ResultContents contents;
   private final Function<StationKey, RecordHistory> stations;
 
@@ -65,6 +67,7 @@ public final class ResultWriter {
         format,
         guard,
         RowStyle.DEFAULT,
+        TerminalWidth.UNLIMITED,
         history,
         new ResultContents(QueryRequest.getDefaultInstance()),
         key -> RecordHistory.NONE,
@@ -72,6 +75,7 @@ public final class ResultWriter {
   }
 
   /**
+   * @param width that of a table
    * @param contents receives the rows that were written
    * @param stations see {@link StationTimelines}
    */
@@ -79,6 +83,7 @@ public final class ResultWriter {
       OutputFormat format,
       FormulaGuard guard,
       RowStyle style,
+      int width,
       boolean history,
       ResultContents contents,
       Function<StationKey, RecordHistory> stations,
@@ -86,6 +91,7 @@ public final class ResultWriter {
     this.format = format;
     this.guard = guard;
     this.style = style;
+    this.width = width;
     this.history = history;
     this.contents = contents;
     this.stations = stations;
@@ -105,6 +111,7 @@ public final class ResultWriter {
     List<Column> columns = new ArrayList<>(principals == null ? List.of() : principals.columns());
     columns.addAll(answer.columns());
     BatchWriter writer = writer(shown(columns));
+    contents.isTable = format == OutputFormat.table;
     try {
       writer.head(buffer);
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
@@ -138,7 +145,7 @@ public final class ResultWriter {
   /** Some formats have their own layout for observations. */
   private BatchWriter writer(List<Column> columns) {
     return switch (format) {
-      case table -> new ResultTableWriter(columns, style);
+      case table -> new ResultTableWriter(columns, style, width);
       case csv -> new CsvWriter(columns, guard, style, ',');
       case tsv -> new CsvWriter(columns, guard, style, '\t');
       case json -> new JsonWriter(columns, style);

@@ -3,6 +3,7 @@ package org.mesohub.cli.read;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.cli.Console;
@@ -27,6 +28,7 @@ import org.mesohub.grpc.ListCodec;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.Wording;
 import org.mesohub.proto.v1.Circle;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerOutcome;
@@ -138,6 +140,7 @@ public final class StationsCommand extends ClientCommand {
               ? zone.common(client, request.build(), TimeRange.ALL, 0)
               : zone.fixed();
       var listing = new ListOutput(format, heading, shown);
+      listing.prefer("network", "station", "name", "first", "last");
       try {
         return list(client, request.build(), listing);
       } catch (CallException e) {
@@ -156,7 +159,7 @@ public final class StationsCommand extends ClientCommand {
       if (!e.status().equals("DATA_LOSS")) {
         throw e;
       }
-      output.write(console, listing.render(guard.value()));
+      output.write(console, listing, guard.value());
       console.message(
           "INCOMPLETE: only intact chunks of this cluster are listed; " + e.getMessage());
       return ExitCode.PARTIAL;
@@ -174,7 +177,7 @@ public final class StationsCommand extends ClientCommand {
         peers = some.getPeersList();
         notices.addAll(NoticeCodec.read(some.getTypedNoticesList()));
       }
-      output.write(console, listing.render(guard.value()));
+      output.write(console, listing, guard.value());
       if (!moves) {
         changes.notices().forEach(console::message);
       }
@@ -186,7 +189,7 @@ public final class StationsCommand extends ClientCommand {
     }
   }
 
-  private static String[] cells(StationInfo s) {
+  private static String[] cells(StationInfo s, boolean isTable) {
     return new String[] {
       s.getStation().getNetwork(),
       s.getStation().getId(),
@@ -200,14 +203,16 @@ public final class StationsCommand extends ClientCommand {
       s.getState(),
       s.getCountry(),
       s.getSource(),
-      String.join(" ", s.getVariablesList()),
+      isTable
+          ? s.getVariablesList().stream().map(Wording::label).collect(Collectors.joining(", "))
+          : String.join(" ", s.getVariablesList()),
       s.getTimeZone()
     };
   }
 
   private void add(ListOutput listing, StationInfo station) {
     if (!moves) {
-      listing.row(cells(station));
+      listing.row(cells(station, listing.isTable()));
       return;
     }
     var info = ListCodec.station(station);

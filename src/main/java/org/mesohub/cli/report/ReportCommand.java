@@ -2,8 +2,10 @@ package org.mesohub.cli.report;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
@@ -119,7 +121,7 @@ public final class ReportCommand extends ClientCommand {
           case html -> ReportHtml.of(report);
           case xlsx -> ReportXlsx.of(report);
           case json -> ReportJson.of(report);
-          default -> text(report).getBytes(StandardCharsets.UTF_8);
+          default -> text(report, output.width(console)).getBytes(StandardCharsets.UTF_8);
         });
     if (!output.isTerminal(console)) {
       var lines = new NoticeLines(console, false);
@@ -187,18 +189,21 @@ public final class ReportCommand extends ClientCommand {
     return namesOption ? new CliException(e.exitCodeOfRead(), "--" + e.getMessage()) : e;
   }
 
-  private static String text(Report report) {
+  private static String text(Report report, int width) {
     var heading = new TextTable(false);
     Stream.concat(report.heading().stream(), report.warnings().stream()).forEach(heading::row);
     var text = new StringBuilder(heading.render());
-    report.tables().forEach(table -> text.append('\n').append(text(table)));
+    report.tables().forEach(table -> text.append('\n').append(text(table, width)));
     var notes = new TextTable(false);
     report.notes().forEach(note -> notes.row(note.topic(), note.text()));
     return text.append('\n').append(notes.render()).toString();
   }
 
-  /** Cells are aligned to the right, and the title of a group may reach over all its columns. */
-  private static String text(Report.Table table) {
+  /**
+   * Cells are aligned to the right, and the title of a group may reach over all its columns. The
+   * groups that do not fit in a line continue below, after the first group again.
+   */
+  private static String text(Report.Table table, int lineWidth) {
     int count = table.headings().size();
     int[] widths = new int[count];
     List<List<String>> rows =
@@ -209,19 +214,50 @@ public final class ReportCommand extends ClientCommand {
     for (List<String> row : rows) {
       Arrays.setAll(widths, at -> Math.max(widths[at], row.get(at).length() + 2));
     }
-    var groups = new StringBuilder();
+    var parts = new ArrayList<List<Integer>>();
+    int used = 0;
     for (int first : table.groups()) {
-      String title = table.headings().get(first).group();
-      int width = Arrays.stream(widths, first, first + table.span(first)).sum();
-      widths[first] += Math.max(0, title.length() + 2 - width);
-      groups.append(" ".repeat(Math.max(2, width - title.length()))).append(title);
+      int width = groupWidth(table, first, widths);
+      widths[first] += Math.max(0, table.headings().get(first).group().length() + 2 - width);
+      width = groupWidth(table, first, widths);
+      if (parts.isEmpty() || (used + width > lineWidth && parts.get(parts.size() - 1).size() > 1)) {
+        parts.add(new ArrayList<>(List.of(0)));
+        used = groupWidth(table, 0, widths);
+      }
+      if (first > 0) {
+        parts.get(parts.size() - 1).add(first);
+        used += width;
+      }
     }
-    var text = new StringBuilder(table.title() + "\n");
-    text.append(table.groups().size() > 1 ? groups + "\n" : "");
+    return parts.stream()
+        .map(groups -> lines(table, groups, rows, widths))
+        .collect(Collectors.joining("\n", table.title() + "\n", ""));
+  }
+
+  private static int groupWidth(Report.Table table, int first, int[] widths) {
+    return Arrays.stream(widths, first, first + table.span(first)).sum();
+  }
+
+  /**
+   * @param groups the first column of each
+   */
+  private static String lines(
+      Report.Table table, List<Integer> groups, List<List<String>> rows, int[] widths) {
+    var text = new StringBuilder();
+    if (table.groups().size() > 1) {
+      for (int first : groups) {
+        String title = table.headings().get(first).group();
+        text.append(" ".repeat(groupWidth(table, first, widths) - title.length())).append(title);
+      }
+      text.append('\n');
+    }
     for (List<String> row : rows) {
-      var line = new StringBuilder(row.get(0) + " ".repeat(widths[0] - row.get(0).length()));
-      for (int at = 1; at < count; at++) {
-        line.append(" ".repeat(widths[at] - row.get(at).length())).append(row.get(at));
+      var line = new StringBuilder();
+      for (int first : groups) {
+        for (int at = first; at < first + table.span(first); at++) {
+          String padding = " ".repeat(widths[at] - row.get(at).length());
+          line.append(at == 0 ? row.get(at) + padding : padding + row.get(at));
+        }
       }
       text.append(line.toString().stripTrailing()).append('\n');
     }

@@ -68,7 +68,7 @@ public final class CommitEdits {
   }
 
   private static String summary(List<StationEdit> edits) {
-    return new EditText(ZoneOffset.UTC).of(EditCodec.read(edits.get(0)))
+    return new EditText(ZoneOffset.UTC, true).of(EditCodec.read(edits.get(0)))
         + (edits.size() == 1 ? "" : "; and " + Numbers.grouped(edits.size() - 1) + " more");
   }
 }

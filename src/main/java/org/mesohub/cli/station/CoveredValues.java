@@ -1,19 +1,20 @@
 package org.mesohub.cli.station;
 
+import java.time.LocalDate;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.function.LongPredicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.RangeCodec;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.option.PeerOutcomeText;
+import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.Numbers;
-import org.mesohub.observation.Calms;
+import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
-import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
@@ -29,6 +30,7 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
+import org.mesohub.statistics.index.IndexRequest;
 
 /** Counts the stored values that a rule covers, and finds one that an adjustment changes. */
 final class CoveredValues {
@@ -38,10 +40,15 @@ final class CoveredValues {
   private final EditText text;
   private final Set<String> variables = new LinkedHashSet<>();
   private final CoveredDates dates;
+  private final @Nullable ChangedDays days;
   private long count;
   private String example = "";
 
-  private CoveredValues(Edit edit, EditText text) {
+  /**
+   * @param days null for a rule of rows
+   */
+  private CoveredValues(Edit edit, EditText text, @Nullable ChangedDays days) {
+    this.days = days;
     this.edit = edit;
     this.target = Target.of((Change.Rule) edit.change());
     this.rules = Rules.of(new Ledger(List.of(edit)));
@@ -54,39 +61,56 @@ final class CoveredValues {
     // The rows of a daily table's dates may lie outside the period.
     TimeRange read =
         new TimeRange(
-                edit.period().fromMicros() - Day.MICROS, edit.period().toMicros() + Day.MICROS)
+                edit.period().fromMicros() - Assignment.REACH,
+                edit.period().toMicros() + Assignment.REACH)
             .intersect(TimeRange.ALL);
     var request = QueryRequest.newBuilder().setRaw(true).setUnits("source");
     RangeCodec.write(read, request.getSelectionBuilder())
         .addStations(StationArguments.selector(edit.station()));
-    var covered = new CoveredValues(edit, run.text());
     try (var result = QueryResultReader.query(run.client(), request.build())) {
+      ChangedDays days =
+          ((Change.Rule) edit.change()).isOfDays()
+              ? new ChangedDays(
+                  KnownStation.one(run.client(), edit.station())
+                      .zoneOf(IndexRequest.DEFAULT_ZONE, edit.period()))
+              : null;
+      var covered = new CoveredValues(edit, run.text(), days);
       for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {
         covered.add(batch.rows());
       }
       run.report(covered.summary(PeerOutcomeText.isIncomplete(result.peers())));
-      covered.dates.report(run);
+      if (days == null) {
+        covered.dates.report(run);
+      } else if (!days.isEmpty()) {
+        run.report("  changes " + days);
+      }
       if (covered.multipliesTemperature(result.columns())) {
         run.report("  a gain multiplies temperatures in degrees Celsius, whatever their unit");
       }
-    } catch (CallException | InapplicableRuleException e) {
+    } catch (CallException | CliException | InapplicableRuleException e) {
       run.console().message("the values that it covers cannot be counted: " + e.getMessage());
     }
   }
 
   private void add(ObservationBatch batch) {
+    ColumnVector tableDates = Assignment.tableDates(batch);
     for (ColumnVector cells : batch.columns()) {
       if (!target.covers(cells.column())) {
         continue;
       }
-      LongPredicate times =
-          time ->
-              RulePeriod.covers(
-                  edit.period(), edit.change() instanceof Change.Adjust, cells.column(), time);
-      dates.add(batch, cells, times);
+      if (days == null) {
+        dates.add(batch, cells, time -> RulePeriod.covers(edit, cells.column(), time, null));
+      }
       long before = count;
       for (int row = 0; row < batch.rows(); row++) {
-        count += cells.isPresent(row) && times.test(batch.timeMicros()[row]) ? 1 : 0;
+        long time = batch.timeMicros()[row];
+        LocalDate date = cells.isPresent(row) ? Assignment.tableDate(tableDates, row) : null;
+        if (cells.isPresent(row) && RulePeriod.covers(edit, cells.column(), time, date)) {
+          count++;
+          if (days != null) {
+            days.add(cells.column(), time, date);
+          }
+        }
       }
       if (count > before) {
         variables.add(cells.column().variable());
@@ -98,12 +122,13 @@ final class CoveredValues {
   }
 
   private String example(ObservationBatch batch, ColumnVector cells) {
-    List<Column> speeds =
-        Calms.speedsOf(cells.column(), batch.columns().stream().map(ColumnVector::column).toList());
+    List<Column> context =
+        Rules.anyContext(
+            List.of(cells.column()), batch.columns().stream().map(ColumnVector::column).toList());
     ColumnVector adjusted =
         rules
             .cover(batch.rows(), row -> edit.station(), row -> batch.timeMicros()[row])
-            .withSpeeds(speeds, speed -> batch.columns().get(batch.indexOf(speed).orElseThrow()))
+            .withContext(context, speed -> batch.columns().get(batch.indexOf(speed).orElseThrow()))
             .adjust(cells);
     for (int row = 0; row < batch.rows(); row++) {
       if (cells.isPresent(row)

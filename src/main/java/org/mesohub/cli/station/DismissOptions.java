@@ -45,6 +45,7 @@ final class DismissOptions {
 
   void run(Console console, String undo) {
     StationKey key = station.one();
+    times.resolve(console, options.connection, key);
     try (EditRun run = options.connect(console, times.zone())) {
       var edits = new ArrayList<Edit>();
       for (Event event :
@@ -59,7 +60,7 @@ final class DismissOptions {
       }
       if (edits.isEmpty()) {
         throw CliException.refused(
-            "station '%s' has no such finding of the checks; see 'mesohub overview --station %1$s'"
+            "station '%s' has no such finding of the checks; see 'mesohub overview --station %1$s', and give --from for an older one"
                 .formatted(StationArguments.selector(key)));
       }
       StationArguments.requireOneNetwork(key, edits);

@@ -20,6 +20,11 @@ final class EditOptions {
   boolean dryRun;
 
   EditRun connect(Console console, ZoneId zone) {
-    return new EditRun(console, connection.connect(console), new EditText(zone), reason, dryRun);
+    return new EditRun(
+        console,
+        connection.connect(console),
+        new EditText(zone, console.outTerminal()),
+        reason,
+        dryRun);
   }
 }

@@ -28,7 +28,7 @@ record EditRun(Console console, NodeClient client, EditText text, String reason,
 
   /** The same run, which shows times in another zone. */
   EditRun in(ZoneId zone) {
-    return new EditRun(console, client, new EditText(zone), reason, dryRun);
+    return new EditRun(console, client, new EditText(zone, text.labelled()), reason, dryRun);
   }
 
   Edit edit(StationKey station, TimeRange period, Change change) {

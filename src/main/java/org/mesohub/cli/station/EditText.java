@@ -11,12 +11,33 @@ import java.util.Map;
 import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Wording;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
 
-/** Describes edits, with their times in one zone. */
-record EditText(ZoneId zone) {
+/**
+ * Describes edits, with their times in one zone.
+ *
+ * @param labelled whether variables and units have their everyday names
+ */
+record EditText(ZoneId zone, boolean labelled) {
+  EditText(ZoneId zone) {
+    this(zone, false);
+  }
+
+  /** The variable of a rule or a sensor. A level, sensor or interval stays as it was typed. */
+  String variable(String target) {
+    String id = target.replaceFirst("[@#/].*", "");
+    return labelled ? Wording.label(id) + target.substring(id.length()) : target;
+  }
+
+  /** For a {@link Change.Rule#effect}, whose last word may be a unit. */
+  String effect(String effect) {
+    int last = effect.lastIndexOf(' ') + 1;
+    return labelled ? effect.substring(0, last) + Wording.symbol(effect.substring(last)) : effect;
+  }
+
   /** The name of a field in output and in {@code --clear}. */
   static String name(Field field) {
     return field == Field.ELEVATION ? "elevation_m" : field.name().toLowerCase(Locale.ROOT);
@@ -51,18 +72,20 @@ record EditText(ZoneId zone) {
     return lead + what(change) + ", " + period(period);
   }
 
-  private static String what(Change change) {
+  private String what(Change change) {
     if (change instanceof Change.Describe describe) {
       return fields(describe);
     }
     if (change instanceof Change.Sensor sensor) {
       String device = device(sensor);
-      return "sensor of " + sensor.variable() + (device.isEmpty() ? " removed" : ": " + device);
+      return "sensor of "
+          + variable(sensor.variable())
+          + (device.isEmpty() ? " removed" : ": " + device);
     }
     var rule = (Change.Rule) change;
-    return rule.variable()
+    return variable(rule.variable())
         + (rule instanceof Change.Flag ? " flagged " : " adjusted: ")
-        + rule.effect();
+        + effect(rule.effect());
   }
 
   private static String fields(Change.Describe describe) {

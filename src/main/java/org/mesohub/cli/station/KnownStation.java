@@ -9,8 +9,11 @@ import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.client.StationCalls;
+import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.cli.terminal.CliException;
 import org.mesohub.grpc.ListCodec;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerOutcome;
 import org.mesohub.proto.v1.Scope;
@@ -18,6 +21,7 @@ import org.mesohub.proto.v1.ShowRequest;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
+import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.StationPositions;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.station.Edit;
@@ -73,6 +77,20 @@ record KnownStation(StationKey key, RecordHistory history, StationInfo listed) {
     return new Found(new ArrayList<>(stations.values()), peers);
   }
 
+  /** Throws {@link CliException} unless an id names exactly one station. */
+  static KnownStation one(NodeClient client, StationKey key) {
+    List<KnownStation> found = find(client, List.of(key), Scope.SCOPE_AUTO).stations();
+    if (found.size() == 1) {
+      return found.get(0);
+    }
+    String name = StationArguments.selector(key);
+    throw CliException.usage(
+        found.isEmpty()
+            ? "station '%s' is unknown, and so is its zone; 'mesohub stations' lists the stations"
+                .formatted(name)
+            : "station '%s' is in several networks; name one as NETWORK/ID".formatted(name));
+  }
+
   private static RecordHistory history(StationInfo info) {
     return ListCodec.station(info).history();
   }
@@ -85,12 +103,29 @@ record KnownStation(StationKey key, RecordHistory history, StationInfo listed) {
 
   /** The zone of its reports at a time: the recorded one, else that of its longitude, else UTC. */
   ZoneId zoneAt(long timeMicros) {
+    return zoneOf(IndexRequest.DEFAULT_ZONE, timeMicros);
+  }
+
+  /** Its zone by the option {@code --zone} at the first bound of a period, or else now. */
+  ZoneId zoneOf(String option, TimeRange period) {
+    long bound =
+        EditText.hasStart(period)
+            ? period.fromMicros()
+            : Math.min(period.toMicros(), SelectionOptions.nowMicros());
+    try {
+      return zoneOf(option, bound);
+    } catch (InvalidQueryException e) {
+      throw CliException.usage("--" + e.getMessage());
+    }
+  }
+
+  private ZoneId zoneOf(String option, long timeMicros) {
     StationTimeline timeline =
         StationTimeline.of(
             history,
             hasRows() ? ListCodec.station(listed).description() : history.listedAt(timeMicros),
             positions(List.of()).places());
-    return StationZones.of(IndexRequest.DEFAULT_ZONE, key, timeline.at(timeMicros));
+    return StationZones.of(option, key, timeline.at(timeMicros));
   }
 
   boolean hasRows() {

@@ -1,9 +1,15 @@
 package org.mesohub.cli.station;
 
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.cli.Console;
+import org.mesohub.cli.client.NodeClient;
+import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
+import org.mesohub.cli.option.ZoneOption;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import picocli.CommandLine.Option;
@@ -62,8 +68,7 @@ abstract class PeriodOptions {
       names = "--zone",
       paramLabel = "ZONE",
       description =
-          "Time zone of --from, --to and the times shown: UTC (the default), America/Denver,"
-              + " -07:00.")
+          "Time zone of --from, --to and the times shown: UTC (the default), America/Denver, -07:00, or station for its recorded zone.")
   String zone = "";
 
   abstract @Nullable String from();
@@ -72,8 +77,23 @@ abstract class PeriodOptions {
     return from() != null || to != null;
   }
 
+  /** The zone of the last {@link #resolve}; null while {@link #zone} names none of a station. */
+  private @Nullable ZoneId resolved;
+
+  /** Looks up a zone that depends on the station, for the methods below. */
+  void resolve(Console console, ConnectionOptions connection, StationKey key) {
+    if (!ZoneOption.needsStations(zone)) {
+      return;
+    }
+    try (NodeClient client = connection.connect(console)) {
+      resolved = ZoneOffset.UTC;
+      TimeRange about = period();
+      resolved = KnownStation.one(client, key).zoneOf(zone, about);
+    }
+  }
+
   ZoneId zone() {
-    return TimeArgument.zone(zone);
+    return resolved == null ? TimeArgument.zone(zone) : resolved;
   }
 
   /** {@code now} is a whole second, so that the period can be typed again. */

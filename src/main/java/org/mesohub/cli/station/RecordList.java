@@ -51,6 +51,13 @@ final class RecordList {
           "network,station,kind,name,value,from,to,id,reason,author,cluster,commit:number,withdrawn_by"
               .split(",", -1));
 
+  private static final int KIND = COLUMNS.indexOf("kind");
+  private static final int NAME = COLUMNS.indexOf("name");
+  private static final int VALUE = COLUMNS.indexOf("value");
+
+  /** The rows whose name is a variable. */
+  private static final List<String> KINDS_OF_VARIABLES = List.of("sensor", "flag", "adjust");
+
   private final List<List<String>> rows = new ArrayList<>();
   private final RowStyle style;
 
@@ -112,8 +119,21 @@ final class RecordList {
                         || rows.stream().anyMatch(row -> !row.get(column).isEmpty()))
             .toArray();
     var list = new ListOutput(format, String.join(",", pick(COLUMNS, shown)));
-    rows.forEach(row -> list.row(pick(row, shown)));
-    options.output.write(console, list.render(options.guard.value()));
+    rows.forEach(row -> list.row(pick(list.isTable() ? labelled(row) : row, shown)));
+    options.output.write(console, list, options.guard.value());
+  }
+
+  private List<String> labelled(List<String> row) {
+    if (!KINDS_OF_VARIABLES.contains(row.get(KIND))) {
+      return row;
+    }
+    var text = new EditText(style.zone(), true);
+    var cells = new ArrayList<>(row);
+    cells.set(NAME, text.variable(row.get(NAME)));
+    if (row.get(KIND).equals("adjust")) {
+      cells.set(VALUE, text.effect(row.get(VALUE)));
+    }
+    return cells;
   }
 
   private static String[] pick(List<String> row, int[] columns) {

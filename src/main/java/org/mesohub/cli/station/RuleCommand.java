@@ -1,6 +1,9 @@
 package org.mesohub.cli.station;
 
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -11,8 +14,10 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.option.RefusesOptions;
+import org.mesohub.cli.option.ZoneOption;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.observation.Assignment;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.ListEditsRequest;
@@ -113,18 +118,35 @@ abstract class RuleCommand implements Callable<Integer> {
     if (options.reason.isBlank()) {
       throw CliException.usage("no reason given; add --reason TEXT");
     }
-    TimeRange period = times.period();
-    try (EditRun run = options.connect(console, times.zone())) {
-      List<Edit> edits =
-          keys.stream()
-              .flatMap(
-                  key -> variables.stream().map(name -> run.edit(key, period, rule.apply(name))))
-              .toList();
+    var edits = new ArrayList<Edit>();
+    var zones = new HashSet<ZoneId>();
+    for (StationKey key : keys) {
+      times.resolve(console, options.connection, key);
+      TimeRange period = times.period();
+      zones.add(times.zone());
+      // Without --zone, the node decides whose days they are.
+      String days =
+          !times.zone.isEmpty() && Assignment.isWholeDays(period, times.zone())
+              ? zoneId(times.zone())
+              : "";
+      variables.forEach(
+          name ->
+              edits.add(new Edit(key, period, rule.apply(name).inDaysOf(days), options.reason)));
+    }
+    try (EditRun run =
+        options.connect(console, zones.size() == 1 ? times.zone() : ZoneOffset.UTC)) {
       run.commit(edits, "mesohub " + kind + " --withdraw", edit -> CoveredValues.report(run, edit));
     }
   }
 
+  private static String zoneId(ZoneId zone) {
+    return zone.equals(ZoneOffset.UTC) ? "UTC" : zone.getId();
+  }
+
   private void list() {
+    if (ZoneOption.needsStations(times.zone)) {
+      times.resolve(console, options.connection, station.one());
+    }
     var request =
         ListEditsRequest.newBuilder()
             .addKinds(kind)

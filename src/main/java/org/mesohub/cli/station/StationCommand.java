@@ -61,6 +61,7 @@ public record StationCommand(Console console) implements Runnable {
       @Mixin PeriodOptions.Span times,
       @Mixin EditOptions options) {
     StationKey key = station.one();
+    times.resolve(console, options.connection, key);
     TimeRange period = times.period();
     if (!times.isDated() && !times.zone.isEmpty()) {
       throw CliException.usage(
@@ -100,6 +101,7 @@ public record StationCommand(Console console) implements Runnable {
       @Mixin PeriodOptions.Event times,
       @Mixin EditOptions options) {
     StationKey key = station.one();
+    times.resolve(console, options.connection, key);
     Map<Field, String> fields = position.fields();
     boolean hasSite = fields.containsKey(Field.LATITUDE);
     boolean hasElevation = fields.containsKey(Field.ELEVATION);
@@ -222,6 +224,7 @@ public record StationCommand(Console console) implements Runnable {
       @Mixin PeriodOptions.Event times,
       @Mixin EditOptions options) {
     StationKey key = station.one();
+    times.resolve(console, options.connection, key);
     if (times.from == null || times.to != null) {
       throw CliException.usage(
           "a release needs its time, and has no end; give --from TIME or --from now");
@@ -253,6 +256,7 @@ public record StationCommand(Console console) implements Runnable {
       @Mixin EditOptions options) {
     var note = new Change.Note(either(station, second, option, "the note's text"));
     StationKey key = station.one();
+    times.resolve(console, options.connection, key);
     TimeRange period = times.orFromNow();
     try (EditRun run = options.connect(console, times.zone())) {
       run.commit(List.of(run.edit(key, period, note)), UNDO, edit -> {});
@@ -273,6 +277,7 @@ public record StationCommand(Console console) implements Runnable {
           boolean end,
       @Mixin EditOptions options) {
     StationKey key = station.one();
+    times.resolve(console, options.connection, key);
     if (end ? times.from != null : times.to == null) {
       throw CliException.usage(
           "give the end of the maintenance, as in --to now+2d, or --end without --from");
@@ -322,6 +327,7 @@ public record StationCommand(Console console) implements Runnable {
       @Mixin PeriodOptions.Event times,
       @Mixin EditOptions options) {
     StationKey key = station.one();
+    times.resolve(console, options.connection, key);
     TimeRange period = times.orFromNow();
     if (!EditText.hasStart(period)) {
       throw CliException.usage("--to ends a retirement; give its start with --from");

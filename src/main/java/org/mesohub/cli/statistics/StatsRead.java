@@ -7,7 +7,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.RangeCodec;
 import org.mesohub.cli.Console;
@@ -175,7 +174,6 @@ final class StatsRead {
       throw CliException.refused("--by: the node's release does not support it; upgrade it");
     }
     List<IndexColumn> indices = indexColumns(request, header);
-    List<String> names = indices.stream().map(IndexColumn::name).toList();
     var table =
         !indices.isEmpty()
             ? StatisticsTable.ofIndices(indices)
@@ -186,7 +184,7 @@ final class StatsRead {
                     .toList());
     TableWriter writer =
         format == OutputFormat.table
-            ? new TerminalTable(table.columns(), Set.copyOf(names))
+            ? new TerminalTable(table.columns(), indices, read.output.target.width(console))
             : StatisticsFormats.writer(format.name(), table.columns(), read.output.guard());
     var text = new ByteBuilder(1 << 16);
     writer.head(text);

@@ -6,33 +6,45 @@ import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.mesohub.cli.terminal.TextTable;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.observation.Wording;
+import org.mesohub.query.VariableNames;
+import org.mesohub.statistics.index.IndexColumn;
 import org.mesohub.web.table.Cells;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableWriter;
 
-/** Statistics for people: local times, few digits, and no column that says nothing. */
+/** Statistics for people: labels, local times, few digits, and no column that says nothing. */
 final class TerminalTable implements TableWriter {
   private static final DateTimeFormatter CLOCK =
       DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm", Locale.ROOT);
   private static final Set<String> HIDDEN = Set.of("start", "end");
 
+  /** What a number is of, and how complete it is. */
+  private static final List<String> PREFERRED =
+      List.of("NETWORK", "STATION", "PERIOD", "VARIABLE", "UNIT", "COVERAGE");
+
   private final List<String> names;
-  private final Set<String> indices;
+  private final Map<String, String> indexUnits = new HashMap<>();
+  private final int width;
   private boolean begun;
 
   /**
    * @param indices columns that keep their spelling, and are shown even if they have no value
    */
-  TerminalTable(List<TableColumn> columns, Set<String> indices) {
-    this.indices = indices;
+  TerminalTable(List<TableColumn> columns, List<IndexColumn> indices, int width) {
+    indices.forEach(index -> indexUnits.put(index.name(), index.unit()));
+    this.width = width;
     this.names = columns.stream().map(TableColumn::name).toList();
   }
 
@@ -51,31 +63,46 @@ final class TerminalTable implements TableWriter {
             .filter(c -> !HIDDEN.contains(names.get(c)))
             .filter(
                 c ->
-                    indices.contains(names.get(c))
+                    indexUnits.containsKey(names.get(c))
                         || IntStream.range(0, rows.count()).anyMatch(rows.cells().get(c)::has))
             .boxed()
             .toList();
     var table = new TextTable(true);
-    table.row(
-        shown.stream()
-            .map(names::get)
-            .map(name -> indices.contains(name) ? name : name.toUpperCase(Locale.ROOT))
-            .toArray(String[]::new));
+    table.row(shown.stream().map(names::get).map(this::heading).toArray(String[]::new));
     for (int row = 0; row < rows.count(); row++) {
       int at = row;
       table.row(shown.stream().map(c -> cell(rows, c, at)).toArray(String[]::new));
     }
-    out.append((begun ? "\n" : "") + table.render());
+    table.prefer(PREFERRED);
+    out.append((begun ? "\n" : "") + table.render(width));
     begun = true;
+  }
+
+  private String heading(String name) {
+    String unit = indexUnits.get(name);
+    return unit == null ? name.toUpperCase(Locale.ROOT) : Wording.caption(name, unit);
+  }
+
+  /** A basis has variables and marks, such as {@code incomplete}. */
+  private static String labelled(String column, String text) {
+    return switch (column) {
+      case "variable" -> VariableNames.label(text);
+      case "unit" -> Wording.symbol(text);
+      case "basis" ->
+          Stream.of(text.split(" ", -1))
+              .map(VariableNames::label)
+              .collect(Collectors.joining("; "));
+      default -> text;
+    };
   }
 
   private String cell(Rows rows, int column, int row) {
     Cells cells = rows.cells().get(column);
-    if (!cells.has(row) && indices.contains(names.get(column))) {
+    if (!cells.has(row) && indexUnits.containsKey(names.get(column))) {
       return "?";
     }
     if (!cells.has(row) || cells instanceof Cells.Texts) {
-      return cells.text(row);
+      return labelled(names.get(column), cells.text(row));
     }
     if (cells instanceof Cells.Times times) {
       String own = rows.cells().get(names.indexOf("zone")).text(row);

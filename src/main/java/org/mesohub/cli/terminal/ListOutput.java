@@ -34,6 +34,7 @@ public final class ListOutput {
   private final List<String> names = new ArrayList<>();
   private final List<Type> types = new ArrayList<>();
   private final List<String[]> rows = new ArrayList<>();
+  private List<String> preferred = List.of();
 
   /**
    * @param heading the columns, as in {@code id,rows:number,first:time,complete:bool}
@@ -82,9 +83,22 @@ public final class ListOutput {
     return style.time(micros);
   }
 
+  /** Names the columns that a narrow terminal keeps before the others, in order. */
+  public void prefer(String... columns) {
+    preferred = Stream.of(columns).map(ListOutput::title).toList();
+  }
+
+  /** Renders for a file or a pipe. */
   public byte[] render(FormulaGuard guard) {
+    return render(guard, TerminalWidth.UNLIMITED);
+  }
+
+  /**
+   * @param width that of a table
+   */
+  public byte[] render(FormulaGuard guard, int width) {
     return switch (format) {
-      case table -> table().getBytes(StandardCharsets.UTF_8);
+      case table -> table(width).getBytes(StandardCharsets.UTF_8);
       case csv -> csv(guard).getBytes(StandardCharsets.UTF_8);
       case json, ndjson -> json(rows.stream().map(this::object)).getBytes(StandardCharsets.UTF_8);
       default -> write(format.has(Trait.UNTYPED) ? String.join(",", names) : heading, style, guard);
@@ -92,8 +106,10 @@ public final class ListOutput {
   }
 
   /** Renders with the layout that statistics have in this format, unless it is a table or CSV. */
-  public byte[] renderLikeStatistics(RowStyle style, FormulaGuard guard) {
-    return isTable() || format == OutputFormat.csv ? render(guard) : write(heading, style, guard);
+  public byte[] renderLikeStatistics(RowStyle style, FormulaGuard guard, int width) {
+    return isTable() || format == OutputFormat.csv
+        ? render(guard, width)
+        : write(heading, style, guard);
   }
 
   /** Renders objects in place of the rows, if {@link #isJson}. */
@@ -103,11 +119,16 @@ public final class ListOutput {
         : objects.map(object -> object + "\n").collect(Collectors.joining());
   }
 
-  private String table() {
+  private static String title(String column) {
+    return column.toUpperCase(Locale.ROOT);
+  }
+
+  private String table(int width) {
     var text = new TextTable(true);
-    text.row(names.stream().map(name -> name.toUpperCase(Locale.ROOT)).toArray(String[]::new));
+    text.row(names.stream().map(ListOutput::title).toArray(String[]::new));
     rows.forEach(text::row);
-    return text.render();
+    text.prefer(preferred);
+    return text.render(width);
   }
 
   private String csv(FormulaGuard guard) {

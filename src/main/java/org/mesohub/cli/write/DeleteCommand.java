@@ -2,11 +2,14 @@ package org.mesohub.cli.write;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.OlderReleases;
+import org.mesohub.api.RangeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
@@ -16,11 +19,16 @@ import org.mesohub.cli.object.ObjectPuts;
 import org.mesohub.cli.option.ClientCommand;
 import org.mesohub.cli.option.IdempotencyOptions;
 import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.option.ZoneOption;
+import org.mesohub.cli.station.DeletedDays;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ConfirmationPrompt;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
+import org.mesohub.observation.Assignment;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.CopyHolder;
 import org.mesohub.proto.v1.DeleteObjectRequest;
@@ -33,6 +41,7 @@ import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StoredId;
+import org.mesohub.statistics.index.IndexRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -46,7 +55,10 @@ public final class DeleteCommand extends ClientCommand {
   /** A purge responds when it has rewritten its days, which can take hours. */
   private static final Duration PURGE_PATIENCE = Duration.ofHours(24);
 
-  @Mixin SelectionOptions keys = new SelectionOptions(new ZoneOption(ZoneOption.Use.FIXED));
+  /** The most stations whose days are compared with a deletion. */
+  private static final int COMPARED_MAX = 20;
+
+  @Mixin SelectionOptions keys = new SelectionOptions(new ZoneOption(ZoneOption.Use.DAYS));
   @Mixin IdempotencyOptions tokens = new IdempotencyOptions();
 
   @Option(
@@ -96,9 +108,21 @@ public final class DeleteCommand extends ClientCommand {
       throw CliException.usage(
           "no terminal for confirmation: pass --yes, or --dry-run to count the rows");
     }
-    var selection = keys.selection(keys.zone.fixed(), SelectionOptions.nowMicros());
+    long now = SelectionOptions.nowMicros();
+    boolean byDays = keys.zone.needsStations();
+    var selection = keys.selection(byDays ? ZoneOffset.UTC : keys.zone.fixed(), now);
+    if (byDays && selection.getStationsCount() != 1) {
+      throw CliException.usage(
+          "--zone %s deletes the days of one station; name one with --station"
+              .formatted(keys.zone.text()));
+    }
     DeleteRequest.Builder request = DeleteRequest.newBuilder();
     try (NodeClient client = connection.connect(console)) {
+      if (byDays) {
+        selectDays(client, selection, now);
+      } else {
+        compareWithDays(client, selection, now);
+      }
       if (purge) {
         return purge(client, request.setPurge(selection));
       }
@@ -124,6 +148,61 @@ public final class DeleteCommand extends ClientCommand {
           "no space was freed: history keeps these rows; the same command with --purge erases them");
       reportRules(client, request.getSelection());
       return ExitCode.OK;
+    }
+  }
+
+  private DeletedDays days(NodeClient client, String station, String zone, long now) {
+    StationSelector named = StationSelector.parse(station);
+    return DeletedDays.read(
+        client,
+        new StationKey(named.network(), named.station()),
+        zone,
+        in -> TimeArgument.range(keys.from, keys.to, in, now));
+  }
+
+  /** Replaces the range with the rows of the station's own days. */
+  private void selectDays(NodeClient client, Selection.Builder selection, long now) {
+    DeletedDays days = days(client, selection.getStations(0), keys.zone.text(), now);
+    TimeRange rows = days.rows();
+    if (rows.isEmpty()) {
+      throw CliException.refused("these days have no rows; nothing was deleted");
+    }
+    RangeCodec.write(rows, selection);
+    warn(
+        days.differences(rows),
+        "rows are deleted whole; 'mesohub flag --var all --as bad' with the same dates leaves out exactly these days");
+  }
+
+  /** Says how rows that are selected by dates differ from their stations' days. */
+  private void compareWithDays(NodeClient client, Selection.Builder selection, long now) {
+    TimeRange rows = TimeArgument.range(keys.from, keys.to, keys.zone.fixed(), now);
+    if (!Assignment.isWholeDays(rows, keys.zone.fixed())) {
+      return;
+    }
+    String advice = "to delete by a station's own days, give --zone station";
+    if (selection.getStationsCount() == 0 || selection.getStationsCount() > COMPARED_MAX) {
+      console.message(
+          "rows go by their times, so a report at midnight of the hour before it goes with the next date; "
+              + advice);
+      return;
+    }
+    var differences = new ArrayList<String>();
+    for (String station : selection.getStationsList()) {
+      try {
+        differences.addAll(days(client, station, IndexRequest.DEFAULT_ZONE, now).differences(rows));
+      } catch (CallException | CliException e) {
+        console.message(
+            "the rows were not compared with the days of %s: %s"
+                .formatted(station, e.getMessage()));
+      }
+    }
+    warn(differences, advice);
+  }
+
+  private void warn(List<String> differences, String advice) {
+    differences.forEach(line -> console.message("warning: " + line));
+    if (!differences.isEmpty()) {
+      console.message(advice);
     }
   }
 

@@ -3,13 +3,13 @@ package org.mesohub.cli.write;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.mesohub.config.Nearest;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.MappedVariables;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.query.Suggestions;
 
 /**
  * Warns about unknown variables and units in a column mapping, which are accepted but may be
@@ -55,6 +55,6 @@ final class MappingWarnings {
                 VariableDictionary.variables().stream().map(Variable::id),
                 VariableDictionary.names("synoptic").keySet().stream())
             .toList();
-    return Nearest.to(name, known, name.length() / LETTERS_PER_MISTAKE);
+    return Suggestions.closest(name, known, name.length() / LETTERS_PER_MISTAKE);
   }
 }

@@ -12,7 +12,12 @@ import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.PutToken;
 import org.mesohub.proto.v1.StatusRequest;
 
-/** Stores and tests receipts with empty puts. Calls throw {@link CallException}. */
+/**
+ * Stores and tests receipts with empty puts. Calls throw {@link CallException}.
+ *
+ * <p>A test is an empty dry run, so it needs only the right {@code put}. The metrics may count it
+ * as a Put that ends with ALREADY_EXISTS.
+ */
 record NodeReceipts(NodeClient client) implements Receipts.Store {
   private static final String SOURCE = "mesohub-receipt";
 

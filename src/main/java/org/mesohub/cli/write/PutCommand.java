@@ -65,7 +65,6 @@ public final class PutCommand extends ClientCommand {
   private final AtomicLong withoutPosition = new AtomicLong();
   private final AtomicInteger filesDone = new AtomicInteger();
   private final SeenMessages printed = new SeenMessages();
-  private final ReadingChanges readings = new ReadingChanges();
 
   /** Null unless a person can be asked. */
   private @Nullable PutDialog dialog;
@@ -188,6 +187,9 @@ public final class PutCommand extends ClientCommand {
       }
       var codes = new ArrayList<Integer>();
       List<Input> inputs = expanded.stream().map(file -> new Input(file, meter, codes)).toList();
+      if ((options.accept || dialog != null) && !dryRun && inputs.size() > 1) {
+        codes.add(put(client, fetcher, inputs.get(0))); // the others follow its sensor records
+      }
       if (parallel == null && !dryRun && !options.header("").getReplace()) {
         putSeries(client, fetcher, inputs, codes);
       }
@@ -445,12 +447,7 @@ public final class PutCommand extends ClientCommand {
   private int report(ProgressMeter meter, String file, PutResponse done) {
     filesDone.incrementAndGet();
     withoutPosition.addAndGet(done.getWithoutPosition());
-    String remedy = "undo its put with 'mesohub revert --put ID', and put it with a --mapping";
-    PutResponse shown =
-        options.accept
-            ? done.toBuilder().addAllWarnings(readings.add(file, done, remedy)).build()
-            : done;
-    meter.aside(() -> PutReport.print(console, file, withNewNotes(shown), json, dryRun));
+    meter.aside(() -> PutReport.print(console, file, withNewNotes(done), json, dryRun));
     boolean lostAny = done.getRejected() + done.getRejectedCells() > 0;
     return (strict && lostAny) || PutReport.isUnreadable(done) ? ExitCode.PARTIAL : ExitCode.OK;
   }

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.mesohub.api.OptionGuard;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
@@ -35,8 +36,10 @@ final class PutDialog {
   private final List<PutHeader.Answer> lines = new CopyOnWriteArrayList<>();
   private volatile boolean ended;
 
-  /** The files at which mapping lines were given, until the offer to remember them. */
-  private final Set<String> answeredFiles = new HashSet<>();
+  /** The notices of a put that has departed from a record. */
+  private static final Set<String> CHANGES = Set.of("record_differs", "setting_differs");
+
+  private static final String AFFECTS_NETWORKS = "replacement_affects_networks";
 
   /** What a question is about, whatever cells its reason quotes. */
   private record Topic(List<String> headings, String option, String column, List<String> detail) {
@@ -60,24 +63,107 @@ final class PutDialog {
 
   /** Adds the answers so far, and has the node refuse what they leave open. */
   PutHeader.Builder asking(PutHeader.Builder header) {
-    return header.setAsk(!header.getAccept()).clearAnswers().addAllAnswers(lines);
+    List<PutHeader.Answer> ofAll =
+        header.getAnswersList().stream().filter(one -> one.getHeadingsCount() == 0).toList();
+    return header
+        .setAsk(!header.getAccept())
+        .setReview(true)
+        .clearAnswers()
+        .addAllAnswers(ofAll)
+        .addAllAnswers(lines);
   }
 
-  /** Sends a file until no question is new. The header gains the answers. */
+  /** Puts a file, and a replacement only after a dry run. The header gains the answers. */
   PutResponse put(String file, PutHeader.Builder header, Function<PutHeader, PutResponse> send) {
+    if (header.getReplace() && !header.getDryRun()) {
+      PutResponse plan =
+          sendAsking(
+              file,
+              header,
+              one -> send.apply(one.toBuilder().setDryRun(true).clearToken().build()));
+      if (!plan.getPreview().getRefusal().isEmpty()) {
+        return plan;
+      }
+      plan.getTypedNoticesList().stream()
+          .filter(one -> one.getCode().equals(AFFECTS_NETWORKS))
+          .findFirst()
+          .ifPresent(one -> meter.aside(() -> askAboutNetworks(file, one.getStatement(), header)));
+      return send.apply(header.build());
+    }
+    return sendAsking(file, header, send);
+  }
+
+  /** Fails unless the person chooses where to replace. */
+  private void askAboutNetworks(String file, String loss, PutHeader.Builder header) {
+    console.message(file + ": " + loss);
+    if (confirm("keep those, and replace only in the networks of this file?")) {
+      header.setKeepOtherNetworks(true).setFormat(OptionGuard.markNetworks(header.getFormat()));
+    } else if (!confirm("remove them?")) {
+      throw CliException.refused("nothing was stored or removed");
+    }
+  }
+
+  /** Sends a file until no question is new. */
+  private PutResponse sendAsking(
+      String file, PutHeader.Builder header, Function<PutHeader, PutResponse> send) {
     Set<Topic> asked = new HashSet<>();
+    boolean isReviewed = false;
     while (true) {
       requireInput();
-      PutResponse done = send.apply(asking(header).build());
+      asking(header).setReview(!isReviewed);
+      PutResponse done = send.apply(header.build());
       if (!header.getAsk() || done.getQuestionsCount() == 0) {
         return done;
       }
       List<Question> fresh =
-          done.getQuestionsList().stream().filter(one -> asked.add(Topic.of(one))).toList();
+          done.getQuestionsList().stream().filter(one -> !asked.contains(Topic.of(one))).toList();
+      if (fresh.isEmpty()
+          && !isReviewed
+          && done.getQuestionsList().stream().anyMatch(ColumnReview::isOffer)) {
+        isReviewed = true;
+        continue;
+      }
       if (fresh.isEmpty()) {
         return send.apply(header.setAsk(false).build());
       }
-      meter.aside(() -> fresh.forEach(one -> answer(file, one, done.getPreview(), header)));
+      Question offer = fresh.stream().filter(ColumnReview::isOffer).findFirst().orElse(null);
+      ColumnReview review = offer == null ? null : ColumnReview.of(console, offer, done);
+      // The keys come first, because the station decides which records apply.
+      List<Question> first =
+          fresh.stream()
+              .filter(one -> !ColumnReview.isOffer(one) && (review == null || review.isOfKeys(one)))
+              .toList();
+      if (offer != null && review != null && first.isEmpty()) {
+        meter.aside(() -> look(file, offer, review, asked));
+      } else if (first.isEmpty()) {
+        isReviewed = true;
+      } else {
+        first.forEach(one -> asked.add(Topic.of(one)));
+        meter.aside(() -> first.forEach(one -> answer(file, one, done.getPreview(), header)));
+      }
+    }
+  }
+
+  /** Asks for the units of a table, or if that is done, shows its columns. */
+  private void look(String file, Question offer, ColumnReview review, Set<Topic> asked) {
+    requireInput();
+    var units = new Topic(offer.getHeadingsList(), "units", "", List.of());
+    Topic topic = review.lacksUnits() && !answers.containsKey(units) ? units : Topic.of(offer);
+    if (!answers.containsKey(topic)) {
+      Optional<String> given = topic.equals(units) ? review.askUnits(file) : review.look(file);
+      ended = given.isEmpty();
+      requireInput();
+      answers.put(topic, given.get());
+      if (!given.get().isEmpty()) {
+        lines.add(
+            PutHeader.Answer.newBuilder()
+                .addAllHeadings(topic.headings())
+                .setLines(given.get())
+                .build());
+      }
+    }
+    if (!topic.equals(units)) {
+      asked.add(topic);
     }
   }
 
@@ -112,14 +198,13 @@ final class PutDialog {
                   .addAllHeadings(topic.headings())
                   .setLines(value)
                   .build());
-          answeredFiles.add(file);
         }
       }
       default -> {}
     }
   }
 
-  /** Offers to replace other readings of a stored file, and to remember its answers. */
+  /** Offers to replace other readings of a stored file, and the records that it departs from. */
   void followUp(
       String file,
       PutHeader.Builder header,
@@ -130,9 +215,9 @@ final class PutDialog {
             && canRevert(file, done)
             && confirm(file + ": replace the earlier reading now?");
     boolean remember =
-        answeredFiles.remove(file)
-            && !header.getRemember()
-            && confirm("remember these answers for this network and these headings?");
+        !header.getRemember()
+            && done.getTypedNoticesList().stream().anyMatch(one -> CHANGES.contains(one.getCode()))
+            && confirm("read later files in this way too, at all stations of the network?");
     if (!replace && !remember) {
       return;
     }

@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.GivenColumns;
 import org.mesohub.api.OptionGuard;
 import org.mesohub.api.PutOptions;
 import org.mesohub.cli.Console;
@@ -103,6 +104,20 @@ final class PutOptionsGroup {
   @Nullable Path mapping;
 
   @Option(
+      names = "--units",
+      paramLabel = "LIST",
+      description =
+          "Units of a table's columns that state none: metric, english, or such as degF,km/h,mm.")
+  String units = "";
+
+  @Option(
+      names = "--column",
+      paramLabel = "HEADING=MEANING",
+      description =
+          "What a column means, such as ff=km/h, 'tx=tmax degC' or rssi=ignore; may be repeated.")
+  List<String> columns = new ArrayList<>();
+
+  @Option(
       names = "--replace",
       description =
           "With put: also remove what earlier puts of the same source stored and the file lacks."
@@ -116,7 +131,8 @@ final class PutOptionsGroup {
 
   @Option(
       names = "--remember",
-      description = "Keep the answers for later input of this network with the same headings.")
+      description =
+          "Keep the answers for all stations of this network with the same headings, in place of their records.")
   boolean remember;
 
   @Spec(Spec.Target.MIXEE)
@@ -130,26 +146,32 @@ final class PutOptionsGroup {
       throw CliException.usage("--replace works only with put, which reads whole files");
     }
     String sheet = String.join("/", sheets);
-    return PutHeader.newBuilder()
-        .setSource(source.isEmpty() ? fileName : source)
-        .setReplace(replace)
-        .setLicence(licence)
-        .setDefaultNetwork(network)
-        .setFormat(OptionGuard.mark(format, sheet, accept || remember))
-        .setAccept(accept)
-        .setRemember(remember)
-        .setSheet(sheet)
-        .setZone(zone)
-        .setStation(station)
-        .setTimeFormat(timeFormat)
-        .setDecimal(decimal)
-        .setIntervalS(intervalSeconds())
-        .setAboutUs(
-            date == null
-                ? 0
-                : PutOptions.aboutField(
-                    TimeArgument.parse("--date", date, SelectionOptions.nowMicros())))
-        .setMapping(mapping == null ? "" : text(mapping));
+    PutHeader.Builder header =
+        PutHeader.newBuilder()
+            .setSource(source.isEmpty() ? fileName : source)
+            .setReplace(replace)
+            .setLicence(licence)
+            .setDefaultNetwork(network)
+            .setFormat(OptionGuard.mark(format, sheet, accept || remember))
+            .setAccept(accept)
+            .setRemember(remember)
+            .setSheet(sheet)
+            .setZone(zone)
+            .setStation(station)
+            .setTimeFormat(timeFormat)
+            .setDecimal(decimal)
+            .setIntervalS(intervalSeconds())
+            .setAboutUs(
+                date == null
+                    ? 0
+                    : PutOptions.aboutField(
+                        TimeArgument.parse("--date", date, SelectionOptions.nowMicros())))
+            .setMapping(mapping == null ? "" : text(mapping));
+    try {
+      return GivenColumns.addTo(header, columns, units);
+    } catch (IllegalArgumentException e) {
+      throw CliException.usage("--" + e.getMessage());
+    }
   }
 
   private int intervalSeconds() {

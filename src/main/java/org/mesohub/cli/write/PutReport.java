@@ -4,10 +4,14 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.List;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.cli.terminal.NoticeText;
 import org.mesohub.grpc.MessageJson;
+import org.mesohub.notice.Notice;
 import org.mesohub.proto.v1.Preview;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.Reject;
@@ -27,8 +31,13 @@ final class PutReport {
       return;
     }
     console.report(dryRun ? dryRunLine(file, done) : line(file, done));
-    done.getNotesList().forEach(note -> console.message(file + ": " + note));
-    done.getWarningsList().forEach(warning -> console.message(file + ": warning: " + warning));
+    List<Notice> notices = NoticeCodec.read(done.getTypedNoticesList());
+    for (String note : done.getNotesList()) {
+      console.message(file + ": " + NoticeText.of(console, note, notices));
+    }
+    for (String warning : done.getWarningsList()) {
+      console.message(file + ": warning: " + NoticeText.of(console, warning, notices));
+    }
     done.getFirstRejectsList().stream()
         .limit(REJECTS_SHOWN_MAX)
         .forEach(reject -> console.message(rejectLine(file, reject)));

@@ -3,8 +3,11 @@ package org.mesohub.cli.write;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
+import org.mesohub.api.NoticeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.ConfirmationPrompt;
+import org.mesohub.cli.terminal.NoticeText;
+import org.mesohub.format.ColumnText;
 import org.mesohub.format.ControlCodes;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.MappedVariables;
@@ -16,17 +19,17 @@ import org.mesohub.proto.v1.Preview.Question;
 record QuestionPrompt(Console console, Question question) {
   /** The option's value, which is blank if the question is skipped; empty at the end of input. */
   Optional<String> ask(String file, Preview preview) {
-    console.message(file + ": " + question.getReason());
+    console.message(file + ": " + labelled(console, question.getReason(), question.getNotice()));
     for (Preview.Table table : preview.getTablesList()) {
       table.getColumnsList().stream()
           .filter(this::concerns)
           .forEach(
               one -> print(one.getHeading() + ": " + String.join(" | ", one.getExamplesList())));
     }
-    String proposed = question.getProposal();
+    String proposed = proposal();
     for (int i = 0; i < question.getChoicesCount(); i++) {
-      print((i + 1) + ") " + question.getChoices(i).getLabel());
-      if (question.getChoices(i).getValue().equals(question.getProposal())) {
+      print((i + 1) + ") " + label(console, question.getChoices(i)));
+      if (question.getChoices(i).getValue().equals(proposal())) {
         proposed = String.valueOf(i + 1);
       }
     }
@@ -45,11 +48,28 @@ record QuestionPrompt(Console console, Question question) {
     }
   }
 
+  /** A choice that names a variable in everyday words, and any other as a notice. */
+  static String label(Console console, Preview.Choice choice) {
+    return choice.getNotice().getCode().equals("choice")
+        ? ColumnReview.sensor(choice.getValue()).map(ColumnText::everyday).orElse(choice.getLabel())
+        : labelled(console, choice.getLabel(), choice.getNotice());
+  }
+
+  private static String labelled(
+      Console console, String sentence, org.mesohub.proto.v1.Notice data) {
+    return NoticeText.of(console, sentence, NoticeCodec.read(List.of(data)));
+  }
+
   private boolean concerns(Preview.Source column) {
     return column.getExamplesCount() > 0
         && (column.getReference().equals(question.getColumn())
             || (column.getRole().equals("time")
                 && question.getOption().matches("zone|time-format")));
+  }
+
+  /** A weak guess is no default for a person. */
+  private String proposal() {
+    return question.getNotice().getCode().equals("column_may_be") ? "" : question.getProposal();
   }
 
   private String expected() {
@@ -77,7 +97,10 @@ record QuestionPrompt(Console console, Question question) {
 
   private String value(String typed) {
     if (typed.isEmpty()) {
-      return question.getProposal();
+      // Without a line, a column that lacks its unit would refuse the table.
+      return question.getNotice().getCode().equals("column_lacks_unit")
+          ? question.getChoices(question.getChoicesCount() - 1).getValue()
+          : proposal();
     }
     int number = typed.matches("\\d{1,3}") ? Integer.parseInt(typed) : 0;
     if (number >= 1 && number <= question.getChoicesCount()) {

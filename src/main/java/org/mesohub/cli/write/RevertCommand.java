@@ -160,6 +160,10 @@ public final class RevertCommand extends ClientCommand {
     if (preview.getChangedLater() > 0) {
       console.message(Numbers.grouped(preview.getChangedLater()) + " rows keep later changes");
     }
+    if (preview.getEndsCorrection()) {
+      console.message(
+          "values that were put after this correction keep its meaning; to move those too, give the former meaning to 'mesohub sensors set' with --apply instead");
+    }
     if (preview.getDroppedDays() > 0) {
       console.message(
           "retention, a purge or a repair has dropped %d days of %s; they do not return"

@@ -46,13 +46,15 @@ import org.slf4j.LoggerFactory;
  * </pre>
  *
  * <p>A node that is added to a cluster receives GONE immediately and follows the same path, as
- * ADDED.
+ * ADDED. It keeps its log if it stops before it has caught up; otherwise the second node of a
+ * growing cluster could cost the first its majority. No joining node needs a phase as a listener,
+ * because Ratis stages a new voter until it is within 1,000 entries.
  *
  * <p>Before its log opened, an earlier incarnation was recorded by all others, or by {@code n -
  * quorum + 1} of them, and any two such sets of others share a node, which has seen both
  * incarnations. A node that lost its records rejects every unrecorded voter without a log. See
- * {@code docs/development/design/003-replicated-log.md}. {@link JoinHandler} serves the requests of
- * other nodes.
+ * {@code docs/development/design/consensus.md#join-handshake}. {@link JoinHandler} serves the
+ * requests of other nodes.
  *
  * <p>Threading: futures complete on the context that called {@link #mayOpen}.
  */

@@ -32,8 +32,9 @@ import org.mesohub.concurrent.Threads;
  *
  * <p>Threading: callable from any thread, and never blocks. The thread that finds no proposal in
  * flight sends the next one, whether it is a caller or has just completed a proposal, so that no
- * entry waits for a thread to wake. Futures complete outside the lock, on the thread that delivers
- * the outcome. A dedicated thread enforces deadlines.
+ * entry waits for a thread to wake: a proposer thread would cost two more wake-ups per put, of 0.1
+ * to 2 ms each under load. Futures complete outside the lock, on the thread that delivers the
+ * outcome. A dedicated thread enforces deadlines.
  */
 public final class ProposalBatcher implements AutoCloseable {
 

@@ -78,6 +78,8 @@ public final class RatisProposer {
     if (cause instanceof CompletionException && cause.getCause() != null) {
       cause = cause.getCause();
     }
+    // A deposed leader fails rejected and appended entries with the same exception, so only the
+    // adapter's preAppendTransaction can tell them apart.
     if (adapter.appended(callId)) {
       throw new LogException(
           Reason.INDETERMINATE,

@@ -14,10 +14,7 @@ import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.storage.BatchFrame;
 import org.mesohub.heap.HeapPlan;
 
-/**
- * Builds the configuration of Ratis. The reasons and the figures are in
- * docs/development/design/003-replicated-log.md.
- */
+/** Builds the configuration of Ratis. */
 public final class RatisSettings {
 
   /** Fits the largest entry with its length and checksum. */
@@ -71,7 +68,10 @@ public final class RatisSettings {
   }
 
   private static void log(RaftProperties p) {
+    // Log metadata would add an entry per commit.
     Log.setLogMetadataEnabled(p, false);
+    // Both asynchronous modes are off, so that an acknowledged entry is synced. The async flush
+    // also ignores errors.
     Log.setUnsafeFlushEnabled(p, false);
     Log.setAsyncFlushEnabled(p, false);
     Log.setPreallocatedSize(p, SizeInBytes.valueOf(PREALLOCATED_SIZE));
@@ -83,6 +83,7 @@ public final class RatisSettings {
     Log.Appender.setSnapshotChunkSizeMax(p, SizeInBytes.valueOf(SNAPSHOT_CHUNK_SIZE));
     Log.Appender.setWaitTimeMin(p, TimeDuration.ZERO);
     Log.setPurgeUptoSnapshotIndex(p, true);
+    // With a larger gap, a log of few large entries would not be purged.
     Log.setPurgeGap(p, 1);
     // A damaged entry is refused at start: continuing without it would lose acknowledged data
     // silently.

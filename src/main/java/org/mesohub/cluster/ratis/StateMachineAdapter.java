@@ -45,7 +45,8 @@ import org.slf4j.LoggerFactory;
  * time, and stores snapshots. Deduplication is left to the state machine.
  *
  * <p>An entry's index counts entries, not Raft entries, so it is unique within a batch; it and the
- * time are part of every snapshot, hence equal on all nodes and in every replay. An entry that
+ * time are part of every snapshot, hence equal on all nodes and in every replay. An index made of
+ * the Raft index and a position in the batch would have gaps and a permanent limit. An entry that
  * cannot be applied stops the log of this node, because continuing would let its state differ from
  * the others'.
  *

@@ -12,6 +12,9 @@ import org.apache.ratis.thirdparty.com.google.protobuf.InvalidProtocolBufferExce
  * both), zeros. Distinguishes a torn write after a power failure from corruption, which Ratis does
  * not. Pure.
  *
+ * <p>Damage in a last entry that itself contains an aligned sector of 512 zero bytes looks like a
+ * torn write.
+ *
  * @param entries number of intact entries before the first invalid one
  * @param end byte offset after those entries
  * @param tail the state of the bytes after that offset

@@ -18,7 +18,8 @@ import org.mesohub.feed.BlockInputStream;
 
 /**
  * The decoded body of a response. It ends only after all announced bytes have arrived; otherwise
- * reading throws {@link FetchException}.
+ * reading throws {@link FetchException}. A body whose end is marked only by the closing of the
+ * connection cannot be checked for truncation.
  */
 @Internal(shared = true)
 public final class Download extends BlockInputStream {

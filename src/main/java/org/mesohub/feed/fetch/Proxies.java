@@ -1,5 +1,6 @@
 package org.mesohub.feed.fetch;
 
+import io.vertx.core.net.ProxyOptions;
 import java.util.Arrays;
 import java.util.Locale;
 import java.util.Map;
@@ -22,9 +23,29 @@ public record Proxies(Map<String, String> environment) {
     return isExempt(target) ? Optional.empty() : variable(name).or(() -> variable("all_proxy"));
   }
 
-  private static WebAddress parse(String value) {
+  /**
+   * The proxy for a request of Vert.x.
+   *
+   * @throws FetchException if the variable names one that is not supported
+   */
+  public Optional<ProxyOptions> optionsFor(WebAddress target) {
+    return of(target).map(Proxies::options);
+  }
+
+  /** Reads {@code [http://][user:password@]host:port}; empty for anything else. */
+  public static Optional<WebAddress> tryParse(String value) {
     return WebAddress.tryParse(WebAddress.isUrl(value) ? value : "http://" + value)
-        .filter(proxy -> !proxy.isSecure())
+        .filter(proxy -> !proxy.isSecure());
+  }
+
+  public static ProxyOptions options(WebAddress proxy) {
+    var options = new ProxyOptions().setHost(proxy.host()).setPort(proxy.port());
+    String[] login = proxy.userInfo().split(":", 2);
+    return login.length < 2 ? options : options.setUsername(login[0]).setPassword(login[1]);
+  }
+
+  private static WebAddress parse(String value) {
+    return tryParse(value)
         .orElseThrow(
             () ->
                 FetchException.permanent(

@@ -128,14 +128,10 @@ public final class CheckpointFolder implements AutoCloseable {
     } catch (IOException e) {
       throw new UncheckedIOException("offsets cannot be written to " + folder + ": " + e, e);
     }
-    syncFolder();
-  }
-
-  private void syncFolder() {
     try {
       DurableFile.syncFolder(folder);
     } catch (IOException e) {
-      // Windows cannot sync a folder. An older checkpoint only repeats lines.
+      // Some network file systems cannot sync a folder. An older checkpoint only repeats lines.
     }
   }
 

@@ -15,6 +15,9 @@ import org.mesohub.feed.follow.Lines.Encoding;
  * a reader infers columns, decimal mark, date order and interval from, so it infers the same as for
  * the whole file. The preceding lines continue whatever spans lines: a report, a long table's row,
  * the repeated hour of a daylight saving change.
+ *
+ * <p>The context also appears in archived source files. Rows of a repeated hour can be rejected if
+ * that hour is longer than the context.
  */
 final class PieceReader {
   static final int PIECE_BYTES = 4 << 20;

@@ -2,12 +2,14 @@ package org.mesohub.format.read;
 
 import java.util.List;
 import java.util.function.Supplier;
+import org.mesohub.format.HeldField;
 import org.mesohub.format.InputTable;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.StationRecord;
+import org.mesohub.format.TableSensors;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
@@ -114,5 +116,15 @@ public abstract class ForwardingSink implements RowSink {
   @Override
   public void stations(List<StationRecord> stations) {
     sink.stations(stations);
+  }
+
+  @Override
+  public void sensors(TableSensors table) {
+    sink.sensors(table);
+  }
+
+  @Override
+  public void held(HeldField field) {
+    sink.held(field);
   }
 }

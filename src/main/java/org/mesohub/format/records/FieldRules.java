@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.mesohub.format.FieldChanges;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.table.heading.ColumnNames;
@@ -32,6 +33,10 @@ record FieldRules(ColumnMapping mapping, ReaderOptions options, Set<String> matc
 
   String answer(String field) {
     return options.answers().lines(options.defaultNetwork(), List.of(field));
+  }
+
+  FieldChanges changes() {
+    return options.answers().records().fields(options.defaultNetwork());
   }
 
   Proposals proposals(Reading reading, String field, RowSink sink) {

@@ -368,7 +368,9 @@ final class SenderTable {
                 proposals.takes(
                     name, isStable ? meaning : meaning.atMostLikely(), RowPeriod.INSTANT);
             decided.put(name, takes ? meaning.column() : meaning.former());
-            proposals.report();
+            if (!rules.changes().settles(name, meaning.former())) {
+              proposals.report();
+            }
           }
         });
     return decided;

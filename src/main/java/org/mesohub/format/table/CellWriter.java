@@ -15,6 +15,14 @@ public final class CellWriter {
   /** Values of the current row so far, not counting missing ones. */
   int values;
 
+  /** The time of the current row, as it is stored. */
+  long micros;
+
+  /** Begins with the station of the current row. */
+  byte[] key = {};
+
+  int stationEnd;
+
   CellWriter(BatchFiller filler) {
     this.filler = filler;
   }
@@ -22,6 +30,14 @@ public final class CellWriter {
   /** The position by which the other methods address a column; adds the column if it is new. */
   public int slot(Column column) {
     return filler.column(column);
+  }
+
+  public long micros() {
+    return micros;
+  }
+
+  public String station() {
+    return new String(key, 0, stationEnd, StandardCharsets.UTF_8);
   }
 
   void startRow() {

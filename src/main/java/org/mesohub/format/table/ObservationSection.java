@@ -50,6 +50,7 @@ final class ObservationSection implements TableSection {
     this.context = plan.table.context();
     this.filler = context.filler;
     this.cells = context.cells;
+    cells.key = key;
     this.repeated = new RepeatedHours(context, this::write);
     this.width = plan.table.width();
     this.paddedWidth = plan.table.paddedWidth();
@@ -159,6 +160,8 @@ final class ObservationSection implements TableSection {
     cells.startRow();
     stationEnd = series.station().write(row, key, 0);
     networkEnd = plan.network.write(row, key, stationEnd);
+    cells.micros = plan.time.stamp(micros);
+    cells.stationEnd = stationEnd;
     if (plan.evidence != null) {
       // In a wide table, the columns already separate the stations.
       plan.evidence.startRow(key, plan.series.size() > 1 ? 0 : networkEnd, micros + offsetMicros);

@@ -2,12 +2,16 @@ package org.mesohub.format.table;
 
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.Recall;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.SensorRecord;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.time.DateOrder;
@@ -30,6 +34,15 @@ public final class TableContext {
 
   /** The order of dates that an earlier table of this input has settled. */
   @Nullable DateOrder dateOrder;
+
+  /** What earlier puts contribute to the current table. */
+  private Recall recall = Recall.NONE;
+
+  /** By reference, the records by which the current table is read. */
+  public Map<String, SensorRecord> recalled = Map.of();
+
+  /** What the current table has shown for later ones, as in {@link Recall#settings}. */
+  public final Map<String, String> shown = new HashMap<>();
 
   /** The zone that a comment of this input has declared for its tables. */
   public @Nullable ZoneId declaredZone;
@@ -80,6 +93,17 @@ public final class TableContext {
   /** Forgets what was known of the previous table. */
   public void beginTable() {
     complete("", null, "", null, List.of());
+    recall = Recall.NONE;
+    recalled = Map.of();
+    shown.clear();
+  }
+
+  public Recall recall() {
+    return recall;
+  }
+
+  public void recall(Recall ofTable) {
+    recall = ofTable;
   }
 
   public RowSink sink() {

@@ -17,7 +17,7 @@ import org.mesohub.format.Answers;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReaderOptions;
-import org.mesohub.format.Recall;
+import org.mesohub.format.SensorRecord;
 import org.mesohub.format.table.evidence.ClockSteps;
 import org.mesohub.format.table.evidence.ColumnReading;
 import org.mesohub.format.table.evidence.Finding;
@@ -111,7 +111,10 @@ public final class TableEvidence {
     }
   }
 
-  /** Checks the times, whose columns a mapping names by {@code references}. */
+  /**
+   * Checks the times, whose columns a mapping names by {@code references}. The mapping line {@code
+   * time = COLUMN} confirms times that the evidence contradicts.
+   */
   public void watchTime(List<String> references, boolean isStated, boolean hasInterval) {
     isIntervalStated = hasInterval;
     timeLine = "time = " + String.join(" + ", references);
@@ -297,7 +300,11 @@ public final class TableEvidence {
                             .getOrDefault(own.withVariable(other), Optional.empty())
                             .orElse(null));
       }
-      if (finding != null && isEstablished(watch.reading.column(), finding, isStored)) {
+      SensorRecord recorded = table.context().recalled.get(watch.reading.reference());
+      // Values that were stored under an assumption do not bear it out.
+      if (finding != null
+          && (recorded == null || recorded.basis() != SensorRecord.Basis.ASSUMED)
+          && isEstablished(watch.reading.column(), finding, isStored)) {
         finding = finding.asDoubt();
       }
       if (finding != null) {
@@ -326,8 +333,16 @@ public final class TableEvidence {
   }
 
   private void report(Finding finding, Question question, boolean isStated) {
-    Recall recall = table.context().options().answers().recall().apply(table.signature());
-    if (isStated && finding.isDecisive() && recall.reopens(question)) {
+    SensorRecord recorded = table.context().recalled.get(question.column());
+    if (isStated && finding.isDecisive() && recorded != null && isUnconfirmed(recorded)) {
+      String proposal = recorded.isProvisional() ? question.proposal() : "";
+      Notice reason =
+          recorded.isProvisional() ? question.notice() : PutCode.RECORD_UNFIT.of(question.notice());
+      report(
+          finding,
+          Question.ofColumn(question.column(), reason, proposal, question.choices()),
+          false);
+    } else if (isStated && finding.isDecisive() && table.context().recall().reopens(question)) {
       Notice reason = PutCode.REMEMBERED_ANSWER_UNFIT.of(question.notice());
       report(
           finding,
@@ -343,5 +358,10 @@ public final class TableEvidence {
       }
       isContradicted |= finding.isDecisive();
     }
+  }
+
+  /** Whether no person has chosen a record in view of values. */
+  private static boolean isUnconfirmed(SensorRecord sensor) {
+    return sensor.isProvisional() || sensor.basis().compareTo(SensorRecord.Basis.ANSWERED) < 0;
   }
 }

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
+import org.mesohub.format.Recall;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.CommonTimeSyntax;
@@ -99,7 +100,7 @@ public final class TimeField {
     boolean isRemembered =
         !given.isEmpty()
             && context.options().hints().settings().timeFormat().isEmpty()
-            && context.options().answers().recall().apply(table.signature()).hasTimeFormat();
+            && context.recall().hasTimeFormat();
     String format =
         given.isEmpty()
                 || (isRemembered
@@ -242,6 +243,7 @@ public final class TimeField {
     if (orders.size() == 1) {
       DateOrder only = orders.iterator().next();
       context.dateOrder = only;
+      context.shown.put(Recall.DATE_ORDER, only.name());
       orderNote =
           sample.isCustomary(only)
               ? ""
@@ -249,6 +251,13 @@ public final class TimeField {
       return only;
     }
     known = known == null ? statedOrder() : known;
+    String recorded = context.recall().settings().get(Recall.DATE_ORDER);
+    if (known == null && recorded != null && orders.contains(DateOrder.valueOf(recorded))) {
+      known = DateOrder.valueOf(recorded);
+      orderNote =
+          "dates such as '%s' are read as %s, as in earlier files"
+              .formatted(sample.example(), known.description());
+    }
     if (known != null && orders.contains(known)) {
       return known;
     }

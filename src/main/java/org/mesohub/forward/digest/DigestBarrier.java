@@ -11,6 +11,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -125,21 +126,24 @@ public final class DigestBarrier {
       return Future.succeededFuture(Map.of());
     }
     var versions = new ConcurrentHashMap<String, Long>();
+    var confirmedBy = new ConcurrentHashMap<String, Set<String>>();
     var calls = new ArrayList<Future<?>>();
     for (PeerTracker tracker : trackers) {
       // A stale digest rules nothing out, so it needs no confirmation, unless that refreshes it.
       if (tracker.isQuiet()
           || (tracker.view().digest() != null
               && System.nanoTime() - tracker.view().confirmedNanos() <= PeerView.CONFIRMED_NANOS)) {
-        Ticket passed =
-            ticket.passedOn(
-                settings.cluster(), direct.isEmpty() ? List.of(tracker.cluster()) : direct);
+        var targets = new HashSet<>(direct.isEmpty() ? List.of(tracker.cluster()) : direct);
+        targets.removeAll(secondRoutes(tracker));
+        targets.add(tracker.cluster());
+        Ticket passed = ticket.passedOn(settings.cluster(), targets);
         pending.add(tracker);
         calls.add(
             confirm(tracker, passed, timeout)
                 .transform(
                     confirmed -> {
                       if (confirmed.succeeded()) {
+                        confirmedBy.put(tracker.cluster(), confirmed.result().keySet());
                         if (confirmed.result().containsKey(LAGGING)) {
                           tracker.markDigestStale();
                         }
@@ -155,15 +159,20 @@ public final class DigestBarrier {
                     }));
       }
     }
-    var covered = new HashSet<>(direct);
-    covered.addAll(ticket.asked());
-    covered.addAll(ticket.path());
+    var anywhere = new HashSet<>(direct);
+    anywhere.addAll(ticket.asked());
+    anywhere.addAll(ticket.path());
     return Future.all(calls)
         .map(
             all -> {
-              // One route to a cluster is enough.
-              covered.addAll(versions.keySet());
+              // One route to a cluster is enough, unless each has its own networks.
+              anywhere.addAll(versions.keySet());
               for (PeerTracker tracker : trackers) {
+                Set<String> unconfirmed = secondRoutes(tracker);
+                unconfirmed.removeIf(cluster -> !ticket.mayAsk(cluster));
+                unconfirmed.removeAll(confirmedBy.getOrDefault(tracker.cluster(), Set.of()));
+                var covered = new HashSet<>(anywhere);
+                covered.removeAll(unconfirmed);
                 // Neither the hop limit nor a slow hub shows that the clusters behind it are down.
                 PeerView view = tracker.view().without(covered);
                 if (view.behind().stream().anyMatch(other -> other.hops() >= ticket.hopsLeft())) {
@@ -179,6 +188,16 @@ public final class DigestBarrier {
               }
               return versions;
             });
+  }
+
+  /** The partners of this cluster that are also behind a peer; a new, mutable set. */
+  private static Set<String> secondRoutes(PeerTracker peer) {
+    var clusters = new HashSet<String>();
+    peer.view().behind().forEach(one -> clusters.add(one.view().peer()));
+    if (!clusters.isEmpty()) {
+      clusters.retainAll(peer.names().partners().keySet());
+    }
+    return clusters;
   }
 
   private Future<Map<String, Long>> confirm(PeerTracker tracker, Ticket ticket, Duration timeout) {

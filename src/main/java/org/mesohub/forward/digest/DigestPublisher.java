@@ -77,7 +77,7 @@ public final class DigestPublisher {
   /** Runs only while there are listeners. */
   private long timer = -1;
 
-  private volatile boolean hasListeners;
+  private volatile Set<String> subscribers = Set.of();
   private AccessRules appliedPolicy;
   private volatile @Nullable Digest last;
 
@@ -298,7 +298,12 @@ public final class DigestPublisher {
 
   /** Whether there is any subscriber. Callable from any thread. */
   public boolean hasListeners() {
-    return hasListeners;
+    return !subscribers.isEmpty();
+  }
+
+  /** Callable from any thread. */
+  public Set<String> subscribers() {
+    return subscribers;
   }
 
   /** Brings the subscriptions up to date with the current shares, and returns those. */
@@ -341,7 +346,7 @@ public final class DigestPublisher {
     applyName();
     applyShares();
     listeners.removeIf(listener -> listener.cancelled);
-    hasListeners = !listeners.isEmpty();
+    subscribers = Set.copyOf(listeners.stream().map(listener -> listener.subscriber).toList());
     updateTimer();
     if (listeners.isEmpty() || confirming) {
       return;

@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -30,9 +31,11 @@ import org.mesohub.proto.v1.Announcement;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.DigestsRequest;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
+import org.mesohub.proto.v1.NetworkShare;
 import org.mesohub.routing.About;
 import org.mesohub.routing.LinkNames;
 import org.mesohub.routing.PeerView;
+import org.mesohub.routing.Routes;
 import org.mesohub.routing.WayDelay;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -205,10 +208,9 @@ public final class DigestSubscription {
         resetIdleTimer(request);
         return;
       }
-      var behind = new HashSet<String>();
-      update.getReachableList().forEach(one -> behind.add(one.getCluster()));
-      LinkNames names = tracker.names().withBehind(behind);
-      update = LinkMessages.toLocal(tracker, names, withAnnouncement(update));
+      update = withAnnouncement(update);
+      LinkNames names = names(update);
+      update = LinkMessages.toLocal(tracker, names, update);
       announcement = translation.toLocal(received.take(withVerifiedReceiver(update)), names);
     } catch (ApiException e) {
       abort(request, new PeerFailure(State.REFUSED, "its digest is invalid: " + e.getMessage()));
@@ -237,6 +239,16 @@ public final class DigestSubscription {
     tracker.onDigest(announcement, quiet(update), confirmedNanos, now);
     PeerProbe.probeIfDue(vertx, about.get().cluster(), tracker, queryClient);
     resetIdleTimer(request);
+  }
+
+  /** The names that admit the partners whose networks the peer passes on. */
+  private LinkNames names(DigestUpdate update) {
+    var hops = new HashMap<String, Integer>();
+    update.getReachableList().forEach(one -> hops.put(one.getCluster(), one.getHops()));
+    List<String> networks =
+        update.getAnnouncement().getSharesList().stream().map(NetworkShare::getNetwork).toList();
+    LinkNames link = tracker.names().withBehind(hops.keySet());
+    return link.using(new Routes.Use(Routes.onTheWay(networks, hops, link.isPartner()), Set.of()));
   }
 
   /** The clusters that are up, although their digests will be stale before the next heartbeat. */

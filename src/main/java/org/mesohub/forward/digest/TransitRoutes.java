@@ -42,6 +42,7 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
   private final SharingPolicies policies;
   private final Supplier<List<Puller>> pullers;
   private final Consumer<List<PeerTracker>> keepFresh;
+  private final DigestUnion unions = new DigestUnion();
   private volatile Supplier<Map<String, NetworkDescription>> descriptions = Map::of;
 
   /**
@@ -147,7 +148,12 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
               } else {
                 description = described.getOrDefault(network, description);
               }
-              offered.add(new AnnouncedNetwork(network, settings.cluster(), grants, description));
+              List<String> former =
+                  source != null && shares.isForeign(network)
+                      ? source.former()
+                      : settings.names().get().formerNamesOf(network);
+              offered.add(
+                  new AnnouncedNetwork(network, settings.cluster(), grants, description, former));
             });
     return offered;
   }
@@ -196,16 +202,46 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
       for (PeerView.Behind downstream : tracker.view().behind()) {
         PeerView view = downstream.view();
         String cluster = view.peer();
-        if (sources.stream().anyMatch(peer -> peer.cluster().equals(cluster))
-            || !concerns(view, access)) {
+        if (!concerns(view, access)) {
           continue;
         }
         About about = identities.get(cluster);
         Reachable route = route(view, view.digest(), about, 1 + downstream.hops(), nowNanos);
-        add(route, subscriber, reachable);
+        Reachable both = combined(reachable.get(cluster), route, access);
+        if (both != null) {
+          reachable.put(cluster, both);
+        } else if (sources.stream().noneMatch(peer -> peer.cluster().equals(cluster))) {
+          add(route, subscriber, reachable);
+        }
       }
     }
     return List.copyOf(reachable.values());
+  }
+
+  /**
+   * One route in place of two by which an owner shares different networks; null if either would do.
+   */
+  private @Nullable Reachable combined(
+      @Nullable Reachable known, Reachable route, NetworkAccess access) {
+    if (known == null) {
+      return null;
+    }
+    Digest one = known.digest();
+    Digest other = route.digest();
+    if (one == null || other == null || foreign(one, access).equals(foreign(other, access))) {
+      return null;
+    }
+    return new Reachable(
+        known.cluster(),
+        Math.max(known.hops(), route.hops()),
+        Math.min(known.version(), route.version()),
+        Math.max(known.ageMillis(), route.ageMillis()),
+        unions.of(one, other),
+        known.about());
+  }
+
+  private List<String> foreign(Digest digest, NetworkAccess access) {
+    return access.among(digest.networks()).stream().filter(policies.now()::isForeign).toList();
   }
 
   /** Whether a subscriber may learn of a cluster: a partner only if it could get rows from it. */

@@ -55,10 +55,17 @@ public record ListCorrections(
   }
 
   private NavigableSet<Day> overlapping(Listed<Map.Entry<Day, DayEntry>> list) {
-    var digests = new HashMap<String, Digest>();
-    peers.forEach(
-        peer -> peer.view().digests().forEach(digest -> digests.put(digest.cluster(), digest)));
     List<String> clusters = list.peers().stream().map(PeerOutcome::cluster).distinct().toList();
+    // A partner counts a network once for each route by which it shares it.
+    var digests = new HashMap<List<String>, Digest>();
+    for (PeerTracker peer : peers) {
+      String route = peer.isSameByAnyRoute() ? "" : peer.cluster();
+      peer.view().digests().stream()
+          .filter(digest -> clusters.contains(digest.cluster()))
+          .forEach(digest -> digests.put(List.of(route, digest.cluster()), digest));
+    }
+    long unknown =
+        clusters.size() - digests.values().stream().map(Digest::cluster).distinct().count();
     var deleted = new NotedDays(SharedRows.deleted(state, TimeRange.ALL));
     var days = new TreeSet<Day>();
     for (Map.Entry<Day, DayEntry> day : list.items()) {
@@ -68,16 +75,14 @@ public record ListCorrections(
         boolean local =
             (own != null && own.networks().contains(network)) || deleted.has(epochDay, network);
         long others =
-            clusters.stream()
-                .map(digests::get)
+            digests.values().stream()
                 .filter(
                     digest ->
-                        digest == null
-                            || (digest.firstDay() <= epochDay
-                                && epochDay <= digest.lastDay()
-                                && digest.mayHold(epochDay, network)))
+                        digest.firstDay() <= epochDay
+                            && epochDay <= digest.lastDay()
+                            && digest.mayHold(epochDay, network))
                 .count();
-        if (others + (local ? 1 : 0) > 1) {
+        if (unknown + others + (local ? 1 : 0) > 1) {
           days.add(day.getKey());
           break;
         }

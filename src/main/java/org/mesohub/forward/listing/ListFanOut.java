@@ -35,6 +35,7 @@ import org.mesohub.grpc.FederationCodec;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StoredStations;
+import org.mesohub.routing.LinkNames;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.PeerView;
 import org.mesohub.routing.Scope;
@@ -70,13 +71,27 @@ public record ListFanOut(
 
   /** See {@link NodeApi#unaffectedPeers}. */
   public Future<Set<String>> unaffected(NodeApi local, Selection selection, Scope scope) {
-    return planner.unaffected(
-        vertx.getOrCreateContext(), local, local.canonical(selection), scope, trackers, true);
+    return planner
+        .route(
+            vertx.getOrCreateContext(),
+            local,
+            newTicket(),
+            local.canonical(selection),
+            scope,
+            trackers,
+            true)
+        .map(Ticket::asked);
   }
 
-  private Future<Set<String>> skipped(NodeApi local, Selection selection, Scope scope) {
-    return planner.unaffected(
-        vertx.getOrCreateContext(), local, local.canonical(selection), scope, trackers, false);
+  private Future<Ticket> routed(NodeApi local, Selection selection, Scope scope, Ticket ticket) {
+    return planner.route(
+        vertx.getOrCreateContext(),
+        local,
+        ticket,
+        local.canonical(selection),
+        scope,
+        trackers,
+        false);
   }
 
   private Ticket newTicket() {
@@ -93,6 +108,7 @@ public record ListFanOut(
     return request(
         listing,
         tracker,
+        tracker.names().unrouted(),
         new RelayedList(ticket, Selection.ALL, settings.patience().toMillis()),
         Reach.NO_DEADLINE,
         call -> {});
@@ -101,6 +117,7 @@ public record ListFanOut(
   private <T, R extends Message> Future<Listed<T>> request(
       FederatedListing<T, R> listing,
       PeerTracker tracker,
+      LinkNames names,
       RelayedList relayed,
       long deadlineNanos,
       Consumer<ListCall<?, R>> onStart) {
@@ -112,6 +129,7 @@ public record ListFanOut(
     Duration timeout = Duration.ofMillis(Math.min(limitMillis, relayed.patienceMillis()));
     return peers.request(
         tracker,
+        names,
         listing.method(),
         FederationCodec.write(relayed),
         new WaitBudget(vertx, timeout, deadlineNanos),
@@ -126,8 +144,7 @@ public record ListFanOut(
    */
   public Future<List<PeerTracker>> queried(
       NodeApi local, Selection selection, Scope scope, List<PeerTracker> among, Ticket ticket) {
-    return skipped(local, selection, scope)
-        .map(ticket::skipping)
+    return routed(local, selection, scope, ticket)
         .compose(
             routed ->
                 selectPeers(
@@ -177,6 +194,7 @@ public record ListFanOut(
     guard.deduplicate(ticket, List.of(), reach.deadlineNanos());
     List<PeerTracker> sources = policies.sources(ticket.path());
     Selection selection = local.canonical(relayed.selection());
+    policies.requireCurrentNames(ticket, selection.namedNetworks());
     NetworkAccess access = policies.now().along(ticket.path());
     if (access.only() != null) {
       Set<String> networks =
@@ -216,9 +234,8 @@ public record ListFanOut(
       Ticket ticket,
       Duration timeout,
       Reach reach) {
-    return skipped(local, selection, reach.scope())
-        .compose(
-            skipped -> gather(listing, local, selection, ticket.skipping(skipped), timeout, reach));
+    return routed(local, selection, reach.scope(), ticket)
+        .compose(routed -> gather(listing, local, selection, routed, timeout, reach));
   }
 
   private <T, R extends Message> Future<Listed<T>> gather(
@@ -263,7 +280,13 @@ public record ListFanOut(
                   targets.stream()
                       .map(
                           tracker ->
-                              request(listing, tracker, relayed, reach.deadlineNanos(), calls::add))
+                              request(
+                                  listing,
+                                  tracker,
+                                  tracker.names(ticket.routes()),
+                                  relayed,
+                                  reach.deadlineNanos(),
+                                  calls::add))
                       .toList();
               int overLimit = trackers.size() - targets.size();
               Callable<Listed<T>> combine =
@@ -314,7 +337,11 @@ public record ListFanOut(
     }
     return PeerOutcomes.of(
         own,
-        targets.stream().map(PeerTracker::cluster).filter(peer -> !called.contains(peer)).toList(),
+        targets.stream()
+            .filter(PeerTracker::isSameByAnyRoute)
+            .map(PeerTracker::cluster)
+            .filter(peer -> !called.contains(peer))
+            .toList(),
         downstream,
         ticket.caller().equals(settings.cluster()));
   }
@@ -328,7 +355,9 @@ public record ListFanOut(
       Ticket ticket) {
     Wanted wanted = Forwarder.wanted(selection, scope);
     List<PeerView> views =
-        candidates.stream().map(peer -> peer.view().without(ticket.asked())).toList();
+        candidates.stream()
+            .map(peer -> Forwarder.view(peer, ticket.routes(), ticket.asked()))
+            .toList();
     if (wanted == null || planner.isRuledOut(wanted, candidates, views)) {
       return Future.succeededFuture(List.of());
     }

@@ -161,6 +161,7 @@ public record ObjectLocator(
                 tracker ->
                     lists.<Holder, org.mesohub.proto.v1.RelayedObject, ObjectPart>request(
                         tracker,
+                        tracker.names(),
                         FederationServiceGrpcClient.Object,
                         request,
                         newBudget(requester),

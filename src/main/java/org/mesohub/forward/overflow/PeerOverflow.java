@@ -33,6 +33,9 @@ import org.mesohub.routing.Choice;
 /**
  * Redirects puts to one peer while this cluster is full. The peer receives them as ordinary client
  * puts, each atomic and under the client's idempotency key. Thread-safe.
+ *
+ * <p>The call {@code Take} is not used, because it is not atomic. Forwarding the client's bytes
+ * would miss those already read, and allow no retry at a second peer.
  */
 public final class PeerOverflow implements OverflowTarget {
 

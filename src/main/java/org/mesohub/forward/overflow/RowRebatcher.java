@@ -19,7 +19,8 @@ import org.mesohub.segment.VersionCursor;
 
 /**
  * Regroups the rows of a put into batches of fixed size with all columns, however they arrive, so
- * that the receiver recognizes a retried put by its content. Not thread-safe.
+ * that the receiver recognizes a retried put by its content, also after a change of leader. Not
+ * thread-safe.
  */
 final class RowRebatcher implements AutoCloseable {
   private final VersionCursor rows;

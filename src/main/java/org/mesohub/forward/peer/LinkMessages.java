@@ -11,10 +11,12 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.grpc.FederationCodec;
 import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.proto.v1.DayInfo;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.Ticket;
 import org.mesohub.query.AnswerBatch;
@@ -33,7 +35,7 @@ public final class LinkMessages {
   static final Map<String, List<String>> FIELDS =
       """
       About owned?
-      Announcement shares? descriptions?
+      Announcement shares? descriptions? former_names?
       CheckRequest selection
       ClosedNetwork network
       CopiedRows networks gaps?
@@ -42,6 +44,7 @@ public final class LinkMessages {
       DaysResponse days?
       DigestUpdate reachable about copied? announcement
       Entry network
+      FormerName name network
       GiveRequest networks given?
       GivenNetworks networks?
       GivenRows rows policies deletion
@@ -94,8 +97,9 @@ public final class LinkMessages {
   }
 
   /** Null if the message concerns no network that the peer can hold. */
-  public static <M extends Message> @Nullable M toRemote(PeerTracker peer, M message) {
-    return new LinkMessages(peer, peer.names(), false).translate(message);
+  public static <M extends Message> @Nullable M toRemote(
+      PeerTracker peer, LinkNames names, M message) {
+    return new LinkMessages(peer, names, false).translate(message);
   }
 
   /** Null if the message concerns no network that is accepted from the peer. */
@@ -166,14 +170,14 @@ public final class LinkMessages {
 
   private @Nullable Object translate(FieldDescriptor field, Object value) {
     if (value instanceof Ticket ticket) {
-      // The peer must not query a cluster whose rows would not be accepted from it.
-      var others = new TreeSet<>(names.excluded());
-      ticket.getPathList().forEach(others::remove);
-      ticket.getAskedList().forEach(others::remove);
-      return ticket.toBuilder().addAllAsked(others).build();
+      return forLink(ticket);
     }
     if (value instanceof Message message) {
       Message translated = translate(message);
+      if (translated instanceof DayInfo day
+          && day.getNetworksCount() < ((DayInfo) message).getNetworksCount()) {
+        return day.toBuilder().clearRows().build(); // the count includes the removed networks
+      }
       return translated instanceof Selection selection && incoming
           ? bounded(selection)
           : translated;
@@ -187,6 +191,20 @@ public final class LinkMessages {
     }
     String network = network(selector.network());
     return network == null ? null : network + "/" + selector.station();
+  }
+
+  private Ticket forLink(Ticket ticket) {
+    // The peer must not query a cluster whose rows would not be accepted from it.
+    var asked = new TreeSet<>(names.excluded());
+    ticket.getPathList().forEach(asked::remove);
+    asked.addAll(ticket.getAskedList());
+    asked.removeAll(names.use().reached());
+    Ticket.Builder next = ticket.toBuilder().clearAsked().addAllAsked(asked);
+    if (names.isPartner()) {
+      // An owner shares other networks on each route, so a second arrival is no duplicate.
+      next.setRequestId(FederationCodec.write(RequestIds.random()));
+    }
+    return next.build();
   }
 
   private @Nullable String network(String name) {

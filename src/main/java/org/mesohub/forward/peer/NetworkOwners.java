@@ -1,5 +1,6 @@
 package org.mesohub.forward.peer;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -87,13 +88,15 @@ public final class NetworkOwners {
   }
 
   /**
-   * The current names of a link. A partner's networks arrive only by its own link, and a partner
-   * passes on no direct peer, whose rows would then have two names.
+   * The current names of a link. A partner's networks arrive only by its own link, unless a request
+   * chooses another. A partner passes on no other direct peer, whose rows would then have two
+   * names.
    */
   public LinkNames link(PeerTracker peer) {
     Set<String> joint = peer.peer().joint();
     var excluded = new HashSet<>(Set.of(settings.cluster()));
     var behindPartners = new HashSet<String>();
+    var partners = new HashMap<String, Set<String>>();
     for (PeerTracker other : peers.get()) {
       boolean partner = other.peer().joint() != null;
       if (partner || joint != null) {
@@ -101,9 +104,13 @@ public final class NetworkOwners {
       }
       if (partner) {
         behindPartners.addAll(behind(other));
+        if (other.servesSecondRoutes()) {
+          partners.put(other.cluster(), Objects.requireNonNull(other.peer().joint()));
+        }
       }
     }
     excluded.remove(peer.cluster());
+    partners.remove(peer.cluster());
     Set<String> behind = peer.connects() == 0 ? null : behind(peer);
     return new LinkNames(
         peer.cluster(),
@@ -112,7 +119,8 @@ public final class NetworkOwners {
         behind,
         excluded,
         behindPartners,
-        this::isOwn);
+        this::isOwn,
+        partners);
   }
 
   private static Set<String> behind(PeerTracker peer) {
@@ -244,8 +252,8 @@ public final class NetworkOwners {
   }
 
   /**
-   * The visible networks of other clusters that have a bare name, ascending. None has the name of a
-   * joint network.
+   * The visible networks of other clusters that have a bare name, or else had it, ascending. None
+   * has the name of a joint network.
    */
   public List<String> namesakes(String name, Predicate<String> visible, boolean withFormer) {
     Set<String> known = atPeers();
@@ -253,8 +261,17 @@ public final class NetworkOwners {
       return List.of();
     }
     Predicate<String> meant = one -> QualifiedName.bare(one).equals(name) && visible.test(one);
-    Set<String> among = withFormer && known.stream().noneMatch(meant) ? seen : known;
-    return among.stream().filter(meant).sorted().toList();
+    if (known.stream().anyMatch(meant)) {
+      return known.stream().filter(meant).sorted().toList();
+    }
+    Map<String, String> followed = settings.names().get().followed();
+    return Stream.concat(followed.keySet().stream(), withFormer ? seen.stream() : Stream.empty())
+        .filter(one -> QualifiedName.bare(one).equals(name))
+        .map(one -> followed.getOrDefault(one, one))
+        .filter(visible.and(one -> withFormer || known.contains(one)))
+        .distinct()
+        .sorted()
+        .toList();
   }
 
   /** A 2018 cluster announces no networks, so it may hold any that has a number. */

@@ -37,6 +37,7 @@ public record PeerListClient(Vertx vertx, String cluster, Map<String, PeerClient
    */
   public <T, Q extends Message, R extends Message> Future<Listed<T>> request(
       PeerTracker tracker,
+      LinkNames names,
       ServiceMethod<R, Q> method,
       Q message,
       WaitBudget budget,
@@ -46,11 +47,11 @@ public record PeerListClient(Vertx vertx, String cluster, Map<String, PeerClient
     if (client == null) {
       return failedOutcome(tracker, State.REFUSED, "it is no longer a peer");
     }
-    Q request = LinkMessages.toRemote(tracker, message);
+    Q request = LinkMessages.toRemote(tracker, names, message);
     if (request == null) {
       return Future.succeededFuture(decode.apply(List.of()));
     }
-    LinkNames names = tracker.names();
+
     if (tracker.breaker().isOpen()) {
       PeerProbe.probeIfDue(vertx, cluster, tracker, client);
       return failedOutcome(

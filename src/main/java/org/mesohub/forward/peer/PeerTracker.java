@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -29,17 +30,20 @@ import org.mesohub.catalog.DayEntry;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.FederationSettings.Dial;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.QualifiedName;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.About;
 import org.mesohub.routing.Breaker;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.Digest;
+import org.mesohub.routing.Grant;
 import org.mesohub.routing.HeartbeatPace;
 import org.mesohub.routing.Hedging;
 import org.mesohub.routing.LinkNames;
 import org.mesohub.routing.PeerView;
 import org.mesohub.routing.PeerView.Behind;
+import org.mesohub.routing.Routes;
 import org.mesohub.routing.Silence;
 
 /** Tracks the state and request statistics of a peer cluster. Thread-safe. */
@@ -100,6 +104,7 @@ public final class PeerTracker {
   private volatile Supplier<@Nullable Copied> pullMirror = () -> null;
   private volatile @Nullable Copied copied;
   private volatile Supplier<LinkNames> names;
+  private volatile @Nullable PendingRenames pendingRenames;
   private volatile PeerView view;
   private volatile Set<String> former = Set.of();
   private volatile Supplier<Set<String>> currentFormer = Set::of;
@@ -153,6 +158,11 @@ public final class PeerTracker {
     return names.get();
   }
 
+  /** As {@link #names()}, for a request that has chosen its routes. */
+  public LinkNames names(Routes routes) {
+    return names().using(routes.of(cluster()));
+  }
+
   public void registerNames(Supplier<LinkNames> current) {
     names = current;
   }
@@ -163,6 +173,22 @@ public final class PeerTracker {
       former = current.get();
       currentFormer = current;
     }
+  }
+
+  public void registerRenames(PendingRenames pending) {
+    pendingRenames = pending;
+  }
+
+  /** See {@link PendingRenames#concerns}. */
+  public boolean awaitsRename(String network, long commit) {
+    PendingRenames pending = pendingRenames;
+    return pending != null && pending.concerns(this, network, commit);
+  }
+
+  /** Whether any announced network {@link #awaitsRename(String, long) awaits a rename}. */
+  public boolean awaitsRename(long commit) {
+    PendingRenames pending = pendingRenames;
+    return pending != null && pending.concernsAny(this, commit);
   }
 
   Set<String> former() {
@@ -202,8 +228,21 @@ public final class PeerTracker {
     return protocol >= QUESTIONS_PROTOCOL;
   }
 
+  public boolean followsRenames() {
+    return protocol >= QUESTIONS_PROTOCOL;
+  }
+
   public boolean answersQuestions() {
     return protocol >= QUESTIONS_PROTOCOL;
+  }
+
+  /**
+   * False if the peer's release is known to give a partner nothing through a hub that it does not
+   * also share directly.
+   */
+  boolean servesSecondRoutes() {
+    int version = protocol;
+    return version == 0 || version >= QUESTIONS_PROTOCOL;
   }
 
   /** Whether the peer may be a hub of an older release, which drops a query's rule mode. */
@@ -222,6 +261,13 @@ public final class PeerTracker {
   /** The networks that the peer last announced. */
   public List<AnnouncedNetwork> announced() {
     return announced;
+  }
+
+  /** Whether an announced network has one owner, by which its name is qualified. */
+  boolean isForeign(AnnouncedNetwork one) {
+    Set<String> joint = peer.joint();
+    return QualifiedName.isQualified(one.network())
+        && !(joint == null ? one.grants().contains(Grant.JOINT) : joint.contains(one.network()));
   }
 
   public void onAnnouncement(List<AnnouncedNetwork> networks) {
@@ -270,12 +316,25 @@ public final class PeerTracker {
     return peer;
   }
 
+  /** Whether a hub's response can replace the peer's own. A partner shares by route. */
+  public boolean isSameByAnyRoute() {
+    return peer.joint() == null;
+  }
+
   public String cluster() {
     return peer.cluster();
   }
 
   public PeerView view() {
     return isOutdated() ? new PeerView(peer.cluster(), null, 0, 0) : view;
+  }
+
+  /** The part of the view that a request reads by this link. */
+  public PeerView view(Routes routes) {
+    PeerView all = view();
+    Set<String> refused = routes.of(cluster()).refused();
+    PeerView reached = all.behind().isEmpty() ? all : all.without(names(routes).excluded());
+    return refused.isEmpty() ? reached : reached.withoutNetworks(new TreeSet<>(refused));
   }
 
   public Breaker breaker() {
@@ -403,7 +462,7 @@ public final class PeerTracker {
   /** False if a selection has only networks that cannot arrive from the peer, whatever it holds. */
   public boolean mayContribute(Selection selection) {
     Set<String> networks = selection.namedNetworks();
-    LinkNames link = names();
+    LinkNames link = names().unrouted();
     return networks.isEmpty() || networks.stream().anyMatch(one -> link.toRemote(one) != null);
   }
 
@@ -449,6 +508,15 @@ public final class PeerTracker {
                       silentMillis(name)));
             });
     return all;
+  }
+
+  /** The part of the holdings that a request reads by this link. */
+  public List<KnownHoldings> holdings(Routes routes) {
+    Set<String> excluded = names(routes).excluded();
+    return holdings().stream()
+        .filter(held -> !excluded.contains(held.cluster()))
+        .map(held -> held.without(routes.of(cluster()).refused()))
+        .toList();
   }
 
   private long silentMillis(String cluster) {

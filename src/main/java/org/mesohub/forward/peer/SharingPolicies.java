@@ -18,6 +18,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -27,6 +28,7 @@ import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.FederationApi.PassedPolicies;
+import org.mesohub.api.OwnerRenames;
 import org.mesohub.catalog.Registers;
 import org.mesohub.concurrent.Optimistic;
 import org.mesohub.forward.FederationSettings;
@@ -43,7 +45,9 @@ import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.Sharing;
 import org.mesohub.routing.Ticket;
+import org.mesohub.settings.ArchivedCopy;
 import org.mesohub.settings.Partner;
+import org.mesohub.settings.PeerTable;
 
 /**
  * Determines which networks other clusters may read, as peers are added and removed: what the
@@ -60,12 +64,12 @@ public final class SharingPolicies implements PassedPolicies {
   private final LocalCommits commits;
   private volatile Decoded cached = new Decoded(new TreeMap<>(), Map.of());
   private volatile Snapshot snapshot =
-      new Snapshot(List.of(), AccessRules.of(Sharing.OPEN), UUID.randomUUID());
+      new Snapshot(List.of(), AccessRules.of(Sharing.OPEN), OwnerRenames.NONE, UUID.randomUUID());
 
   /** Removed owners stay, because caches and alerts may still name their networks. */
   private final Set<String> owners = ConcurrentHashMap.newKeySet();
 
-  private record Snapshot(List<Object> inputs, AccessRules shares, UUID id) {}
+  private record Snapshot(List<Object> inputs, AccessRules shares, OwnerRenames renames, UUID id) {}
 
   /**
    * A snapshot of the registers, with the policies of the replication sources.
@@ -91,6 +95,35 @@ public final class SharingPolicies implements PassedPolicies {
     return current().id;
   }
 
+  /** The renames that connected peers announce; what the others last said may be outdated. */
+  public OwnerRenames confirmedRenames() {
+    if (renames().equals(OwnerRenames.NONE)) {
+      return OwnerRenames.NONE;
+    }
+    List<PeerTracker> peers = trackers.get();
+    return renames(
+        peers,
+        name -> peers.stream().anyMatch(peer -> peer.cluster().equals(name) && peer.isStreaming()));
+  }
+
+  private OwnerRenames renames(List<PeerTracker> peers, Predicate<String> live) {
+    List<AnnouncedNetwork> announced =
+        peers.stream().flatMap(peer -> peer.announced().stream()).toList();
+    OwnerRenames all = OwnerRenames.of(announced, live, settings.names().get().followed());
+    if (all.current().isEmpty()) {
+      return all;
+    }
+    // An archived copy is this cluster's own, whatever names its former owner claims.
+    var current = new TreeMap<>(all.current());
+    ArchivedCopy.in(commits.now().registers()).forEach(copy -> current.remove(copy.name()));
+    return new OwnerRenames(current, all.reused());
+  }
+
+  /** The renames that the peers last announced. */
+  public OwnerRenames renames() {
+    return current().renames;
+  }
+
   private Snapshot current() {
     List<PeerTracker> peers = trackers.get();
     var inputs =
@@ -101,30 +134,32 @@ public final class SharingPolicies implements PassedPolicies {
                 settings.closed(),
                 peers));
     peers.forEach(peer -> inputs.add(isUnknown(peer) ? peer : peer.announced()));
+
     Snapshot last = snapshot;
     if (!last.inputs.equals(inputs)) {
-      last = new Snapshot(inputs, derive(peers), UUID.randomUUID());
+      OwnerRenames renames = renames(peers, peer -> true);
+      last = new Snapshot(inputs, derive(peers, renames), renames, UUID.randomUUID());
       snapshot = last;
     }
     return last;
   }
 
-  private AccessRules derive(List<PeerTracker> peers) {
+  /** Shares and policies follow an owner's rename at once, before the log has recorded it. */
+  private AccessRules derive(List<PeerTracker> peers, OwnerRenames renames) {
     var partners = new HashMap<String, Map<String, Set<Grant>>>();
-    settings.partners().get().forEach((name, partner) -> partners.put(name, partner.shares()));
+    settings
+        .partners()
+        .get()
+        .forEach((name, partner) -> partners.put(name, renames.extend(partner.shares())));
     var received = new HashMap<String, Set<Grant>>();
     var unreached = new HashSet<String>();
-    var removed = new HashSet<String>();
-    commits
-        .now()
-        .registers()
-        .startingWith(AccessRules.REMOVED)
-        .keySet()
-        .forEach(name -> removed.add(name.substring(AccessRules.REMOVED.length())));
-    peers.stream()
-        .filter(peer -> peer.peer().joint() == null)
-        .map(PeerTracker::cluster)
-        .forEach(removed::remove);
+    List<String> configured =
+        settings.peers().stream()
+            .filter(peer -> !peer.added())
+            .map(FederationSettings.Peer::cluster)
+            .toList();
+    Set<String> removed =
+        PeerTable.of(configured, commits.now().registers()).names(PeerTable.Entry::isFormerPartner);
     owners.addAll(partners.keySet());
     for (PeerTracker peer : peers) {
       boolean partner = partners.containsKey(peer.cluster());
@@ -135,15 +170,16 @@ public final class SharingPolicies implements PassedPolicies {
         String owner = QualifiedName.owner(one.network());
         if (!owner.isEmpty() && (partner || !one.grants().contains(Grant.JOINT))) {
           owners.add(owner);
-          received.putIfAbsent(one.network(), one.grants());
+          received.merge(one.network(), one.grants(), SharingPolicies::wider);
         }
       }
     }
     Set<String> copied = copies().map(QualifiedName::owner).collect(Collectors.toSet());
     owners.addAll(copied);
     unreached.removeAll(copied);
+    Sharing policy = effective(peers.stream().map(PeerTracker::cluster).toList(), "");
     return new AccessRules(
-        effective(peers.stream().map(PeerTracker::cluster).toList(), ""),
+        new Sharing(renames.extend(policy.closed())),
         partners,
         removed,
         received,
@@ -152,8 +188,16 @@ public final class SharingPolicies implements PassedPolicies {
         settings.transit());
   }
 
+  /** The grants of the better of two routes. Their union could allow what neither does. */
+  private static Set<Grant> wider(Set<Grant> one, Set<Grant> other) {
+    return Stream.of(Grant.FORWARD, Grant.ANONYMOUS)
+            .allMatch(grant -> other.contains(grant) || !one.contains(grant))
+        ? other
+        : one;
+  }
+
   /** Whether nothing is known of what a peer lets this cluster pass on. */
-  private static boolean isUnknown(PeerTracker peer) {
+  public static boolean isUnknown(PeerTracker peer) {
     return peer.view().digest() == null
         && peer.announced().isEmpty()
         && (peer.peer().joint() == null
@@ -199,6 +243,43 @@ public final class SharingPolicies implements PassedPolicies {
             .filter(network -> networks.isEmpty() || networks.contains(network))
             .filter(network -> unknown.contains(QualifiedName.owner(network)))
             .toList();
+  }
+
+  /**
+   * Fails as FORBIDDEN if a partner's request names a network that it may read by a former name. It
+   * has not heard of the rename yet, and would take the missing rows for none.
+   */
+  public void requireCurrentNames(Ticket ticket, Set<String> networks) {
+    Map<String, String> own = settings.names().get().former();
+    Map<String, String> passedOn = renames().current();
+    for (String name : networks) {
+      String current = own.getOrDefault(name, passedOn.get(name));
+      if (current == null) {
+        continue;
+      }
+      NetworkAccess access = now().along(ticket.path());
+      // Any other peer may have its own network of that name.
+      if ((access.only() != null || QualifiedName.isQualified(name))
+          && access.allows(current)
+          && !networks.contains(current)) {
+        throw new ApiException(Reason.FORBIDDEN, renamedText(name, current));
+      }
+    }
+  }
+
+  /** Fails as UNAVAILABLE if an owner has renamed a network since a client's read resolved it. */
+  public void requireFollowed(Set<String> networks) {
+    Map<String, String> renamed = renames().current();
+    for (String name : networks) {
+      String current = renamed.containsKey(name) ? confirmedRenames().current().get(name) : null;
+      if (current != null && !networks.contains(current)) {
+        throw ApiException.unavailable(renamedText(name, current));
+      }
+    }
+  }
+
+  private static String renamedText(String name, String current) {
+    return "network %s was renamed to %s: try again, or use the new name".formatted(name, current);
   }
 
   private static boolean isSource(PeerTracker peer, AccessRules shares, NetworkAccess access) {

@@ -227,7 +227,7 @@ public final class FanOut {
             && request.order() == Order.KEYS
             && (plan.shares().size() == 1 || !plan.olderRules());
     try {
-      subqueries.addAll(subqueries(request, part, plan.shares(), alone, sources));
+      subqueries.addAll(subqueries(request, part, plan, alone, sources));
       Future<?> begun = Future.join(subqueries.stream().map(PeerSubquery::begin).toList());
       request.reach().whenGone().accept(cancel);
       long timer = vertx.setPeriodic(OUTAGE_POLL_MS, id -> dismissUnaffected(request, subqueries));
@@ -514,7 +514,8 @@ public final class FanOut {
    * and is not listed in the routing header, so that other clusters may still query it.
    */
   private List<PeerSubquery> subqueries(
-      Request request, Query part, List<Share> shares, boolean alone, AnswerSources sources) {
+      Request request, Query part, FanOutPlan plan, boolean alone, AnswerSources sources) {
+    List<Share> shares = plan.shares();
     Ticket ticket = request.ticket();
     List<Share> available =
         shares.stream().filter(share -> !peers.apply(share.peer()).breaker().isOpen()).toList();
@@ -534,7 +535,8 @@ public final class FanOut {
             request.timeout(),
             alone,
             sources,
-            sums(request.order(), part));
+            sums(request.order(), part),
+            plan.commit());
     List<PeerSubquery> subqueries = new ArrayList<>();
     for (Share share : shares) {
       PeerTracker peer = peers.apply(share.peer());

@@ -35,6 +35,7 @@ import org.mesohub.station.Ledger;
  * @param local by day, the networks that have rows or deletions in this cluster
  * @param owned (network, cluster) pairs, as in {@code FederationSettings}
  * @param name equal for equal shares; part of the key by which concurrent reads are coalesced
+ * @param commit the local rows and edits are at least as new as this one
  */
 public record FanOutPlan(
     List<Share> shares,
@@ -46,7 +47,8 @@ public record FanOutPlan(
     SortedMap<Integer, SortedSet<String>> local,
     EditUnion edits,
     Set<String> owned,
-    String name) {
+    String name,
+    long commit) {
   static final FanOutPlan NO_PEERS =
       new FanOutPlan(
           List.of(),
@@ -58,7 +60,8 @@ public record FanOutPlan(
           Collections.emptySortedMap(),
           EditUnion.of(Ledger.EMPTY, null, () -> station -> false),
           Set.of(),
-          "");
+          "",
+          0);
 
   /** Builds a plan, in time proportional to days and networks: do not call it on an event loop. */
   static FanOutPlan of(
@@ -68,7 +71,8 @@ public record FanOutPlan(
       boolean olderRules,
       boolean olderHub,
       EditUnion edits,
-      Set<String> owned) {
+      Set<String> owned,
+      long commit) {
     List<DaysPart> parts = Copies.of(shares, local).parts();
     VersionRead overlap =
         parts == null
@@ -89,7 +93,8 @@ public record FanOutPlan(
         local,
         edits,
         owned,
-        shares.stream().map(Share::name).collect(Collectors.joining(" ")));
+        shares.stream().map(Share::name).collect(Collectors.joining(" ")),
+        commit);
   }
 
   /** This plan with the edits that peers have reported; do not call it on an event loop. */
@@ -104,7 +109,8 @@ public record FanOutPlan(
         local,
         edits.with(query, local, peers, accepted),
         owned,
-        name);
+        name,
+        commit);
   }
 
   /** The sub-query that each cluster runs: a version read if needed, else the query itself. */
@@ -175,6 +181,7 @@ public record FanOutPlan(
         local,
         edits,
         owned,
-        name + " without " + peers);
+        name + " without " + peers,
+        commit);
   }
 }

@@ -70,6 +70,7 @@ public record ForwardedQueryHandler(
     if (!parts.isEmpty()) {
       query = query.of(within(query.selection(), parts), query.limit());
     }
+    policies.requireCurrentNames(ticket, query.selection().namedNetworks());
     NetworkAccess access = policies.now().along(ticket.path());
     List<PeerTracker> sources = policies.sources(ticket.path());
     // Without a queue per hop count, saturated clusters that query each other could deadlock.
@@ -131,6 +132,7 @@ public record ForwardedQueryHandler(
     guard.deduplicate(ticket, List.of(), reach.deadlineNanos());
     Selection requested = local.relayed(ticket.clusters()).canonical(relayed.query().selection());
     requireDecided(ticket, requested);
+    policies.requireCurrentNames(ticket, requested.namedNetworks());
     SortedSet<String> networks = policies.now().along(ticket.path()).among(requested.networks());
     List<PeerTracker> sources = policies.sources(ticket.path());
     if (networks.isEmpty()) {

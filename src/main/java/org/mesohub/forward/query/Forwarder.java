@@ -27,6 +27,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.DayFilter;
 import org.mesohub.routing.PeerView;
+import org.mesohub.routing.Routes;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Share;
 import org.mesohub.routing.Ticket;
@@ -165,14 +166,14 @@ public final class Forwarder {
 
   private Future<Request> skippingUnaffected(Request request) {
     return planner
-        .unaffected(
+        .route(
             vertx.getOrCreateContext(),
             request.local(),
+            request.ticket(),
             request.query().selection(),
             request.scope(),
             peers,
             false)
-        .map(request.ticket()::skipping)
         .map(
             ticket ->
                 new Request(
@@ -208,7 +209,18 @@ public final class Forwarder {
         .filter(peer -> !peer.breaker().isOpen())
         .map(PeerTracker::cluster)
         .forEach(queried::add);
-    return peers.stream().map(peer -> peer.view().without(queried)).toList();
+    return peers.stream().map(peer -> view(peer, ticket.routes(), queried)).toList();
+  }
+
+  /** What a request reads by one link, given the clusters that it queries by others. */
+  public static PeerView view(PeerTracker peer, Routes routes, Set<String> queried) {
+    PeerView view = peer.view(routes);
+    if (view.behind().isEmpty()) {
+      return view;
+    }
+    var others = new HashSet<>(queried);
+    others.removeAll(peer.names(routes).use().reached());
+    return view.without(others);
   }
 
   /** The days and networks that a selection needs; null if its time range is empty. */

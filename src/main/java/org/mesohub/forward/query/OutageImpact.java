@@ -46,6 +46,11 @@ record OutageImpact(
       return known.networks() != null && (isCurrent || isDown);
     }
 
+    /** Whether it leads to a partner for networks that are not read by that partner's own link. */
+    boolean isSecond() {
+      return names.use().reached().contains(known.cluster());
+    }
+
     boolean holds(String network) {
       return required.contains(network)
           || (networks().contains(network) && !copies.contains(network));
@@ -66,7 +71,7 @@ record OutageImpact(
       KnownHoldings needed = route.known;
       if (isConcerned(route)) {
         unaffected.remove(needed.cluster());
-        if (!direct.contains(needed.cluster())) {
+        if (!direct.contains(needed.cluster()) || route.isSecond()) {
           // Any nearer cluster may be on the way to it.
           routes.stream()
               .map(Route::known)
@@ -76,6 +81,21 @@ record OutageImpact(
       }
     }
     return unaffected;
+  }
+
+  /** The peers that are down, and of which the selection needs only what a hub passes on. */
+  Set<String> bypassed() {
+    Set<String> peers =
+        routes.stream()
+            .filter(Route::isSecond)
+            .map(route -> route.known.cluster())
+            .collect(Collectors.toSet());
+    peers.removeIf(
+        peer ->
+            routes.stream()
+                .filter(route -> route.known.peer().equals(peer))
+                .anyMatch(route -> !route.isDown || isConcerned(route)));
+    return peers;
   }
 
   private boolean isConcerned(Route route) {

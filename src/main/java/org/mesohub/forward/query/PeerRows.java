@@ -8,8 +8,10 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.grpc.common.GrpcStatus;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -32,6 +34,7 @@ import org.mesohub.grpc.VersionCodec;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryHeader;
 import org.mesohub.query.AnswerBatch;
@@ -68,6 +71,11 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   private final NetworkReorder reorder;
   private final HeapPool.Reservation heap = HeapPool.PROCESS.reservation();
   private final AnswerCheck check;
+  private final long commit;
+
+  /** The networks that {@link #requireFollowed} has passed. */
+  private final Set<String> followed = new HashSet<>();
+
   private final WorkerExecutor workers;
   private final AnswerSources sources;
   private final WaitBudget budget;
@@ -108,6 +116,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
 
   /**
    * @param check validates the rows in the peer's names
+   * @param commit see {@link FanOutPlan}
    * @param sources receives the sources of rows that do not carry their own
    */
   public PeerRows(
@@ -116,7 +125,9 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
       AnswerCheck check,
       WorkerExecutor workers,
       AnswerSources sources,
-      WaitBudget budget) {
+      WaitBudget budget,
+      long commit) {
+    this.commit = commit;
     this.peer = tracker.cluster();
     this.tracker = tracker;
     this.names = reorder.names();
@@ -135,7 +146,9 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   public Future<Void> begin(PeerClient client, boolean hedge, RelayedQuery query) {
     Message request =
         LinkMessages.toRemote(
-            tracker, FederationCodec.write(query).toBuilder().setAcceptsPacked(true).build());
+            tracker,
+            names,
+            FederationCodec.write(query).toBuilder().setAcceptsPacked(true).build());
     if (request == null) { // the peer can hold none of its networks
       complete = true;
       finished = true;
@@ -314,6 +327,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
           AnswerBatch wanted = check.wanted(qualify(message.batch(columns)));
           AnswerBatch batch = wanted == null ? null : LinkMessages.toLocal(names, wanted);
           if (batch != null) {
+            requireFollowed(batch);
             if (batch.sources() == null) {
               unattributed = true;
               sources.add(batch);
@@ -344,7 +358,23 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
             e -> promise.tryFail(decodeFailure(e)));
   }
 
+  private void requireFollowed(AnswerBatch batch) {
+    for (StationKey station : batch.rows().stations()) {
+      String network = station.network();
+      if (followed.add(network) && tracker.awaitsRename(network, commit)) {
+        throw new PeerFailure(
+            State.PARTIAL,
+            "network %s has a new name, and the rules or the copy here have not followed yet: try again, and see mesohub status if it lasts"
+                .formatted(network),
+            false);
+      }
+    }
+  }
+
   private static PeerFailure decodeFailure(Throwable e) {
+    if (e instanceof PeerFailure failure) {
+      return failure;
+    }
     return e instanceof ApiException || e instanceof IllegalArgumentException
         ? new PeerFailure(State.PARTIAL, "its response is invalid: " + e.getMessage())
         : new PeerFailure(State.PARTIAL, "its response could not be read: " + e);

@@ -74,7 +74,7 @@ public final class PeerSubquery {
             peer,
             State.UNREACHABLE,
             "it has not responded recently" + (lastError.isEmpty() ? "" : ": " + lastError));
-    subquery.leftToOthers = true;
+    subquery.leftToOthers = peer.isSameByAnyRoute();
     return subquery;
   }
 

@@ -143,6 +143,7 @@ final class PeerTags {
       var message =
           LinkMessages.toRemote(
               peer,
+              peer.names(ticket.routes()),
               FederationCodec.write(
                   new RelayedList(
                       ticket, request.query().selection(), request.timeout().toMillis())));

@@ -38,6 +38,7 @@ import org.mesohub.grpc.PeerStatisticsCodec;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.query.Selection;
+import org.mesohub.routing.LinkNames;
 import org.mesohub.routing.Share;
 import org.mesohub.routing.Ticket;
 import org.mesohub.station.Edit;
@@ -68,7 +69,7 @@ record ReadSplitter(
       return Future.succeededFuture(Optional.of(new Split(request, plan, selection, List.of())));
     }
     if (plan.shares().size() > request.ticket().fanOutMax()
-        || !plan.shares().stream().allMatch(this::isAvailable)
+        || !plan.shares().stream().allMatch(share -> isAvailable(share, plan.commit()))
         || (selection.bbox() != null && !plan.soleSource())) {
       return Future.succeededFuture(Optional.empty());
     }
@@ -86,12 +87,13 @@ record ReadSplitter(
             planner.workers().executeBlocking(() -> split(request, plan, localStations), false));
   }
 
-  private boolean isAvailable(Share share) {
+  private boolean isAvailable(Share share, long commit) {
     PeerTracker peer = peers.apply(share.peer());
     return share.networksByDay() != null
         && peer.view().isCurrent(System.nanoTime())
         && !peer.breaker().isOpen()
-        && !peer.lacksEdits();
+        && !peer.lacksEdits()
+        && !peer.awaitsRename(commit);
   }
 
   /** The networks with rows here; for named stations, only those that concern them. */
@@ -238,7 +240,8 @@ record ReadSplitter(
       String cluster = plan.shares().get(share).peer();
       PeerTracker peer = peers.apply(cluster);
       Selection rows = remote.get(share);
-      var message = LinkMessages.toRemote(peer, message(rows, task));
+      LinkNames names = peer.names(request.ticket().routes());
+      var message = LinkMessages.toRemote(peer, names, message(rows, task));
       Duration idleTimeout = Collections.min(List.of(request.timeout(), IDLE_TIMEOUT_MAX));
       var budget = new WaitBudget(vertx, idleTimeout, request.reach().deadlineNanos());
       if (message == null || budget.isExhausted() || !peer.tryAcquireQuery()) {
@@ -250,7 +253,7 @@ record ReadSplitter(
               clients.apply(cluster), FederationServiceGrpcClient.Query, message, budget);
       Context context = vertx.getOrCreateContext();
       onCancel.accept(() -> context.runOnContext(v -> stream.close()));
-      return new StatisticsCall(peer, stream, budget, planner.workers(), spool, rows, values)
+      return new StatisticsCall(peer, names, stream, budget, planner.workers(), spool, rows, values)
           .receive()
           .recover(
               e -> {

@@ -63,7 +63,8 @@ final class ResultWithEdits extends ForwardingResult {
     if (edits.stream().anyMatch(edit -> edit.change() instanceof Change.Describe)) {
       throw tooOld(cluster, "has recorded a move that replaces the coordinates of these rows");
     }
-    if (Snapshots.levelOf(edits) > Snapshots.WITH_EDITS) {
+    if (edits.stream()
+        .anyMatch(edit -> Snapshots.levelOf(edit.change()) == Snapshots.WITH_DATED_IDS)) {
       throw tooOld(cluster, "has joined stations or released an id of this query");
     }
   }

@@ -23,6 +23,7 @@ import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.forward.digest.LocalDigest;
 import org.mesohub.forward.peer.OverflowLocations;
+import org.mesohub.forward.peer.PeerRoutes;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.sync.DeletionExchange;
 import org.mesohub.observation.Day;
@@ -41,8 +42,10 @@ import org.mesohub.routing.HeldInPart;
 import org.mesohub.routing.LinkNames;
 import org.mesohub.routing.NotedDays;
 import org.mesohub.routing.PeerView;
+import org.mesohub.routing.Routes;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Share;
+import org.mesohub.routing.Ticket;
 import org.mesohub.routing.Wanted;
 import org.mesohub.station.Edit;
 
@@ -63,14 +66,16 @@ public record RoutePlanner(
   private static final long INLINE_DAYS_MAX = 8;
 
   /**
-   * The clusters that are down or have a stale digest, and that a selection cannot concern. They
-   * are not queried, neither by this cluster nor by a hub.
+   * Chooses the routes of a request, and rules out the clusters that are down or have a stale
+   * digest, and that its selection cannot concern. They are not queried, neither by this cluster
+   * nor by a hub.
    *
    * @param assumeDown judges every cluster as if it were down, for one that has just failed
    */
-  public Future<Set<String>> unaffected(
+  public Future<Ticket> route(
       Context context,
       NodeApi local,
+      Ticket ticket,
       Selection selection,
       Scope scope,
       List<PeerTracker> peers,
@@ -84,7 +89,7 @@ public record RoutePlanner(
                 peer ->
                     peer.peer().dial() == FederationSettings.Dial.CONTRACT
                         || (!assumeDown && peer.view().isCurrent(now) && !peer.isDown()))) {
-      return Future.succeededFuture(Set.of());
+      return Future.succeededFuture(PeerRoutes.choose(ticket, peers, settings.cluster()));
     }
     List<StationSelector> bare =
         selection.stations().stream().filter(one -> one.network().isEmpty()).toList();
@@ -104,14 +109,22 @@ public record RoutePlanner(
         .compose(
             own ->
                 workers.executeBlocking(
-                    () -> impact(selection, wanted, peers, own, assumeDown).unaffected(), false))
-        .map(
-            skipped -> {
-              if (skipped.stream().anyMatch(cluster -> !isQuiet(peers, cluster))) {
-                peers.forEach(PeerTracker::onOutageBypassed);
-              }
-              return skipped;
-            });
+                    () -> {
+                      Ticket routed = PeerRoutes.choose(ticket, peers, settings.cluster());
+                      return skipping(
+                          routed,
+                          impact(selection, wanted, peers, routed.routes(), own, assumeDown),
+                          peers);
+                    },
+                    false));
+  }
+
+  private static Ticket skipping(Ticket ticket, OutageImpact impact, List<PeerTracker> peers) {
+    Set<String> skipped = impact.unaffected();
+    if (skipped.stream().anyMatch(cluster -> !isQuiet(peers, cluster))) {
+      peers.forEach(PeerTracker::onOutageBypassed);
+    }
+    return ticket.with(ticket.routes().bypassing(impact.bypassed())).skipping(skipped);
   }
 
   private static boolean isQuiet(List<PeerTracker> peers, String cluster) {
@@ -122,6 +135,7 @@ public record RoutePlanner(
       Selection selection,
       Wanted wanted,
       List<PeerTracker> peers,
+      Routes chosen,
       List<NodeApi.StationInfo> stations,
       boolean assumeDown) {
     CatalogueState state = commits.now();
@@ -136,13 +150,13 @@ public record RoutePlanner(
     List<StationKey> keys = stations.stream().flatMap(NodeApi.StationInfo::keys).toList();
     return new OutageImpact(
         selection,
-        peers.stream().flatMap(peer -> routes(peer, wanted, state, assumeDown)).toList(),
+        peers.stream().flatMap(peer -> routes(peer, chosen, wanted, state, assumeDown)).toList(),
         networks,
         keys);
   }
 
   private Stream<OutageImpact.Route> routes(
-      PeerTracker peer, Wanted wanted, CatalogueState state, boolean assumeDown) {
+      PeerTracker peer, Routes chosen, Wanted wanted, CatalogueState state, boolean assumeDown) {
     var required = new HashSet<String>(Objects.requireNonNullElse(peer.peer().joint(), Set.of()));
     var copies = new HashSet<String>();
     peer.remembered()
@@ -166,9 +180,9 @@ public record RoutePlanner(
         .values()
         .forEach(required::addAll);
     PeerView view = peer.view();
-    LinkNames names = peer.names();
+    LinkNames names = peer.names(chosen);
     long now = System.nanoTime();
-    return peer.holdings().stream()
+    return peer.holdings(chosen).stream()
         .map(
             known ->
                 new OutageImpact.Route(
@@ -284,7 +298,8 @@ public record RoutePlanner(
         targets.stream().anyMatch(PeerTracker::mayBeOlderHub),
         EditUnion.of(
             state.edits().ledger(), state.edits().isEmpty() ? null : this::moves, outdated),
-        relation.owned(settings.owned(), settings.cluster(), wanted));
+        relation.owned(settings.owned(), settings.cluster(), wanted),
+        commit);
   }
 
   private static boolean hasChanged(CatalogueState state, Wanted wanted, long commit) {

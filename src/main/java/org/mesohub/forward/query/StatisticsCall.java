@@ -80,6 +80,7 @@ final class StatisticsCall {
    */
   StatisticsCall(
       PeerTracker tracker,
+      LinkNames names,
       PeerStream<RelayedQuery, QueryResponse> stream,
       WaitBudget idleBudget,
       WorkerExecutor workers,
@@ -88,7 +89,7 @@ final class StatisticsCall {
       int values) {
     this.peer = tracker.cluster();
     this.tracker = tracker;
-    this.names = tracker.names();
+    this.names = names;
     this.stream = stream;
     this.idleBudget = idleBudget;
     this.workers = workers;

@@ -57,6 +57,7 @@ public record SubqueryAttempts(
    * @param alone whether each peer is queried for rows that no other cluster may have
    * @param sources collects the sources of the rows
    * @param sums the partial sums that peers may send instead of rows; null for none
+   * @param commit see {@link FanOutPlan}
    */
   public record Template(
       Vertx vertx,
@@ -68,7 +69,8 @@ public record SubqueryAttempts(
       Duration timeout,
       boolean alone,
       AnswerSources sources,
-      @Nullable SumGrid sums) {}
+      @Nullable SumGrid sums,
+      long commit) {}
 
   Vertx vertx() {
     return template.vertx();
@@ -132,7 +134,7 @@ public record SubqueryAttempts(
 
   private Attempt attempt(Query query, Ticket ticket, WaitBudget attemptBudget, boolean hedge) {
     var stations = new AtomicReference<>(requested());
-    LinkNames names = peer.names();
+    LinkNames names = peer.names(ticket.routes());
     var rows =
         new PeerRows(
             peer,
@@ -140,7 +142,8 @@ public record SubqueryAttempts(
             check(stations::get, names::toLocal),
             template.workers(),
             template.sources(),
-            attemptBudget);
+            attemptBudget,
+            template.commit());
     var relayed =
         new RelayedQuery(
             ticket,

@@ -33,6 +33,7 @@ import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.OwnerResults;
 import org.mesohub.proto.v1.RelayedQuestion;
 import org.mesohub.proto.v1.ResultPiece;
+import org.mesohub.routing.LinkNames;
 import org.mesohub.routing.Ticket;
 import org.mesohub.station.Edit;
 
@@ -76,7 +77,8 @@ record OwnerCall(
             request.addReadableBuilder().setNetwork(network).setShownAs(shownAs.apply(network)));
     request.addAllRules(
         GuestRules.write(question instanceof Question.Overview ? List.of() : rules));
-    RelayedQuestion message = LinkMessages.toRemote(peer, request.build());
+    LinkNames names = peer.names(ticket.routes());
+    RelayedQuestion message = LinkMessages.toRemote(peer, names, request.build());
     var budget = new WaitBudget(vertx, SILENCE_MAX, deadlineNanos);
     if (message == null || budget.isExhausted() || !peer.tryAcquireQuery()) {
       return Future.failedFuture(
@@ -88,7 +90,7 @@ record OwnerCall(
     Context context = vertx.getOrCreateContext();
     done.thenRun(() -> context.runOnContext(turn -> received.tryFail(ResultDrain.cancelled())));
     new Receipt(stream, budget, heap, received).step();
-    var check = new OwnerCheck(peer.cluster(), peer.names(), networks, shownAs);
+    var check = new OwnerCheck(peer.cluster(), names, networks, shownAs);
     return new WaitBudget(vertx, DURATION_MAX, deadlineNanos)
         .await(received.future(), "no result arrived")
         .andThen(ended -> stream.close())

@@ -21,19 +21,22 @@ import org.mesohub.cluster.LogBootstrap.Owner;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.listing.ListFanOut;
 import org.mesohub.forward.peer.PeerClient;
+import org.mesohub.forward.peer.PeerRoutes;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.RequestIds;
 import org.mesohub.grpc.GuestRules;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.AccessRules;
+import org.mesohub.routing.LinkNames;
 import org.mesohub.routing.NetworkAccess;
+import org.mesohub.routing.Routes;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Ticket;
 import org.mesohub.station.Edit;
 
 /**
- * Finds the peers that answer a question. A network with a qualified name has one owner and arrives
+ * Finds the peers that answer a question. A network with a qualified name has one owner and is read
  * by one link, so that owner's result is the whole result, unless this cluster has a copy or
  * records of the network. Its flags and adjustments travel with the question. Thread-safe.
  *
@@ -60,7 +63,7 @@ public record PeerOwners(
     /** This cluster alone. */
     NodeApi local();
 
-    /** Whether a read would carry a warning about a copy, lost rules or positions. */
+    /** Whether a read would carry a warning about a copy or positions. */
     boolean hasWarnings(Selection rows, Reach reach);
   }
 
@@ -87,14 +90,16 @@ public record PeerOwners(
     Links links = current.get();
     ListFanOut lister = links.lister();
     FederationSettings settings = lister.settings();
-    Ticket ticket =
+    Ticket header =
         relayed == null
             ? Ticket.issue(
                 RequestIds.random(), settings.cluster(), settings.hops(), reach.anonymous())
             : relayed;
+    List<PeerTracker> sources =
+        relayed == null ? lister.trackers() : lister.policies().sources(header.path());
+    Ticket ticket = PeerRoutes.choose(header, sources, settings.cluster());
     List<PeerTracker> candidates =
-        (relayed == null ? lister.trackers() : lister.policies().sources(ticket.path()))
-            .stream().filter(peer -> peer.mayContribute(rows)).toList();
+        sources.stream().filter(peer -> peer.mayContribute(rows)).toList();
     if (candidates.isEmpty() && relayed == null) {
       return Future.succeededFuture(List.of());
     }
@@ -105,6 +110,7 @@ public record PeerOwners(
     Predicate<String> selected =
         readable.and(network -> named.isEmpty() || named.contains(network));
     NodeApi local = links.local();
+    long commit = lister.planner().commits().now().commit();
     return lister
         .queried(local, rows, relayed == null ? reach.scope() : Scope.ALL, candidates, ticket)
         .compose(
@@ -119,7 +125,16 @@ public record PeerOwners(
                                     .executeBlocking(
                                         () -> {
                                           requireSoleHolder(here.stored(), selected, candidates);
-                                          return networks(lister, peers, readable, selected, here);
+                                          Map<PeerTracker, Part> parts =
+                                              networks(
+                                                  lister,
+                                                  peers,
+                                                  ticket.routes(),
+                                                  readable,
+                                                  selected,
+                                                  here);
+                                          requireFollowed(peers, commit);
+                                          return parts;
                                         },
                                         false))
                         .map(networks -> owners(links, networks, ticket, reach)));
@@ -159,10 +174,17 @@ public record PeerOwners(
     }
   }
 
+  private static void requireFollowed(List<PeerTracker> peers, long commit) {
+    if (peers.stream().anyMatch(peer -> peer.awaitsRename(commit))) {
+      throw Owners.declined("the rules or the copy here have not followed the rename of a network");
+    }
+  }
+
   /** The readable networks of each peer that has a selected one. */
   private Map<PeerTracker, Part> networks(
       ListFanOut lister,
       List<PeerTracker> peers,
+      Routes routes,
       Predicate<String> readable,
       Predicate<String> selected,
       LocalPart here) {
@@ -178,8 +200,9 @@ public record PeerOwners(
     }
     var networks = new LinkedHashMap<PeerTracker, Part>();
     for (PeerTracker peer : peers) {
-      requireAvailable(peer);
-      Set<String> offered = offered(peer, readable);
+      requireAvailable(peer, routes);
+      LinkNames names = peer.names(routes);
+      Set<String> offered = offered(peer, readable.and(network -> names.toRemote(network) != null));
       for (String network : offered) {
         if (selected.test(network) && !(isOwnedThere(peer, network) && taken.add(network))) {
           throw Owners.declined("several clusters have rows or records of " + network);
@@ -197,17 +220,18 @@ public record PeerOwners(
     return networks;
   }
 
-  private static void requireAvailable(PeerTracker peer) {
+  private static void requireAvailable(PeerTracker peer, Routes routes) {
     if (!peer.names().isPartner() || !peer.answersQuestions()) {
       throw Owners.declined("cluster " + peer.cluster() + " answers no questions");
     }
+
     // An owner judges the present by its own clock.
     if (Math.abs(peer.identityLog().clockAheadMicros()) > CLOCK_OFFSET_MICROS_MAX) {
       throw Owners.declined("the clock of cluster " + peer.cluster() + " differs");
     }
     // The networks of a cluster that a hub cannot reach may be missing from its announcement.
     if (!peer.isStreaming()
-        || peer.holdings().stream().anyMatch(one -> one.isDown() || one.networks() == null)) {
+        || peer.holdings(routes).stream().anyMatch(one -> one.isDown() || one.networks() == null)) {
       throw Owners.declined("cluster " + peer.cluster() + " or one behind it is down");
     }
   }

@@ -43,6 +43,11 @@ record CheckpointIdentity(LocalCommits commits, PeerTracker tracker, String regi
     return !announced.isEmpty() && !announced.equals(stored) && (isBegun || !stored.isEmpty());
   }
 
+  /** Whether the peer announces another identity than that from which rows were replicated. */
+  boolean isReplaced() {
+    return hasChanged(false);
+  }
+
   /** Stores the identity that the peer currently announces, if any. Blocks. */
   void save() {
     Registers before = commits.now().registers();

@@ -25,6 +25,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Selects the deletions that go to other clusters and applies those that come from them.
  * Thread-safe.
+ *
+ * <p>A tombstone is stored even without matching rows, to hide those that arrive later by another
+ * route. Deletions have their own cursor, so a receiver that refuses them still gets rows.
  */
 public record DeletionExchange(
     FederationSettings settings, LocalCommits commits, SharingPolicies policies)

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.catalog.Edits;
 import org.mesohub.catalog.Registers;
+import org.mesohub.catalog.SharedRows;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.forward.peer.EditAuthority;
@@ -27,9 +28,6 @@ import org.mesohub.station.Edit;
  * from them. Thread-safe.
  */
 public final class EditExchange {
-  /** Prefix of the registers of pulling clusters that store edits. */
-  private static final String PULLED_BY = "edits-pulled-by/";
-
   private static final ByteString YES = ByteString.copyFromUtf8("1");
 
   private record GapsKey(long editsCommit, Choice choice) {}
@@ -118,14 +116,17 @@ public final class EditExchange {
   /** Records whether a pulling cluster stores edits. Blocks. */
   public void pulledBy(String puller, boolean storesEdits) {
     Registers registers = commits.now().registers();
-    Registers.Value before = registers.get(PULLED_BY + puller);
+    Registers.Value before = registers.get(SharedRows.EDITS_PULLED_BY + puller);
     boolean changes =
         storesEdits
             ? before == null
-                && registers.startingWith(PULLED_BY).size() < DeletionExchange.PULLERS_MAX
+                && registers.startingWith(SharedRows.EDITS_PULLED_BY).size()
+                    < DeletionExchange.PULLERS_MAX
             : before != null;
     if (changes && commits.leads()) {
-      commits.set(registers.change(PULLED_BY + puller, storesEdits ? YES : ByteString.EMPTY));
+      commits.set(
+          registers.change(
+              SharedRows.EDITS_PULLED_BY + puller, storesEdits ? YES : ByteString.EMPTY));
     }
   }
 
@@ -134,7 +135,7 @@ public final class EditExchange {
     var older = new TreeMap<String, Choice>();
     Registers registers = commits.now().registers();
     for (DeletionExchange.Puller puller : deletions.pullers()) {
-      if (registers.get(PULLED_BY + puller.cluster()) == null) {
+      if (registers.get(SharedRows.EDITS_PULLED_BY + puller.cluster()) == null) {
         older.put(puller.cluster(), policies.replicable(puller.cluster(), puller.choice()));
       }
     }

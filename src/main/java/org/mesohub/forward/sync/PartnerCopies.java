@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -17,11 +18,13 @@ import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.FederationSettings.Pull;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.forward.peer.PeerTracker;
+import org.mesohub.forward.peer.SharingPolicies;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.proto.internal.v1.CopyRecord;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.Grant;
 import org.mesohub.routing.Sharing;
+import org.mesohub.settings.ArchivedCopy;
 import org.mesohub.settings.Partner;
 
 /** Decides what is replicated from partners, and finds the copies that are no longer updated. */
@@ -106,29 +109,55 @@ public record PartnerCopies(FederationSettings settings, LocalCommits commits) {
   public List<Frozen> frozen(List<PeerTracker> peers) {
     CatalogueState state = commits.now();
     var frozen = new ArrayList<Frozen>();
+    Set<String> archived = ArchivedCopy.hidden(state.registers(), Set.of());
     for (var given : state.registers().startingWith(Sharing.GIVEN).entrySet()) {
       String peer = given.getKey().substring(Sharing.GIVEN.length());
       Partner partner = settings.partners().get().get(peer);
-      Choice pulled =
-          peers.stream()
-              .filter(one -> one.cluster().equals(peer))
-              .findFirst()
-              .map(this::choice)
-              .orElse(null);
+      PeerTracker tracker =
+          peers.stream().filter(one -> one.cluster().equals(peer)).findFirst().orElse(null);
       for (String network : given.getValue().bytes().toStringUtf8().lines().toList()) {
         boolean ended =
-            QualifiedName.owner(network).equals(peer)
-                ? partner == null || pulled == null || !pulled.has(network)
-                : partner != null && !partner.granted(Grant.JOINT).contains(network);
+            archived.contains(network)
+                || (QualifiedName.owner(network).equals(peer)
+                    ? partner == null || !isUpdated(network, partner, tracker)
+                    : partner != null && !partner.granted(Grant.JOINT).contains(network));
         if (ended
             && state.days().values().stream().anyMatch(day -> day.present().contains(network))) {
-          frozen.add(new Frozen(peer, network, true, describe(state, peer, network)));
+          String text;
+          if (archived.contains(network)) {
+            text = describeArchived(peer, network);
+          } else if (tracker == null && partner != null && partner.copies().contains(network)) {
+            text = describeUnlinked(peer, network);
+          } else {
+            text = describe(state, peer, network);
+          }
+          frozen.add(new Frozen(peer, network, true, text));
         } else if (ended && QualifiedName.owner(network).equals(peer)) {
           frozen.add(new Frozen(peer, network, false, ""));
         }
       }
     }
     return frozen;
+  }
+
+  /** A partner that has announced nothing to this node yet is down, and has withdrawn no grant. */
+  private boolean isUpdated(String network, Partner partner, @Nullable PeerTracker tracker) {
+    if (tracker == null || SharingPolicies.isUnknown(tracker)) {
+      return tracker != null
+          && (partner.copies().contains(network) || tracker.peer().pull() != null);
+    }
+    Choice pulled = choice(tracker);
+    return pulled != null && pulled.has(network);
+  }
+
+  private static String describeUnlinked(String peer, String network) {
+    return "the copy of network %s is not updated until %s is connected again: see 'mesohub peer status'"
+        .formatted(network, peer);
+  }
+
+  private static String describeArchived(String peer, String network) {
+    return "%1$s is a copy from before %2$s was restored or replaced, and may have rows that %2$s has lost; it is read only by name, and 'mesohub delete --network %1$s' deletes it"
+        .formatted(network, peer);
   }
 
   private static String describe(CatalogueState state, String peer, String network) {

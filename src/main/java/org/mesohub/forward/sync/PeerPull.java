@@ -11,6 +11,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.FederationApi.Passed;
 import org.mesohub.api.FederationApi.Taken;
+import org.mesohub.catalog.SharedRows;
 import org.mesohub.forward.FederationSettings.Pull;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.forward.peer.LinkMessages;
@@ -24,6 +25,7 @@ import org.mesohub.grpc.VersionCodec;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
+import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.GiveRequest;
 import org.mesohub.proto.v1.GivenRows;
 import org.mesohub.proto.v1.PassedPolicies;
@@ -42,6 +44,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Pull replication: the leader periodically fetches what a peer has committed since the last pull.
  * The cursor is stored in this cluster and advances once the rows are stored here.
+ *
+ * <p>A Bloom filter cannot replace the cursor: it shows neither late rows nor corrections.
  */
 public final class PeerPull implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(PeerPull.class);
@@ -95,7 +99,8 @@ public final class PeerPull implements AutoCloseable {
     this.commits = commits;
     this.cluster = cluster;
     this.tracker = tracker;
-    this.identity = new CheckpointIdentity(commits, tracker, "pull-from/" + tracker.cluster());
+    this.identity =
+        new CheckpointIdentity(commits, tracker, SharedRows.PULLED_FROM + tracker.cluster());
     this.client = client;
     this.sink = sink;
     this.policies = policies;
@@ -125,6 +130,11 @@ public final class PeerPull implements AutoCloseable {
   }
 
   private void fetch() throws InterruptedException {
+    if (isPartner() && commits.leads() && identity.isReplaced()) {
+      commits.archiveCopies(tracker.cluster());
+      startOverDurably();
+      identity.save();
+    }
     Choice current = copies.choice(tracker);
     if (current == null && tracker.peer().pull() != null && tracker.view().digest() == null) {
       // A retry comes sooner than the configured interval.
@@ -148,6 +158,9 @@ public final class PeerPull implements AutoCloseable {
     if (!cursor.isBegun()) {
       identity.await();
     }
+    if (isPartner() && identity.isReplaced()) {
+      return; // the next round archives the copy first
+    }
     if (identity.hasChanged(cursor.isBegun())) {
       cursor = restart();
     }
@@ -161,7 +174,9 @@ public final class PeerPull implements AutoCloseable {
         new ArrayList<DaysPart>(before == null || deletionsAfter == 0 ? List.of() : before.gaps());
     boolean failed = false;
     long connects = tracker.connects();
-    try (var stream = new PullStream(vertx, client, request(cursor, storesEdits))) {
+    try (var stream =
+        new PullStream<>(
+            vertx, client, FederationServiceGrpcClient.Give, request(cursor, storesEdits))) {
       for (GivenRows sent = stream.next(); sent != null; sent = stream.next()) {
         GivenRows part = isPartner() ? LinkMessages.toLocal(tracker, sent) : sent;
         if (part == null) {

@@ -4,6 +4,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Vertx;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
+import io.vertx.grpc.common.ServiceMethod;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -11,15 +12,12 @@ import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.forward.FederationSettings.Endpoint;
 import org.mesohub.forward.peer.PeerClient;
 import org.mesohub.forward.peer.PeerFailure;
-import org.mesohub.proto.v1.FederationServiceGrpcClient;
-import org.mesohub.proto.v1.GiveRequest;
-import org.mesohub.proto.v1.GivenRows;
 
 /**
  * A blocking stream of rows pulled from another cluster, with back-pressure. Fails with {@code
  * PeerFailure}.
  */
-final class PullStream implements AutoCloseable {
+final class PullStream<Q, R> implements AutoCloseable {
   /** Number of messages to prefetch, each of at most 4 MiB. */
   private static final int READ_AHEAD = 2;
 
@@ -27,29 +25,29 @@ final class PullStream implements AutoCloseable {
   private static final long WAIT_MS = 60_000;
 
   /** A message, a failure, or the end of the stream if both are null. */
-  private record Event(@Nullable GivenRows message, @Nullable PeerFailure failure) {}
+  private record Event<R>(@Nullable R message, @Nullable PeerFailure failure) {}
 
   private final Context context;
   private final PeerClient client;
   private final Endpoint endpoint;
-  private final LinkedBlockingQueue<Event> events = new LinkedBlockingQueue<>();
-  private @Nullable GrpcClientRequest<GiveRequest, GivenRows> request;
-  private @Nullable GrpcClientResponse<GiveRequest, GivenRows> response;
+  private final LinkedBlockingQueue<Event<R>> events = new LinkedBlockingQueue<>();
+  private @Nullable GrpcClientRequest<Q, R> request;
+  private @Nullable GrpcClientResponse<Q, R> response;
   private boolean closed;
 
-  PullStream(Vertx vertx, PeerClient client, GiveRequest pullRequest) {
+  PullStream(Vertx vertx, PeerClient client, ServiceMethod<R, Q> method, Q pullRequest) {
     this.client = client;
     this.endpoint = client.endpoint();
     this.context = vertx.getOrCreateContext();
     context.runOnContext(
         v ->
             client
-                .<GiveRequest, GivenRows>open(FederationServiceGrpcClient.Give)
+                .<Q, R>open(method)
                 .onSuccess(opened -> send(opened, pullRequest))
                 .onFailure(this::failed));
   }
 
-  private void send(GrpcClientRequest<GiveRequest, GivenRows> opened, GiveRequest pullRequest) {
+  private void send(GrpcClientRequest<Q, R> opened, Q pullRequest) {
     if (closed) {
       opened.cancel();
       return;
@@ -59,21 +57,21 @@ final class PullStream implements AutoCloseable {
     opened.end(pullRequest);
   }
 
-  private void listen(GrpcClientResponse<GiveRequest, GivenRows> stream) {
+  private void listen(GrpcClientResponse<Q, R> stream) {
     response = stream;
     stream.pause();
-    stream.handler(message -> events.add(new Event(message, null)));
-    PeerClient.onEnd(stream, () -> events.add(new Event(null, null)), this::failed);
+    stream.handler(message -> events.add(new Event<>(message, null)));
+    PeerClient.onEnd(stream, () -> events.add(new Event<>(null, null)), this::failed);
     stream.fetch(READ_AHEAD);
   }
 
   private void failed(Throwable e) {
-    events.add(new Event(null, PeerClient.failure(e)));
+    events.add(new Event<>(null, PeerClient.failure(e)));
   }
 
   /** The next message; null at the end. */
-  @Nullable GivenRows next() throws InterruptedException {
-    Event event = events.poll(WAIT_MS, TimeUnit.MILLISECONDS);
+  @Nullable R next() throws InterruptedException {
+    Event<R> event = events.poll(WAIT_MS, TimeUnit.MILLISECONDS);
     if (event == null) {
       client.abandon(endpoint);
       throw new PeerFailure(State.TIMEOUT, "no data received for " + WAIT_MS + " ms");

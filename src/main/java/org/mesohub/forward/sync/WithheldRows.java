@@ -18,6 +18,9 @@ import org.mesohub.station.Change;
  * them as if they were right. Its cursor passes them, so a register records that replication has to
  * start over once they may be sent. Methods that write the register block.
  *
+ * <p>Stopping replication instead would hold up retention and all other stations. Sending adjusted
+ * values would let a merge adjust them again.
+ *
  * @param register holds the commit of the last edit at the time that rows were first withheld
  */
 public record WithheldRows(LocalCommits commits, String register) {

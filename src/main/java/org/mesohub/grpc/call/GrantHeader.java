@@ -10,6 +10,7 @@ import java.util.HashMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.Principal;
@@ -32,11 +33,10 @@ final class GrantHeader {
       items.add("public=true");
     }
     if (!scope.networks().isEmpty()) {
-      items.add(
-          "networks="
-              + scope.networks().stream()
-                  .map(network -> URLEncoder.encode(network, UTF_8))
-                  .collect(Collectors.joining(";")));
+      items.add("networks=" + list(scope.networks()));
+    }
+    if (!scope.withoutIndoor().isEmpty()) {
+      items.add("without-indoor=" + list(scope.withoutIndoor()));
     }
     if (!principal.credential().isEmpty()) {
       items.add("credential=" + principal.credential());
@@ -57,15 +57,26 @@ final class GrantHeader {
         values.put(pair[0], pair[1]);
       }
     }
-    Set<String> networks =
-        Stream.ofNullable(values.get("networks"))
-            .flatMap(list -> Stream.of(list.split(";", -1)))
-            .map(network -> URLDecoder.decode(network, UTF_8))
-            .collect(Collectors.toSet());
     return new Principal(
         name,
         rights,
-        new NetworkScope(networks, values.containsKey("public")),
+        new NetworkScope(
+            networks(values.get("networks")),
+            values.containsKey("public"),
+            networks(values.get("without-indoor"))),
         values.getOrDefault("credential", ""));
+  }
+
+  private static String list(Set<String> networks) {
+    return networks.stream()
+        .map(network -> URLEncoder.encode(network, UTF_8))
+        .collect(Collectors.joining(";"));
+  }
+
+  private static Set<String> networks(@Nullable String list) {
+    return Stream.ofNullable(list)
+        .flatMap(all -> Stream.of(all.split(";", -1)))
+        .map(network -> URLDecoder.decode(network, UTF_8))
+        .collect(Collectors.toSet());
   }
 }

@@ -12,6 +12,9 @@ import org.mesohub.concurrent.Futures;
  * Limits concurrent downloads of local and remote objects, with fair queueing by caller. Each
  * download holds a few blocks in memory, however slowly it is read.
  *
+ * <p>Downloads are counted instead of their bytes: under a budget of bytes, one would wait in the
+ * middle of an object while it holds its buffers.
+ *
  * @param slots one slot per download, in a queue for each hop count
  */
 public record ObjectReadLimiter(RelayTurns slots) {

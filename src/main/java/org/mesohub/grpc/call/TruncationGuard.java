@@ -13,6 +13,9 @@ import io.netty.handler.codec.http.LastHttpContent;
  * so an orderly close passes for its end; nginx speaks HTTP/1.0 upstream by default. While such a
  * response is unfinished the socket has {@code SO_LINGER} 0, and the kernel resets the connection
  * on any close, even when the process is killed.
+ *
+ * <p>Spooling the response to learn its length would limit its size, and could not serve an endless
+ * stream.
  */
 final class TruncationGuard extends ChannelOutboundHandlerAdapter {
   private static final int LINGER_OFF = -1;

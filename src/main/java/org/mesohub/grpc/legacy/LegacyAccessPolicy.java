@@ -80,7 +80,7 @@ public final class LegacyAccessPolicy {
    * Decides whether an end user's query may be forwarded; completes on the current context. A query
    * identical to one in flight to a legacy peer may be its echo, and would loop until a deadline.
    * It therefore waits for the one in flight, which can finish first only if this query is not its
-   * echo.
+   * echo. If the wait times out, the query is answered locally, which breaks the loop.
    */
   Future<Boolean> mayForward(Vertx vertx, Selection selection) {
     FederationApi api = federation;

@@ -43,7 +43,12 @@ import org.mesohub.query.Selection;
 import org.mesohub.read.Notices;
 import org.mesohub.read.ReadContext;
 
-/** Serves {@code getHandler} of the legacy (2018) protocol. */
+/**
+ * Serves {@code getHandler} of the legacy (2018) protocol.
+ *
+ * <p>The request's {@code fromSender} proves no identity; old clients even put the server's address
+ * there.
+ */
 record LegacyGet(
     NodeApi node,
     @Nullable FederationApi federation,

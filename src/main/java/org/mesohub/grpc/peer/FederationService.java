@@ -288,9 +288,10 @@ public final class FederationService {
   }
 
   private void stations(Call call, RelayedList request) {
+    var relayed = FederationCodec.read(request);
     federation
-        .stations(FederationCodec.read(request), call.principal().authenticatedName(), reach(call))
-        .map(new PeerScope(call)::stations)
+        .stations(relayed, call.principal().authenticatedName(), reach(call))
+        .map(all -> new PeerScope(call).stations(all, relayed.ticket()))
         .onComplete(list -> ObservationReads.writeStations(call, list), call::fail);
   }
 

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.peer;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import org.mesohub.api.Listed;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.RelayedQuery;
+import org.mesohub.api.Right;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.grpc.AnnouncementCodec;
 import org.mesohub.grpc.Principals;
@@ -30,6 +32,7 @@ import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Digest;
 import org.mesohub.routing.Grant;
 import org.mesohub.routing.NetworkAccess;
+import org.mesohub.routing.Ticket;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.station.Change;
@@ -70,8 +73,10 @@ final class PeerScope {
         requested.knowsMoves());
   }
 
-  Listed<StationInfo> stations(Listed<StationInfo> all) {
-    return new Listed<>(view.stations(all.items()), all.peers());
+  /** A peer of an older release would show the names of alert rules to its anonymous readers. */
+  Listed<StationInfo> stations(Listed<StationInfo> all, Ticket ticket) {
+    var reader = new NetworkScope(scope.networks(), ticket.origin().equals(Ticket.ANONYMOUS));
+    return new Listed<>(NetworkView.of(reader, null).stations(all.items()), all.peers());
   }
 
   Listed<Map.Entry<Day, DayEntry>> days(Listed<Map.Entry<Day, DayEntry>> all) {
@@ -154,7 +159,12 @@ final class PeerScope {
       FederationApi federation, Principals principals, PeersResponse.Builder status) {
     var received =
         federation.announced().stream().collect(Collectors.groupingBy(AnnouncedNetwork::peer));
-    for (PeerStatus.Builder peer : status.getPeersBuilderList()) {
+    principals
+        .readers(federation.subscribers())
+        .forEach(name -> status.addReadersBuilder().setCluster(name));
+    var all = new ArrayList<>(status.getPeersBuilderList());
+    all.addAll(status.getReadersBuilderList());
+    for (PeerStatus.Builder peer : all) {
       String name = peer.getCluster();
       List<AnnouncedNetwork> offered =
           federation.offeredTo(name).stream()
@@ -166,6 +176,11 @@ final class PeerScope {
               AnnouncementCodec.write(received.getOrDefault(name, List.of())).getSharesList());
     }
     status.addAllNotices(federation.remarks());
+    for (String name : principals.peerTokenHolders(Right.READ)) {
+      status.addNotices(
+          "the token of %s also has the right read, which neither shares nor policies limit: replace it by one with only the right peer"
+              .formatted(name));
+    }
   }
 
   Digest digest(Digest unfiltered) {

@@ -44,6 +44,9 @@ import org.mesohub.tls.PeerTls;
  * The proxy's HTTP/2 client for the internal ports of other nodes. It opens one connection per node
  * and {@code Window} on demand and pings it continuously, so that calls do not hang on a stopped or
  * partitioned node. Confined to one event loop.
+ *
+ * <p>The pings are continuous because clients of the 2018 contract set no deadline. A pool of
+ * connections would cost the memory of a window for each.
  */
 final class LeaderProxyClient {
   /**

@@ -14,7 +14,15 @@ import org.mesohub.grpc.call.BarrierMark;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.placement.Member;
 
-/** Routes the reads that any member may answer. Call it on the request's event loop. */
+/**
+ * Routes the reads that any member may answer. Call it on the request's event loop.
+ *
+ * <p>The reads stay linearizable. A follower that lags, or whose leader lacks {@code
+ * cluster.followerReads}, leaves the read to the leader. The leader authorizes what it delegates,
+ * since the members' settings can differ.
+ *
+ * <p>ETags differ between members, so fewer requests get 304 when followers serve reads.
+ */
 public record ReadRouter(Leadership leadership, PortGuard guard) {
   private static final Pattern METHODS =
       Pattern.compile(

@@ -2,6 +2,7 @@ package org.mesohub.grpc.service;
 
 import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -43,7 +44,8 @@ import org.mesohub.retrieval.ApiErrors;
 /**
  * Serves {@code mesohub.v1.AlertService}. A caller who is limited to some networks sees the rules
  * and stations of those networks, and neither addresses nor the causes of failures. Only an
- * administrator sees a webhook's response.
+ * administrator sees a webhook's response. An anonymous reader sees numbers in place of the rules'
+ * names, and no alerts of a network whose indoor values are withheld, which they could reveal.
  *
  * @param federation the source of sharing policies
  */
@@ -199,7 +201,7 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
    */
   private Predicate<StationKey> shown(NetworkView view, RuleState state) {
     if (!view.scope().publicOnly() || federation == null || federation.peers().isEmpty()) {
-      return key -> view.shows(key.network());
+      return key -> view.showsWhole(key.network());
     }
     Set<String> ofPeers =
         federation.holdings().stream()
@@ -208,7 +210,7 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
     return key -> {
       String network = key.network();
       String cluster = state.evaluation().clusters().get(key); // a follower has no evaluation
-      return view.shows(network)
+      return view.showsWhole(network)
           && (cluster != null
               ? cluster.isEmpty()
               : !network.isEmpty()
@@ -293,10 +295,12 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
 
   /** Returns the visible rule with a name, or all visible rules for an empty name. */
   private List<RuleState> visible(NetworkView view, String name) {
-    List<RuleState> all =
-        alerts.rules().stream()
-            .filter(rule -> view.scope().isAll() || rule.concerns(view::shows))
-            .toList();
+    var all = new ArrayList<RuleState>();
+    for (RuleState rule : alerts.rules()) {
+      if (view.scope().isAll() || rule.concerns(view::showsWhole)) {
+        all.add(view.scope().publicOnly() ? rule.named("rule-" + (all.size() + 1)) : rule);
+      }
+    }
     List<RuleState> named = all.stream().filter(rule -> rule.name().equals(name)).toList();
     if (!name.isEmpty() && named.isEmpty()) {
       throw new ApiException(

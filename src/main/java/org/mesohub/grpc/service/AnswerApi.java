@@ -50,13 +50,13 @@ public record AnswerApi(Vertx vertx, RememberedAnswers answers) {
         .map(text -> SettingChange.newBuilder().setText(text).build());
   }
 
-  private static NetworkScope scope(Principal by) {
+  static NetworkScope scope(Principal by) {
     NetworkScope scope = by.caller().scope();
     if (scope.publicOnly()
         || (by.rights().contains(Right.PEER) && !by.rights().contains(Right.ADMIN))) {
       throw new ApiException(
           ApiException.Reason.FORBIDDEN,
-          "peers and anonymous readers have no access to remembered answers; send a user's token");
+          "peers and anonymous readers have no access to remembered answers and sensor records; send a user's token");
     }
     return scope;
   }

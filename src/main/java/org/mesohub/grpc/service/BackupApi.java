@@ -5,12 +5,14 @@ import static org.mesohub.api.ApiException.invalid;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
+import java.util.List;
 import java.util.stream.Collectors;
 import org.mesohub.api.Backups;
 import org.mesohub.api.Damage;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Repairs;
 import org.mesohub.api.Right;
+import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.wire.DamageCodec;
 import org.mesohub.proto.v1.BackupHeader;
@@ -18,6 +20,7 @@ import org.mesohub.proto.v1.BackupServiceGrpcService;
 import org.mesohub.proto.v1.RepairRequest;
 import org.mesohub.proto.v1.RepairResponse;
 import org.mesohub.proto.v1.RestoreResponse;
+import org.mesohub.proto.v1.StatusResponse;
 import org.mesohub.segment.ChunkId;
 
 /** Serves {@code mesohub.v1.BackupService}. */
@@ -44,6 +47,20 @@ public final class BackupApi {
             RepairRequest.parser(),
             (principal, request) -> repair(node.calledBy(principal.caller()), request))
         .build();
+  }
+
+  /** The part of a node's status that concerns backups; empty for a limited caller. */
+  static StatusResponse status(NodeApi node, Principal principal) {
+    var status = StatusResponse.newBuilder();
+    if (principal.scope().isAll()) {
+      Backups backups = node.calledBy(principal.caller()).backups();
+      status.setLastBackupUs(backups.lastBackupMicros());
+      if (backups.hasPausedAccess()) {
+        status.addProblems(
+            "access is paused since a restore: list it with 'mesohub access resume --dry-run', then resume it");
+      }
+    }
+    return status.build();
   }
 
   private static Future<RepairResponse> repair(NodeApi node, RepairRequest request) {
@@ -83,7 +100,8 @@ public final class BackupApi {
 
   static BackupHeader header(Backups.Copy copy) {
     Repairs.Dropped leftOut = copy.leftOut();
-    BackupHeader header = header(copy.header());
+    BackupHeader header =
+        header(copy.header()).toBuilder().addAllOmittedSecrets(copy.omittedSecrets()).build();
     return leftOut == null
         ? header
         : header.toBuilder().setLeftOut(DamageCodec.report(leftOut)).build();
@@ -114,13 +132,14 @@ public final class BackupApi {
         id(header.getCatalogueId()));
   }
 
-  static RestoreResponse restored(Backups.Restored restored) {
+  static RestoreResponse restored(Backups.Restored restored, List<String> settings) {
     return RestoreResponse.newBuilder()
         .setCommit(restored.commit())
         .setDays(restored.days())
         .setRows(restored.rows())
         .setChunks(restored.chunks())
         .setBytes(restored.bytes())
+        .addAllSettings(settings)
         .build();
   }
 

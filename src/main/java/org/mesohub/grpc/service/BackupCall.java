@@ -21,6 +21,7 @@ import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.wire.MessageBytes;
 import org.mesohub.grpc.wire.Messages;
+import org.mesohub.proto.v1.BackupBegin;
 import org.mesohub.proto.v1.BackupChunk;
 import org.mesohub.proto.v1.BackupIds;
 import org.mesohub.proto.v1.BackupRequest;
@@ -57,6 +58,7 @@ final class BackupCall {
 
   private Iterator<Map.Entry<ChunkId, Integer>> listed =
       Map.<ChunkId, Integer>of().entrySet().iterator();
+  private boolean withSecrets;
   private boolean begun;
   private boolean ended;
   private long lastReceivedNanos = System.nanoTime();
@@ -81,18 +83,20 @@ final class BackupCall {
     lastReceivedNanos = System.nanoTime();
     BackupRequest request = Messages.parse(BackupRequest.parser(), bytes);
     return switch (request.getPartCase()) {
-      case BEGIN -> begin(request.getBegin().getSkipDamaged());
+      case BEGIN -> begin(request.getBegin());
       case WANT -> enqueue(request.getWant());
       case PART_NOT_SET -> throw invalid("a message must contain begin or want");
     };
   }
 
-  private Future<Void> begin(boolean skipDamaged) {
+  private Future<Void> begin(BackupBegin options) {
     if (begun) {
       throw invalid("begin: sent twice; send it once, as the first message");
     }
     begun = true;
-    return (skipDamaged ? node.backups().copySkippingDamage() : node.backups().copy())
+    withSecrets = options.getWithSecrets();
+    return node.backups()
+        .copy(options.getSkipDamaged(), options.getWithSecrets())
         .map(
             created -> {
               opened(created);
@@ -158,7 +162,9 @@ final class BackupCall {
   private Future<@Nullable Buffer> next(Backups.Copy open) {
     if (sent < 0) {
       sent = 0;
-      return message(BackupResponse.newBuilder().setHeader(BackupApi.header(open)));
+      return message(
+          BackupResponse.newBuilder()
+              .setHeader(BackupApi.header(open).toBuilder().setHasSecrets(withSecrets)));
     }
     if (sent < open.catalogue().length) {
       int length = Math.min(BackupApi.PIECE_BYTES_MAX, open.catalogue().length - sent);
@@ -175,7 +181,7 @@ final class BackupCall {
       return read.map(chunk -> chunk);
     }
     if (ended) {
-      return Future.succeededFuture(null);
+      return open.completed().mapEmpty();
     }
     Promise<Void> promise = Promise.promise();
     workAvailable = promise;

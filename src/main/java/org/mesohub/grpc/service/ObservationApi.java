@@ -102,6 +102,7 @@ public final class ObservationApi {
                                 .addAllMqtt(principal.scope().isAll() ? mqtt.get() : List.of())
                                 .addAllProblems(
                                     principal.scope().isAll() ? problems.get() : List.of())
+                                .mergeFrom(BackupApi.status(node, principal))
                                 .build()))
         .unary(
             "Compact",

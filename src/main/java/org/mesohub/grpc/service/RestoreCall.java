@@ -47,6 +47,9 @@ final class RestoreCall {
     if (request.hasHeader() && request.getMerge()) {
       restore.allowMerge();
     }
+    if (request.hasHeader() && request.getWithoutAccess()) {
+      restore.leaveAccessOut();
+    }
     return switch (request.getPartCase()) {
       case HEADER -> restore.header(BackupApi.header(request.getHeader()));
       case CATALOGUE -> catalogue(request.getCatalogue().toByteArray());
@@ -82,6 +85,9 @@ final class RestoreCall {
   }
 
   private void finish() {
-    restore.finish().map(BackupApi::restored).onComplete(call::end, call::fail);
+    restore
+        .finish()
+        .map(done -> BackupApi.restored(done, restore.settings()))
+        .onComplete(call::end, call::fail);
   }
 }

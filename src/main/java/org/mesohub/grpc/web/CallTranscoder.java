@@ -38,6 +38,9 @@ import org.mesohub.query.InvalidQueryException;
 /**
  * Transcodes gRPC-Web and JSON calls to native gRPC calls, so that authorization, limits and
  * proxying to the leader are the same for all.
+ *
+ * <p>Vert.x's own transcoding is not used, because it needs annotations in the protos and responds
+ * to unknown paths with 500.
  */
 public final class CallTranscoder {
   private static final String JSON = "application/json";

@@ -14,8 +14,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.GivenColumns;
 import org.mesohub.api.OptionGuard;
 import org.mesohub.api.PutOptions;
 import org.mesohub.grpc.wire.RequestCodec;
@@ -55,7 +57,12 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
           "accept",
           "remember",
           "strict",
-          "replace");
+          "replace",
+          "column",
+          "units");
+
+  /** ChirpStack appends this parameter to the URL of a webhook. */
+  private static final String WEBHOOK_EVENT = "event";
 
   private static final Map<String, String> ALIASES =
       Map.of("timeFormat", "time-format", "tableInterval", "table-interval", "dryRun", "dry-run");
@@ -115,6 +122,11 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
             .setDryRun(flag(given, "dry-run") || flag(given, "preview"))
             .setPreview(flag(given, "preview"))
             .setReplace(flag(given, "replace"));
+    try {
+      GivenColumns.addTo(header, text(given, "column").lines().toList(), text(given, "units"));
+    } catch (IllegalArgumentException e) {
+      throw invalid(String.valueOf(e.getMessage()));
+    }
     if (!keys.isEmpty()) {
       header.setToken(token(keys, principal, given, header.getReplace()));
     }
@@ -151,11 +163,17 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
       String[] parts = pair.replace('+', ' ').split("=", 2);
       String spelled = decoded("a parameter's name", parts[0]);
       String name = ALIASES.getOrDefault(spelled, spelled);
+      if (name.equals(WEBHOOK_EVENT)) {
+        continue;
+      }
       if (!PARAMETERS.contains(name)) {
         throw invalid(
             "unknown parameter '%s': expected %s".formatted(name, String.join(", ", PARAMETERS)));
       }
-      if (given.put(name, parts.length == 1 ? "" : decoded(name, parts[1])) != null) {
+      String value = parts.length == 1 ? "" : decoded(name, parts[1]);
+      if (name.equals("column")) {
+        given.merge(name, value, (earlier, later) -> earlier + "\n" + later);
+      } else if (given.put(name, value) != null) {
         throw invalid(name + ": given more than once; give each parameter once");
       }
     }
@@ -243,6 +261,9 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
     if (!text(given, "sheet").isEmpty()) {
       update(digest, text(given, "sheet"));
     }
+    Stream.of("column", "units")
+        .filter(given::containsKey)
+        .forEach(name -> update(digest, "/" + name + text(given, name)));
     if (flag(given, "accept")) {
       update(digest, "/accept");
     }

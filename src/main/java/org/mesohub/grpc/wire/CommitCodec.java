@@ -85,6 +85,7 @@ public final class CommitCodec {
     return RevertResponse.newBuilder()
         .setCommit(outcome.commit())
         .setEdits(outcome.edits())
+        .setEndsCorrection(outcome.endsCorrection())
         .setBasis(outcome.basis())
         .setAlreadyReverted(outcome.alreadyReverted())
         .setRemoved(outcome.counts().removed())

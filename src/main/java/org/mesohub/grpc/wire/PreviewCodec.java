@@ -5,13 +5,11 @@ import org.mesohub.api.PutPreview;
 import org.mesohub.format.InputTable;
 import org.mesohub.format.Question;
 import org.mesohub.format.StationRecord;
-import org.mesohub.format.TargetChoices;
 import org.mesohub.notice.Audience;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
-import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.v1.Preview;
 import org.mesohub.station.Description.Field;
 
@@ -47,13 +45,7 @@ final class PreviewCodec {
     }
     preview.stations().forEach(key -> out.addStations(name(key)));
     if (!preview.tables().isEmpty()) {
-      VariableDictionary.variables()
-          .forEach(
-              variable ->
-                  out.addVariablesBuilder()
-                      .setId(variable.id())
-                      .setKindValue(variable.kind().ordinal())
-                      .addAllUnits(TargetChoices.units(variable)));
+      out.addAllVariables(VariableChoices.all());
     }
     return out.build();
   }

@@ -274,6 +274,7 @@ public final class RequestCodec {
         .dryRun(header.getDryRun())
         .hints(hints(header))
         .answering(answering(header))
+        .keepOtherNetworks(header.getKeepOtherNetworks())
         .passedOn(header.getPassedOn())
         .build();
   }
@@ -294,7 +295,12 @@ public final class RequestCodec {
       bytes("header.answers.lines", lines, MAPPING_BYTES_MAX);
     }
     Mode mode = header.getAccept() ? Mode.ACCEPT : header.getAsk() ? Mode.ASK : Mode.DEFAULT;
-    return new Answering(mode, header.getRemember(), given, header.getReportQuestions());
+    return new Answering(
+        mode,
+        header.getRemember(),
+        given,
+        header.getReportQuestions(),
+        header.getReview() && header.getAsk());
   }
 
   private static PutOptions.Hints hints(PutHeader header) {

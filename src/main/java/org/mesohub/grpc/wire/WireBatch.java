@@ -13,6 +13,8 @@ import org.mesohub.proto.v1.Source;
 /**
  * The fields of a {@code mesohub.v1.ColumnBatch} as they arrived, unchecked, with numbers in arrays
  * and bytes in the array of the message.
+ *
+ * <p>Parsing straight into arrays takes about half the time of parsing into protobuf's lists.
  */
 public final class WireBatch implements WireReader.Fields {
   private static final int ROWS = WireReader.varint(ColumnBatch.ROWS_FIELD_NUMBER);

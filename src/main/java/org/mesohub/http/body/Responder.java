@@ -183,7 +183,8 @@ public final class Responder {
         throw e;
       }
     } else {
-      // A body that may differ when it is recomputed is compressed for each client.
+      // A body that may differ when it is recomputed is compressed for each client: the batch
+      // boundaries of peers vary, and gzip's output with them.
       boolean sharedGzip = gzip && name.lasting();
       boolean partial = !name.lasting() && exchange.completeness().isPartialAllowed();
       String form =

@@ -10,6 +10,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
@@ -60,6 +62,9 @@ final class MesonetBody implements BodySource {
   private final Map<String, PeerOutcome> peers = new LinkedHashMap<>();
   private final Map<String, String> trailers = new LinkedHashMap<>();
   private @Nullable AnswerStream result;
+
+  /** The first batch of {@link #result}, read while the stations of the last step are written. */
+  private @Nullable Future<@Nullable AnswerBatch> ahead;
 
   /** A batch whose rows from {@link #nextRow} on are still to be encoded. */
   private @Nullable AnswerBatch unfinished;
@@ -127,22 +132,28 @@ final class MesonetBody implements BodySource {
     if (rest != null) {
       return encode(rest, nextRow);
     }
-    AnswerStream current = result;
-    if (current != null) {
-      // Not encoded in the callback, which reads ahead while this batch is still being sent.
-      return current
-          .next(batch -> batch)
-          .compose(batch -> batch == null ? ended(current) : encode(batch, 0));
+    Future<@Nullable AnswerBatch> first = ahead != null || result != null ? ahead : openNext();
+    ahead = null;
+    if (first != null) {
+      return first.compose(
+          batch -> {
+            json.begin(Objects.requireNonNull(result).header().columns(), steps.element());
+            return take(batch);
+          });
     }
-    PreparedRead next = json.isFull() ? null : reads.poll();
-    if (next != null) {
-      return open(next);
+    if (result != null) {
+      // Not encoded in the callback, which reads ahead while this batch is still being sent.
+      return result.next(batch -> batch).compose(this::take);
     }
     if (ended) {
       return Future.succeededFuture(null);
     }
     ended = true;
     return vertx.executeBlocking(this::tail, false);
+  }
+
+  private Future<@Nullable Buffer> take(@Nullable AnswerBatch batch) {
+    return batch == null ? ended(Objects.requireNonNull(result)) : encode(batch, 0);
   }
 
   private Future<@Nullable Buffer> encode(AnswerBatch batch, int from) {
@@ -154,17 +165,21 @@ final class MesonetBody implements BodySource {
     return Future.succeededFuture(part);
   }
 
-  private Future<@Nullable Buffer> open(PreparedRead read) {
+  /** Begins the next read, and returns its first batch; null if no read is left. */
+  private @Nullable Future<@Nullable AnswerBatch> openNext() {
+    PreparedRead read = json.isFull() ? null : reads.poll();
+    if (read == null) {
+      return null;
+    }
     return read.begin()
-        .map(
+        .compose(
             opened -> {
               if (closed) {
                 opened.close();
-              } else {
-                result = opened;
-                json.begin(opened.header().columns(), steps.element());
+                return Future.failedFuture(new CancellationException("the response was closed"));
               }
-              return Buffer.buffer();
+              result = opened;
+              return opened.next(batch -> batch);
             });
   }
 
@@ -218,6 +233,8 @@ final class MesonetBody implements BodySource {
     }
     done.peers().forEach(this::add);
     List<Found> completed = steps.remove().completes();
+    // With a limit, it is not yet known whether another read is needed.
+    ahead = request.filter().limit() == 0 ? openNext() : null;
     return vertx
         .executeBlocking(
             () -> {

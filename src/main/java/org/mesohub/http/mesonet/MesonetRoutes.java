@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.CounterMargin;
+import org.mesohub.analysis.RainReads;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.PreparedRead;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
@@ -41,7 +43,6 @@ import org.mesohub.query.Selection;
 import org.mesohub.read.ReadContext;
 import org.mesohub.read.Selected;
 import org.mesohub.routing.Scope;
-import org.mesohub.statistics.precipitation.OutageSearch;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.MesonetAnswer;
@@ -318,29 +319,32 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
     String key =
         request.range() + " " + request.attimeMicros() + " " + request.clockKey() + " " + errorCode;
     Supplier<Future<Content>> content =
-        () ->
-            steps(context, request, selection, times)
-                .compose(
-                    steps ->
-                        Content.of(
-                            prepare(context, steps, uncached),
-                            (reads, encoder) -> {
-                              var json = new MesonetAnswer(request, found);
-                              return new MesonetBody(
-                                  exchange.vertx(),
-                                  request,
-                                  steps,
-                                  reads,
-                                  errorCode,
-                                  json,
-                                  encoder,
-                                  exchange.memory(),
-                                  exchange.notices());
-                            }));
+        () -> {
+          List<Step> steps = steps(request, selection, times);
+          return earlierReadings(context, request, steps)
+              .compose(
+                  earlier ->
+                      Content.of(
+                          prepare(context, steps, earlier, uncached),
+                          (reads, encoder) -> {
+                            var json = new MesonetAnswer(request, found);
+                            return new MesonetBody(
+                                exchange.vertx(),
+                                request,
+                                steps,
+                                reads,
+                                errorCode,
+                                json,
+                                encoder,
+                                exchange.memory(),
+                                exchange.notices());
+                          }));
+        };
     TimeRange usual = request.dependsOn();
-    long reach = request.readsGauge(found) ? OutageSearch.REACH : 0;
     TimeRange days =
-        new TimeRange(usual.fromMicros() - reach, usual.toMicros()).intersect(TimeRange.ALL);
+        request.readsGauge(found)
+            ? new TimeRange(TimeRange.TIME_MIN_MICROS, usual.toMicros())
+            : usual;
     exchange.then(
         uncached
             ? Future.succeededFuture(selection.listVersion)
@@ -352,45 +356,51 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
                     request.output().mediaType, key + " " + times + " " + stations, days, content));
   }
 
-  /** The planned steps, and one more wherever gauges need their rows from before an outage. */
-  private static Future<List<Step>> steps(
-      ReadContext context, MesonetRequest request, Stations selection, TimeRange times) {
-    var steps = new ArrayList<Step>();
-    Future<?> planned = Future.succeededFuture();
-    for (Step asked : MesonetPlan.steps(request, selection.found)) {
-      Step step =
-          new Step(
-              selection.selected.confine(asked.query()),
-              asked.latest(),
-              asked.completes(),
-              asked.extremes());
-      List<Found> stations = step.completes();
-      planned =
-          planned
-              .compose(
-                  done ->
-                      stations != null && request.readsGauge(stations)
-                          ? CounterMargin.complete(context, new OutageSearch(step.query()))
-                              .map(search -> step.dividedInto(search.queries()))
-                          : Future.succeededFuture(List.of(step.within(times))))
-              .map(steps::addAll);
+  private static List<Step> steps(MesonetRequest request, Stations selection, TimeRange times) {
+    return MesonetPlan.steps(request, selection.found).stream()
+        .map(
+            step ->
+                new Step(
+                        selection.selected.confine(step.query()),
+                        step.latest(),
+                        step.completes(),
+                        step.extremes())
+                    .within(times))
+        .toList();
+  }
+
+  /** By the position of each step that has running totals. */
+  private static Future<Map<Integer, RainReads>> earlierReadings(
+      ReadContext context, MesonetRequest request, List<Step> steps) {
+    var earlier = new HashMap<Integer, RainReads>();
+    Future<?> done = Future.succeededFuture();
+    for (int i = 0; i < steps.size(); i++) {
+      int position = i;
+      List<Found> stations = steps.get(i).completes();
+      if (stations != null && request.readsGauge(stations)) {
+        done =
+            done.compose(before -> RainReads.of(context, steps.get(position).query()))
+                .map(found -> earlier.put(position, found));
+      }
     }
-    return planned.map(steps);
+    return done.map(earlier);
   }
 
   /** Too many reads are deferred until their turn comes; their response is then not cached. */
-  static Future<PreparedReads> prepare(ReadContext context, List<Step> steps, boolean defer) {
+  static Future<PreparedReads> prepare(
+      ReadContext context, List<Step> steps, Map<Integer, RainReads> earlier, boolean defer) {
     int max = steps.stream().anyMatch(Step::latest) ? PREPARED_LATEST_MAX : PREPARED_MAX;
-    if (defer || steps.size() > max) {
-      return Future.succeededFuture(
-          new PreparedReads(
-              steps.stream()
-                  .map(step -> PreparedReads.deferred(context, step.query(), step.latest()))
-                  .toList()));
+    boolean defers = defer || steps.size() > max;
+    var reads = new ArrayList<Future<PreparedRead>>();
+    for (Step step : steps) {
+      RainReads rain = earlier.getOrDefault(reads.size(), RainReads.NONE);
+      reads.add(
+          defers
+              ? Future.succeededFuture(
+                  rain.before(PreparedReads.deferred(context, step.query(), step.latest())))
+              : PreparedReads.restartable(
+                  () -> context.prepare(step.query(), step.latest()).map(rain::before)));
     }
-    return PreparedReads.all(
-        steps.stream()
-            .map(step -> PreparedReads.prepare(context, step.query(), step.latest()))
-            .toList());
+    return PreparedReads.all(reads);
   }
 }

@@ -152,7 +152,7 @@ public final class MetadataCaches {
   }
 
   private StationCache within(NetworkView view, Set<String> networks) {
-    var scope = new NetworkScope(networks, view.scope().publicOnly());
+    var scope = new NetworkScope(networks, view.scope().publicOnly(), view.scope().withoutIndoor());
     return of(new NetworkView(scope, view.restricted(), view.access())).stations;
   }
 

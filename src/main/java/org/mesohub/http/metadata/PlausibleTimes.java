@@ -103,7 +103,15 @@ final class PlausibleTimes {
       name.append(' ').append(sites.size()).append('=').append(time);
       sites.add(
           time == null
-              ? new Site(site.key(), site.description(), 0, 0, 0, site.variables(), site.timeline())
+              ? new Site(
+                  site.key(),
+                  site.description(),
+                  0,
+                  0,
+                  0,
+                  site.variables(),
+                  site.timeline(),
+                  site.gauges())
               : new Site(
                   site.key(),
                   site.description(),
@@ -111,7 +119,8 @@ final class PlausibleTimes {
                   time,
                   site.rows(),
                   site.variables(),
-                  site.timeline()));
+                  site.timeline(),
+                  site.gauges()));
     }
     return new Known(
         AnswerName.lasting(TextHash.of(Stream.of(name.toString()))),

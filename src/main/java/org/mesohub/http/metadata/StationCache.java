@@ -33,6 +33,7 @@ import org.mesohub.read.Notices;
 import org.mesohub.read.ReadContext;
 import org.mesohub.routing.Scope;
 import org.mesohub.station.Description;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.station.Located;
 import org.mesohub.station.RecordHistory;
 import org.mesohub.web.Site;
@@ -396,6 +397,7 @@ public final class StationCache {
         info.variables(),
         StationTimeline.isPlain(info.history(), info.description(), info.places())
             ? StationTimeline.NONE
-            : StationTimeline.of(info.history(), info.description(), info.places()));
+            : StationTimeline.of(info.history(), info.description(), info.places()),
+        GaugeRecord.of(info.history()));
   }
 }

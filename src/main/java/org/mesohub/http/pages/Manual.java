@@ -6,6 +6,7 @@ import java.util.regex.Pattern;
 import org.commonmark.Extension;
 import org.commonmark.ext.gfm.tables.TablesExtension;
 import org.commonmark.ext.heading.anchor.HeadingAnchorExtension;
+import org.commonmark.node.HtmlBlock;
 import org.commonmark.node.Node;
 import org.commonmark.parser.Parser;
 import org.commonmark.renderer.html.AttributeProvider;
@@ -42,6 +43,9 @@ final class Manual {
   static String html(String name) {
     String markdown = Resources.text(Manual.class, FOLDER + name + ".md");
     Node page = Parser.builder().extensions(EXTENSIONS).build().parse(markdown);
+    if (page.getFirstChild() instanceof HtmlBlock comment) {
+      comment.unlink(); // a generated page has it before its title
+    }
     AttributeProvider attributes =
         (node, tag, values) -> {
           values.computeIfPresent("href", (key, href) -> link(name, href));

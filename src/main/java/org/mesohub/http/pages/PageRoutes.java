@@ -29,6 +29,8 @@ import org.mesohub.http.body.TextHash;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.DisplayUnits;
+import org.mesohub.observation.UnitSystem;
 import org.mesohub.query.Selection;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.web.Params;
@@ -59,6 +61,7 @@ public final class PageRoutes {
           List.of(
               Endpoint.get("/pages/field", PageRoutes::field),
               Endpoint.get("/pages/variables", PageRoutes::variables),
+              Endpoint.get("/pages/columns", PageRoutes::ownColumns),
               Endpoint.get("/pages/series", PageRoutes::series),
               Endpoint.get("/pages/stations", PageRoutes::stations),
               Endpoint.get("/pages/networks", PageRoutes::networks),
@@ -147,7 +150,7 @@ public final class PageRoutes {
     Function<List<Site>, JsonObject> search =
         exchange.params().has("near")
             ? new NearbyStations(exchange.params(), exchange.nowMicros())::json
-            : new StationLookup(exchange.params())::json;
+            : new StationLookup(exchange.params(), exchange.nowMicros())::json;
     reply(
         exchange,
         sites(exchange, Selection.ALL)
@@ -222,6 +225,21 @@ public final class PageRoutes {
                                 false))));
   }
 
+  /** Lists the numeric columns outside the dictionary: {@code {"columns": {NAME: shown unit}}}. */
+  private void ownColumns(Exchange exchange) {
+    exchange.asCatalogue();
+    exchange.params().allow(Set.of("units", "scope", "partial", "token"));
+    DisplayUnits units =
+        DisplayUnits.parse(exchange.params().get("units"))
+            .orElse(DisplayUnits.of(UnitSystem.METRIC));
+    reply(
+        exchange,
+        caches
+            .columns(exchange)
+            .cached(Set.of(), exchange.scope())
+            .map(columns -> JsonObject.of("columns", FieldVariables.ownUnits(columns, units))));
+  }
+
   private void field(Exchange exchange) {
     exchange.asCatalogue();
     exchange.putDate();
@@ -283,7 +301,8 @@ public final class PageRoutes {
   }
 
   private void series(Exchange exchange) {
-    SeriesRequest request = SeriesRequest.parse(exchange.params(), exchange.nowMicros(), Set.of());
+    SeriesRequest request =
+        SeriesRequest.parse(exchange.params(), exchange.nowMicros(), Set.of(SeriesRequest.DERIVED));
     SeriesRows.serve(
         exchange,
         JSON,

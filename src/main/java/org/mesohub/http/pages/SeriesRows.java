@@ -13,6 +13,7 @@ import org.mesohub.http.body.Content;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.RowMemory;
+import org.mesohub.query.derived.Derived;
 import org.mesohub.web.pages.Corrections;
 import org.mesohub.web.pages.SeriesRequest;
 import org.mesohub.web.pages.SeriesTable;
@@ -41,7 +42,8 @@ record SeriesRows(SeriesTable table, Corrections corrections, AnswerStream resul
         .serve(
             mediaType,
             request + " " + key,
-            request.range(),
+            // Elevations may come from any day or station list.
+            request.derived().stream().anyMatch(Derived::needsElevation) ? null : request.range(),
             () ->
                 Content.of(
                     PreparedReads.all(
@@ -52,7 +54,7 @@ record SeriesRows(SeriesTable table, Corrections corrections, AnswerStream resul
                                         .answerer()
                                         .table(
                                             new Question.Table(
-                                                request.query(false), false, List.of()))),
+                                                request.query(false), false, request.derived()))),
                             PreparedReads.prepare(exchange.local(), request.query(true), false))),
                     (reads, encoder) -> {
                       RowMemory.Share memory = exchange.memory();

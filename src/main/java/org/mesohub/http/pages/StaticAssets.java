@@ -6,7 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -16,8 +16,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.zip.CRC32;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +27,7 @@ import org.mesohub.http.MapTiles;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.Exchange;
+import org.mesohub.proto.v1.SiteSetting;
 
 /**
  * Serves the static assets of the web UI and the manual from the jar: read and compressed once,
@@ -49,17 +51,10 @@ public final class StaticAssets {
   /** The Cache-Control of a file whose URL names the current version. */
   private static final String IMMUTABLE = "public, max-age=31536000, immutable";
 
-  private static final String OWN = "/org/mesohub/http/pages/";
   private static final String INDEX = "index.html";
-  private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
 
-  /** How one asset names another. The assets are those that the index page leads to. */
-  private static final Pattern REFERENCE =
-      Pattern.compile("\"(?:\\./|pages/)([a-z][a-z0-9-]*\\.(?:js|css|json|svg|html))\"");
-
-  /** Name in the URL → resource, for the assets that are not in {@link #OWN}. */
-  private static final Map<String, String> LIBRARIES =
-      Map.of("uplot.js", UPLOT + "uPlot.esm.js", "uplot.css", UPLOT + "uPlot.min.css");
+  /** Stands for the attribute in which a page gets the site's settings. */
+  private static final String SITE = "$SITE";
 
   private static final Map<String, String> TYPES =
       Map.of(
@@ -80,6 +75,10 @@ public final class StaticAssets {
   private final Web web;
   private final String policy;
   private final Map<String, Asset> manual = new ConcurrentHashMap<>();
+
+  /** By the tag of a page, its latest form {@link #withSite}. */
+  private final Map<String, Map.Entry<SiteSetting, Asset>> pages = new ConcurrentHashMap<>();
+
   private @Nullable Future<Release> loaded;
 
   private record Asset(String type, String tag, Buffer plain, Buffer gzipped) {}
@@ -103,24 +102,39 @@ public final class StaticAssets {
   private static Release readAll(MapTiles tiles) throws IOException {
     Map<String, Asset> assets = new HashMap<>();
     var all = new CRC32();
-    var unread = new ArrayDeque<>(List.of(INDEX, "help.css"));
+    var unread = new ArrayDeque<>(List.of(INDEX, "help/help.css", "help/help.js"));
     while (!unread.isEmpty()) {
       String name = unread.remove();
       if (!assets.containsKey(name)) {
-        String text = Resources.text(StaticAssets.class, LIBRARIES.getOrDefault(name, OWN + name));
-        if (name.equals("dictionary.js")) {
-          text = text.replace("\"$DICTIONARY\"", Json.encode(PageDictionary.json()));
-        }
+        String text = AssetSources.text(name);
         byte[] bytes = text.getBytes(UTF_8);
         all.update(bytes);
         assets.put(name, asset(name, bytes));
-        REFERENCE.matcher(text).results().forEach(to -> unread.add(to.group(1)));
+        unread.addAll(AssetSources.references(name, text));
       }
     }
     String version = Long.toHexString(all.getValue());
-    String index = Resources.text(StaticAssets.class, OWN + INDEX);
+    String index = AssetSources.text(INDEX);
+    Set<String> first = AssetSources.imports("app.js");
+    var modules = new JsonObject();
+    assets.keySet().stream()
+        .filter(name -> name.matches(".*/(page|preview)\\.js"))
+        .sorted()
+        .forEach(
+            name ->
+                modules.put(
+                    name,
+                    AssetSources.imports(name).stream()
+                        .filter(one -> !first.contains(one))
+                        .toList()));
+    String preloads =
+        first.stream()
+            .map(name -> "<link rel=\"modulepreload\" href=\"pages/" + name + "\">")
+            .collect(Collectors.joining("\n"));
     String linked =
         index
+            .replace("$PRELOADS", preloads)
+            .replace("$MODULES", attribute(modules.encode()))
             .replace("\"pages/", "\"pages/" + version + "/")
             .replace("$TILES", attribute(tiles.url()))
             .replace("$ATTRIBUTION", attribute(tiles.attribution()));
@@ -129,7 +143,7 @@ public final class StaticAssets {
   }
 
   private static String attribute(String text) {
-    return text.replace("&", "&amp;").replace("\"", "&quot;");
+    return text.replace("&", "&amp;").replace("\"", "&quot;").replace("<", "&lt;");
   }
 
   private static Asset asset(String name, byte[] bytes) throws IOException {
@@ -152,9 +166,13 @@ public final class StaticAssets {
     serve(rc, accepted.contains("text/html") ? INDEX : "");
   }
 
-  /** Serves the path parameter {@code file}; an unknown name goes on to the next route. */
+  /**
+   * Serves the path parameters {@code folder} and {@code file}; an unknown name goes on to the next
+   * route.
+   */
   public void file(RoutingContext rc) {
-    serve(rc, rc.pathParam("file"));
+    String folder = rc.pathParam("folder");
+    serve(rc, (folder == null ? "" : folder + "/") + rc.pathParam("file"));
   }
 
   /** Serves the manual's page or picture that the path parameters name. */
@@ -174,7 +192,7 @@ public final class StaticAssets {
               if (asset == null) {
                 rc.next();
               } else {
-                send(rc, asset, false, false);
+                send(rc, name.endsWith(".png") ? asset : withSite(asset), false, false);
               }
             });
   }
@@ -208,9 +226,34 @@ public final class StaticAssets {
               if (asset == null) {
                 rc.next();
               } else {
-                send(rc, asset, all.version().equals(version), name.equals(EMBEDDED));
+                boolean isPage = name.endsWith(".html");
+                send(
+                    rc,
+                    isPage ? withSite(asset) : asset,
+                    !isPage && all.version().equals(version),
+                    name.equals(EMBEDDED));
               }
             });
+  }
+
+  /** A page with the site's settings, so that its scripts need no request for them. */
+  private Asset withSite(Asset page) {
+    SiteSetting site = web.site().get();
+    Map.Entry<SiteSetting, Asset> last = pages.get(page.tag());
+    if (last == null || !last.getKey().equals(site)) {
+      String json =
+          JsonObject.of("name", site.getName(), "units", site.getUnits(), "zone", site.getZone())
+              .encode();
+      String text =
+          page.plain().toString(UTF_8).replace('"' + SITE + '"', '"' + attribute(json) + '"');
+      try {
+        last = Map.entry(site, asset(INDEX, text.getBytes(UTF_8)));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+      pages.put(page.tag(), last);
+    }
+    return last.getValue();
   }
 
   private void send(RoutingContext rc, Asset asset, boolean immutable, boolean mayBeFramed) {

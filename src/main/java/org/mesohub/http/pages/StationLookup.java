@@ -8,13 +8,16 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.station.Period;
 import org.mesohub.station.SearchFold;
 import org.mesohub.station.SearchWords;
+import org.mesohub.statistics.index.BasePeriod;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 import org.mesohub.web.erddap.Dataset;
+import org.mesohub.web.pages.FieldVariables;
 
 /**
  * Finds stations, with or without a position, by key, id, former id, other identifier or name:
@@ -36,11 +39,13 @@ final class StationLookup {
   private record Hit(Match match, Site site) {}
 
   private final String network;
+  private final long nowMicros;
   private final String text;
   private final String folded;
   private final SearchWords words;
 
-  StationLookup(Params params) {
+  StationLookup(Params params, long nowMicros) {
+    this.nowMicros = nowMicros;
     params.allow(Set.of("q", "network", "scope", "partial", "token"));
     network = params.get("network");
     text = params.get("q");
@@ -60,7 +65,7 @@ final class StationLookup {
             .sorted(
                 Comparator.comparing(Hit::match).thenComparingLong(hit -> -hit.site().lastMicros()))
             .limit(RESULTS_MAX)
-            .map(hit -> describe(hit.site()))
+            .map(hit -> describe(hit.site(), nowMicros))
             .toList();
     return new JsonObject().put("stations", new JsonArray(found));
   }
@@ -100,7 +105,7 @@ final class StationLookup {
             .anyMatch(folded::equals);
   }
 
-  private static JsonObject describe(Site site) {
+  private static JsonObject describe(Site site, long nowMicros) {
     boolean reported = site.rows() > 0;
     JsonObject json =
         new JsonObject()
@@ -116,7 +121,12 @@ final class StationLookup {
             .put("zone", site.timeZone())
             .put("first", reported ? Math.floorDiv(site.firstMicros(), 1_000_000) : null)
             .put("last", reported ? Math.floorDiv(site.lastMicros() + 999_999, 1_000_000) : null)
-            .put("variables", new JsonArray(site.variables()));
+            .put("variables", new JsonArray(site.variables()))
+            .put("derived", new JsonArray(FieldVariables.derivable(site)));
+    if (reported) {
+      BasePeriod.ofRecord(new TimeRange(site.firstMicros(), site.lastMicros() + 1), nowMicros)
+          .ifPresent(years -> json.put("basePeriod", years.toString()));
+    }
     if (!site.formerIds().isEmpty()) {
       json.put("formerIds", new JsonArray(site.formerIds()));
     }

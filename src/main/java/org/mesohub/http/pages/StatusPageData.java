@@ -59,6 +59,7 @@ record StatusPageData(Web web) {
               var json = node(status).put("peers", peers(web.federation()));
               if (exchange.caller().scope().isAll()) {
                 json.put("requests", requests());
+                json.put("lastBackupMs", exchange.local().lastBackupMicros() / 1_000);
               }
               return members == null || cluster == null
                   ? json

@@ -22,6 +22,9 @@ import org.mesohub.segment.VersionCursor;
  * cell is its state plus {@link #STATE_BIAS}; its number is the unscaled decimal, the bits of the
  * float or an index into {@code texts}.
  *
+ * <p>Partitioning by time instead would sort every row twice, and still need a merge for a day that
+ * exceeds the heap. Runs in the chunk format would be encoded again in each pass.
+ *
  * @param runs in input order
  * @param stations the station dictionary: network and id of each as {@link #TEXT} items
  * @param texts the first distinct texts of the put

@@ -26,11 +26,13 @@ import org.mesohub.api.NetworkScope;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.HeldField;
 import org.mesohub.format.InputTable;
 import org.mesohub.format.Question;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.StationRecord;
+import org.mesohub.format.TableSensors;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.ingest.IngestLimits;
 import org.mesohub.ingest.NetworkRules;
@@ -89,6 +91,9 @@ public final class PutCollector implements RowSink {
   private static final int WARNINGS_MAX = 20;
   private static final int QUESTIONS_MAX = 500;
   private static final int VARIABLES_MAX = 500;
+  private static final int TABLES_MAX = 500;
+  private static final int HELD_MAX = 1_000;
+  private static final int NAMES_MAX = 1_000;
 
   /** The ids of a put with more stations are not typed by hand, and too costly to compare. */
   private static final int CASE_CHECKED_MAX = 2_000;
@@ -119,6 +124,9 @@ public final class PutCollector implements RowSink {
   private final Map<List<String>, String> answers = new HashMap<>();
   private final Fingerprint fingerprint = new Fingerprint();
   private final Map<String, String> variables = new HashMap<>();
+  private final Set<TableSensors> sensors = new LinkedHashSet<>();
+  private final Set<HeldField> held = new LinkedHashSet<>();
+  private final Map<StationKey, String> names = new HashMap<>();
   private boolean listsVariables;
   private int moveCount;
   private int listLines;
@@ -400,10 +408,18 @@ public final class PutCollector implements RowSink {
 
   @Override
   public void named(StationRecord station) {
+    var key = new StationKey(networks.network(station.key().network()), station.key().station());
+    if (station.fault() == null && (names.size() < NAMES_MAX || names.containsKey(key))) {
+      names.put(key, station.name());
+    }
     if (preview != null) {
-      var key = new StationKey(networks.network(station.key().network()), station.key().station());
       preview.named(new StationRecord(key, station.description()));
     }
+  }
+
+  /** The last name that the input has for each of its first stations. */
+  public Map<StationKey, String> names() {
+    return Map.copyOf(names);
   }
 
   @Override
@@ -419,6 +435,30 @@ public final class PutCollector implements RowSink {
     if (setting != null) {
       answers.merge(question.headings(), setting + question.proposal(), (a, b) -> a + "\n" + b);
     }
+  }
+
+  @Override
+  public void sensors(TableSensors table) {
+    if (sensors.size() < TABLES_MAX) {
+      sensors.add(table);
+    }
+  }
+
+  @Override
+  public void held(HeldField field) {
+    if (held.size() < HELD_MAX) {
+      held.add(field);
+    }
+  }
+
+  /** The first distinct fields whose values hold. */
+  public List<HeldField> held() {
+    return List.copyOf(held);
+  }
+
+  /** How the first distinct tables were read. */
+  public List<TableSensors> sensors() {
+    return List.copyOf(sensors);
   }
 
   public List<Question> questions() {

@@ -61,7 +61,10 @@ import org.slf4j.LoggerFactory;
 public final class CommitPreparer {
   private static final Logger LOG = LoggerFactory.getLogger(CommitPreparer.class);
 
-  /** Most keys in the in-memory index of stored keys. */
+  /**
+   * Most keys in the in-memory index of stored keys: 64 MiB at 8 bytes each. The heap plan may
+   * allow fewer.
+   */
   private static final long INDEXED_KEYS_MAX = 1 << 23;
 
   /**
@@ -199,7 +202,7 @@ public final class CommitPreparer {
    */
   void committed(PreparedCommit prepared, long commit) {
     List<StationKey> stations = prepared.stations();
-    // Without a body the number is that of an earlier commit.
+    // Without rows, the number may be that of an earlier commit.
     if (stations != null && prepared.body() != null) {
       recent.add(commit, stations);
     }
@@ -258,7 +261,8 @@ public final class CommitPreparer {
    * Prepares puts with equal withdrawals as one commit. Puts of different origins have no key in
    * common.
    *
-   * @param small whether they are few rows on the committer's thread, which has the key caches
+   * @param small whether the puts are small and prepared on the committer's thread, which alone may
+   *     use the key caches
    */
   public PreparedCommit prepareGroup(CatalogueState basis, List<PutJob> jobs, boolean small) {
     return prepareGroup(
@@ -442,7 +446,8 @@ public final class CommitPreparer {
       PutDiff.Result plain = found.diff(engine, basis, incoming);
       VersionBatch revised = revised(incoming, plain);
       applyDiff(incoming.rows(), finalDiff(incoming, revised, putOf, plain), putOf);
-      // A recount compares cell by cell, and would miss what a concurrent report brought.
+      // Keep no read set for revised rows or whole reports: validation compares only the put's own
+      // cells, and would miss cells that a concurrent report added.
       compared = revised == null && withdrawals.reports() == null ? found.with(incoming) : null;
     }
 
@@ -522,7 +527,10 @@ public final class CommitPreparer {
           all.stations().size() <= RecentStations.STATIONS_MAX ? List.copyOf(all.stations()) : null;
     }
 
-    /** Reads the stored cells of some keys: resolved for a few keys, otherwise in parts. */
+    /**
+     * Reads the stored cells of some keys. The versions of a few keys are merged at once; those of
+     * many are returned chunk by chunk.
+     */
     private FoldedCursor stored(ObservationBatch candidates) {
       return candidates.rows() <= MERGED_KEYS_MAX
           ? engine.stored(basis, new KeyFilter(candidates), columns(candidates))

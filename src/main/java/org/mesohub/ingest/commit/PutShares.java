@@ -14,7 +14,12 @@ import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.RecordedPut;
 import org.mesohub.segment.RowKey;
 
-/** Records which put of a shared commit wrote which of its rows, so that one can be reverted. */
+/**
+ * Records which put of a shared commit wrote which of its rows, so that one can be reverted.
+ *
+ * <p>The principal and the put are not part of a version's origin, because that would need a new
+ * chunk format, and would send principals to peers.
+ */
 public final class PutShares {
   private final RecordedPut.Builder[] puts;
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -148,8 +149,11 @@ public record SourceCleanup(
             }
             return window;
           };
+      Predicate<String> networks =
+          put.keepOtherNetworks() ? input.networks()::contains : network -> true;
       var removal =
-          new SourceRemoval(source, lastCommit, noting, stored.rank(), put.scope()::permits)
+          new SourceRemoval(
+                  source, lastCommit, noting, stored.rank(), networks.and(put.scope()::permits))
               .withRenamed(state.edits().ledger().renames().renamed());
       for (Map.Entry<Day, DayEntry> entry : state.days().entrySet()) {
         Day day = entry.getKey();

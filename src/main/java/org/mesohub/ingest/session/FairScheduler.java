@@ -20,6 +20,8 @@ import org.mesohub.ingest.Committer;
  * <p>Scheduling is cooperative. Readers keep their state on the stack, so a task that yields is
  * suspended on its thread; a task that has not started holds none. Up to twice as many tasks as
  * slots may run, so a caller whose tasks never yield cannot block the others.
+ *
+ * <p>{@code Turns} is not used, because its waiters time out, which a half-parsed put must not.
  */
 public final class FairScheduler {
   /** Started tasks that a caller may always have, so that a long one does not block its others. */

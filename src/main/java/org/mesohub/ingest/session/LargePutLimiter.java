@@ -18,7 +18,10 @@ public final class LargePutLimiter {
   private final int slotsMax;
   private final Shares slots;
 
-  /** Limits the retries that wait for an earlier attempt, since each holds an unread message. */
+  /**
+   * Limits the retries that wait for an earlier attempt, since each holds an unread message. That
+   * can be 1 MiB of its connection's 4 MiB window, so clients should cancel the previous attempt.
+   */
   private final Shares waitingRetries;
 
   /** By token, the release of the slot of the latest put whose input is fully received. */

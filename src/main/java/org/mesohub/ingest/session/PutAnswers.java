@@ -6,55 +6,71 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.PutFindings;
 import org.mesohub.api.PutOptions;
+import org.mesohub.api.PutOutcome;
 import org.mesohub.format.Answers;
 import org.mesohub.format.ColumnWriters;
+import org.mesohub.format.FieldChanges;
 import org.mesohub.format.ReadSettings;
 import org.mesohub.format.Recall;
+import org.mesohub.format.SensorRecord;
+import org.mesohub.format.SensorRecords;
+import org.mesohub.format.TableSensors;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.table.mapping.GivenUnits;
 import org.mesohub.format.table.mapping.MappingLine;
+import org.mesohub.format.table.mapping.Target;
 import org.mesohub.ingest.buffer.PutCollector;
+import org.mesohub.ingest.commit.EarlierReading;
+import org.mesohub.ingest.station.FileNames;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.PutCode;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.RememberedAnswer;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.settings.AnswerLines;
+import org.mesohub.settings.CuratedReading;
+import org.mesohub.settings.RecordedTable;
 import org.mesohub.settings.RememberedAnswers;
+import org.mesohub.settings.SensorStore;
 
 /**
- * Gives a put the remembered answers within its scope, and stores its own. One thread at a time.
+ * Gives a put the records and answers within its scope, and stores its own. One thread at a time.
  */
 @Internal
 public final class PutAnswers {
   private static final int TABLES_MAX = 100;
+  private static final int RECALLS_MAX = 1_000;
 
   private record Table(String network, List<String> headings) {}
 
   private final RememberedAnswers store;
   private final PutOptions options;
   private final PutCollector collector;
-  private final UnaryOperator<StationKey> currentId;
+  private final FileNames names;
 
   /** With the contradictions that are confirmed for each. */
   private final Map<Table, Set<String>> tables = new LinkedHashMap<>();
 
+  private final Map<SensorRecords.TableKey, TableRecall> recalls = new HashMap<>();
   private @Nullable TableRecall current;
 
+  /** Whether a reader has asked for answers, and so has used those for every table. */
+  private boolean wasAsked;
+
   public PutAnswers(
-      RememberedAnswers store,
-      PutOptions options,
-      PutCollector collector,
-      UnaryOperator<StationKey> currentId) {
-    this.currentId = currentId;
+      RememberedAnswers store, PutOptions options, PutCollector collector, FileNames names) {
+    this.names = names;
     this.store = store;
     this.options = options;
     this.collector = collector;
@@ -67,9 +83,24 @@ public final class PutAnswers {
             (network, headings) -> store.permits(scope, network) ? lines(network, headings) : "")
         .withStored(
             (of, column) -> store.permits(scope, of.network()) && all.stored().test(of, column))
-        .withRecall(
-            headings ->
-                current != null && current.headings().equals(headings) ? current : Recall.NONE)
+        .withRecords(
+            new SensorRecords() {
+              @Override
+              public Recall table(TableKey key) {
+                current =
+                    key.headings().size() > 1 && store.permits(scope, key.network())
+                        ? recalled(key, all)
+                        : null;
+                return current == null ? Recall.NONE : current;
+              }
+
+              @Override
+              public FieldChanges fields(String network) {
+                return store.permits(scope, network)
+                    ? all.records().fields(network)
+                    : FieldChanges.NONE;
+              }
+            })
         .withWriters(
             network ->
                 store.permits(scope, network) && !options.dryRun()
@@ -78,35 +109,91 @@ public final class PutAnswers {
   }
 
   private String lines(String network, List<String> headings) {
-    RememberedAnswer answer = store.find(network, headings).orElse(null);
-    if (answer == null && headings.isEmpty()) {
-      return store.lines(network, headings);
+    wasAsked = true;
+    if (current != null && current.key().headings().equals(headings)) {
+      return current.used();
     }
-    String used = answer == null ? "" : applicable(answer, headings);
-    if (headings.size() > 1) {
-      Set<String> confirmed =
-          new LinkedHashSet<>(answer == null ? List.of() : answer.getConfirmedList());
-      if (options.answering().remember() && tables.size() <= TABLES_MAX) {
-        tables.put(new Table(network, List.copyOf(headings)), confirmed);
-      }
-      List<RememberedAnswer> others =
-          store.list(NetworkScope.ALL, network).stream()
-              .filter(one -> !network.isEmpty() && one.getHeadingsCount() > 1)
-              .filter(one -> answer == null || !one.getId().equals(answer.getId()))
-              .toList();
-      current = new TableRecall(headings, used, stated(headings), confirmed, others);
-    }
-    return used;
+    return headings.isEmpty()
+        ? store.lines(network, headings)
+        : store.find(network, headings).map(answer -> applicable(answer, headings, "")).orElse("");
   }
 
-  private String applicable(RememberedAnswer answer, List<String> headings) {
-    List<String> lines = new ArrayList<>(answer.getLinesList());
-    Map<String, String> zones = zonesOfStation(answer);
-    String zone = zones.get(options.hints().settings().station());
-    // Stations that were joined may disagree.
-    if (zone == null && Set.copyOf(zones.values()).size() == 1) {
-      zone = zones.values().iterator().next();
+  private TableRecall recalled(SensorRecords.TableKey key, Answers all) {
+    TableRecall recall = recalls.get(key);
+    if (recall == null) {
+      recall = recall(key, all);
+      if (recalls.size() < RECALLS_MAX) {
+        recalls.put(key, recall);
+      }
     }
+    return recall;
+  }
+
+  private TableRecall recall(SensorRecords.TableKey key, Answers all) {
+    SensorStore records = store.records();
+    List<String> headings = key.headings();
+    List<String> stations =
+        key.stations().stream().map(records.current(key.network())).distinct().toList();
+    RememberedAnswer answer = store.find(key.network(), headings).orElse(null);
+    RecordedTable table = records.continued(key).orElse(null);
+    var choice = new RecordChoice(key, stations, all);
+    if (table != null) {
+      choice.add(table);
+    }
+    if (answer == null) {
+      records
+          .answered(key)
+          .ifPresent(similar -> choice.addAnswer(similar.answer(), zone(similar.answer())));
+    }
+    var curated = new CuratedReading(key, table, choice.sensors, records.fields(key.network()));
+    String set =
+        curated.sensors().stream()
+            .filter(one -> one.basis() == SensorRecord.Basis.SET)
+            .map(one -> "ignore : " + one.heading())
+            .collect(Collectors.joining("\n"));
+    Set<String> confirmed =
+        new LinkedHashSet<>(answer == null ? List.of() : answer.getConfirmedList());
+    if (options.answering().remember() && tables.size() <= TABLES_MAX) {
+      tables.put(new Table(key.network(), headings), confirmed);
+    }
+    List<RecordedTable> others =
+        records.tables(key.network()).stream()
+            .filter(
+                one ->
+                    !one.isField()
+                        && (answer == null || !one.id().equals(answer.getId()))
+                        && (table == null
+                            || !one.id().equals(table.id())
+                            || one.answer().getLinesCount() > 0))
+            .toList();
+    Set<String> reviewed =
+        Stream.concat(
+                table == null || choice.isFresh || !choice.borrowed.isEmpty()
+                    ? Stream.empty()
+                    : table.history(stations).stream().map(SensorRecord::heading),
+                answer == null ? Stream.empty() : headings.stream())
+            .map(name -> name.toLowerCase(Locale.ROOT))
+            .collect(Collectors.toSet());
+    return new TableRecall(
+        key,
+        stations,
+        choice,
+        curated,
+        answer == null ? "" : applicable(answer, headings, set),
+        stated(headings),
+        confirmed,
+        others,
+        reviewed,
+        options.answering().review());
+  }
+
+  /**
+   * @param set lines for the columns that a curator has changed, which go before the answer
+   */
+  private String applicable(RememberedAnswer answer, List<String> headings, String set) {
+    List<String> remembered = AnswerLines.unaffected(answer.getLinesList(), set, headings);
+    List<String> lines = new ArrayList<>(remembered);
+    String zone = zone(answer);
     if (zone != null) {
       lines.add("zone : " + zone);
     }
@@ -114,7 +201,7 @@ public final class PutAnswers {
     for (String own : headings.size() == 1 ? List.<String>of() : stated(headings)) {
       lines = AnswerLines.unaffected(lines, own, headings);
     }
-    for (String line : answer.getLinesList()) {
+    for (String line : remembered) {
       if (line.matches("(?i)scale\\s.*")
           && !lines.contains(line)
           && stated(headings).stream().flatMap(String::lines).noneMatch(line::equals)) {
@@ -129,16 +216,18 @@ public final class PutAnswers {
     return String.join("\n", lines);
   }
 
-  /** The remembered zones of the put's station, by its current and former ids. */
-  private Map<String, String> zonesOfStation(RememberedAnswer answer) {
+  /** The remembered zone of the put's station, by its current and former ids; null for none. */
+  private @Nullable String zone(RememberedAnswer answer) {
     String station = options.hints().settings().station();
-    Function<String, StationKey> resolve =
-        id -> currentId.apply(new StationKey(answer.getNetwork(), id));
+    UnaryOperator<String> current = store.records().current(answer.getNetwork());
     var zones = new HashMap<>(answer.getZonesMap());
     zones
         .keySet()
-        .removeIf(id -> station.isEmpty() || !resolve.apply(id).equals(resolve.apply(station)));
-    return zones;
+        .removeIf(id -> station.isEmpty() || !current.apply(id).equals(current.apply(station)));
+    // Stations that were joined may disagree.
+    return Set.copyOf(zones.values()).size() == 1
+        ? zones.values().iterator().next()
+        : zones.get(station);
   }
 
   /** What the put says about a table, as mappings in rising precedence. */
@@ -147,7 +236,7 @@ public final class PutAnswers {
     ZoneId zone = options.hints().zone();
     String mapping = options.hints().mapping();
     return List.of(
-        options.answering().given().getOrDefault(headings, ""),
+        options.answering().lines(headings),
         mapping.isEmpty() || ColumnMapping.parse(mapping).describesColumns() ? "" : mapping,
         settings.timeFormat().isEmpty() ? "" : "timeFormat : " + settings.timeFormat(),
         settings.decimal().isEmpty() ? "" : "decimal : " + settings.decimal(),
@@ -155,11 +244,97 @@ public final class PutAnswers {
   }
 
   /**
-   * Stores the answers of a committed put, and adds the result to its findings. Blocks.
+   * Whether a later correction has moved the values of a put, so that its reading is no longer
+   * stored.
+   */
+  boolean isCorrected(EarlierReading put) {
+    // Put ids ascend with time.
+    return recalls.values().stream()
+        .anyMatch(
+            recall ->
+                store.records().continued(recall.key()).stream()
+                    .flatMap(table -> table.corrections(recall.stations()))
+                    .anyMatch(id -> id.compareTo(put.putId()) > 0));
+  }
+
+  /** Whether {@link #finish} has anything to do. */
+  boolean isNeeded() {
+    return options.answering().remember()
+        || !options.answering().given().isEmpty()
+        || !collector.sensors().isEmpty()
+        || !collector.names().isEmpty()
+        || !store.records().unrecorded(collector.held()).isEmpty();
+  }
+
+  /**
+   * Records how a committed put has read its tables, and adds the result to its findings. A dry run
+   * only gets the findings. Blocks.
    *
    * @param networks those that the put had rows of
    */
-  PutFindings remember(Set<String> networks, PutFindings findings) {
+  PutFindings finish(Set<String> networks, PutOutcome outcome) {
+    PutFindings findings = outcome.findings();
+    if (!wasAsked && options.answering().given().containsKey(List.of())) {
+      findings =
+          findings.with(
+              Notice.warning(
+                  "--column and --units were not applied, because the format or the mapping defines the columns; correct stored values with 'mesohub sensors set'"));
+    }
+    for (TableSensors table : collector.sensors()) {
+      TableRecall recall = recalls.get(table.table());
+      if (recall != null
+          && !networks.isEmpty()
+          && store.permits(NetworkScope.of(networks), recall.key().network())) {
+        for (Notice notice :
+            new PutRecording(store.records(), options, recall, table, collector.answers())
+                .run(outcome)) {
+          findings = findings.with(notice);
+        }
+      }
+    }
+    if (!options.dryRun() && outcome.takenBy().isEmpty() && !networks.isEmpty()) {
+      findings = hold(NetworkScope.of(networks), findings);
+    }
+    if (outcome.commit() > 0 && !outcome.replayed() && !collector.names().isEmpty()) {
+      findings = name(networks, outcome.putId(), findings);
+    }
+    return options.answering().remember() && !options.dryRun()
+        ? remember(networks, findings)
+        : findings;
+  }
+
+  private PutFindings hold(NetworkScope written, PutFindings findings) {
+    try {
+      store.records().unrecorded(collector.held()).stream()
+          .filter(field -> store.permits(written, field.station().network()))
+          .forEach(store.records()::hold);
+      return findings;
+    } catch (RuntimeException e) {
+      return findings.with(
+          Notice.warning(
+              "the rows are stored, but it could not be recorded that unchanged values hold: "
+                  + ApiErrors.toApi(e).getMessage()));
+    }
+  }
+
+  private PutFindings name(Set<String> networks, String putId, PutFindings findings) {
+    Map<StationKey, String> stored = new HashMap<>(collector.names());
+    stored.keySet().removeIf(key -> !networks.contains(key.network()));
+    try {
+      int named = names.store(stored, putId, options.principal());
+      return named == 0
+          ? findings
+          : findings.with(
+              PutCode.STATIONS_NAMED.of(named + (named == 1 ? " station" : " stations")));
+    } catch (RuntimeException e) {
+      return findings.with(
+          Notice.warning(
+              "the rows are stored, but not the names of their stations: "
+                  + ApiErrors.toApi(e).getMessage()));
+    }
+  }
+
+  private PutFindings remember(Set<String> networks, PutFindings findings) {
     if (tables.size() > TABLES_MAX) {
       return findings.with(
           Notice.warning(
@@ -188,7 +363,10 @@ public final class PutAnswers {
   }
 
   private PutFindings remember(Table table, PutFindings findings) {
-    List<String> all = collector.answers().getOrDefault(table.headings, "").lines().toList();
+    List<String> all = AnswerLines.merged(List.of(), acceptedEarlier(table), table.headings);
+    all =
+        AnswerLines.merged(
+            all, collector.answers().getOrDefault(table.headings, ""), table.headings);
     for (String own : stated(table.headings)) {
       all = AnswerLines.merged(all, own, table.headings);
     }
@@ -202,7 +380,7 @@ public final class PutAnswers {
         kept.add(line.text());
       } else if (line.key().equals("zone") && !station.isEmpty() && isZoneComplete) {
         zones = Map.of(station, line.text().split("[:=]", 2)[1].strip());
-      } else {
+      } else if (!GivenUnits.isLine(line) && !(line.key().equals("zone") && isZoneComplete)) {
         findings = findings.with(PutCode.LINE_NOT_REMEMBERED.of(line.text()));
       }
     }
@@ -228,5 +406,19 @@ public final class PutAnswers {
                     id,
                     table.network,
                     zones.isEmpty() ? "" : "; the zone only with --station " + station)));
+  }
+
+  /** What an earlier put has accepted for a table, so that this one had no proposal to accept. */
+  private String acceptedEarlier(Table table) {
+    return collector.sensors().stream()
+        .filter(
+            read ->
+                options.answering().mode() == Answers.Mode.ACCEPT
+                    && read.table().headings().equals(table.headings))
+        .limit(1)
+        .flatMap(read -> read.recalled().stream())
+        .filter(one -> one.basis() == SensorRecord.Basis.ASSUMED)
+        .map(one -> Target.lines(one, one.heading()))
+        .collect(Collectors.joining("\n"));
   }
 }

@@ -3,6 +3,7 @@ package org.mesohub.ingest.session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -51,15 +52,17 @@ public record ReplacingPut(
     PutOptions options = info.options();
     long before = cleanup.confirmedCommit();
     Survey survey = cleanup.survey(options, rows);
+    Set<String> networks = rows.networks();
     return puts.apply(info, rows.borrow())
         .thenComposeAsync(
             stored -> {
               if (options.dryRun() || survey.isEmpty()) {
-                return CompletableFuture.completedFuture(reported(stored, options, survey, 0));
+                return CompletableFuture.completedFuture(
+                    reported(stored, options, survey, networks, 0));
               }
               long lastCommit = stored.commit() == 0 ? before : stored.commit();
               return remove(info, lastCommit, rows, survey)
-                  .thenApply(commit -> reported(stored, options, survey, commit));
+                  .thenApply(commit -> reported(stored, options, survey, networks, commit));
             },
             workers);
   }
@@ -117,7 +120,7 @@ public record ReplacingPut(
   }
 
   private static PutOutcome reported(
-      PutOutcome put, PutOptions options, Survey survey, long commit) {
+      PutOutcome put, PutOptions options, Survey survey, Set<String> networks, long commit) {
     List<Notice> notices = new ArrayList<>(put.findings().notices());
     long deleted = survey.deletedRows();
     long changed = survey.correctedRows();
@@ -136,6 +139,16 @@ public record ReplacingPut(
     }
     if (!survey.others().isEmpty() && (options.dryRun() || commit > 0)) {
       notices.add(0, otherStations(options, survey.others(), commit));
+    }
+    List<String> otherNetworks =
+        survey.others().stream()
+            .map(StationKey::network)
+            .distinct()
+            .filter(name -> !networks.contains(name))
+            .toList();
+    // Only for a sender that asks a person before it replaces.
+    if (!otherNetworks.isEmpty() && options.dryRun() && options.answering().report()) {
+      notices.add(PutCode.REPLACEMENT_AFFECTS_NETWORKS.of(options.source(), some(otherNetworks)));
     }
     return new PutOutcome(
         put.stored(),

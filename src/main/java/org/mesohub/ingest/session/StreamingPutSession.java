@@ -299,10 +299,9 @@ public final class StreamingPutSession implements PutSession {
 
   private Future<PutOutcome> remember(PutOutcome outcome) {
     PutAnswers own = answers;
-    return own == null || !options.answering().remember() || options.dryRun()
+    return own == null || !own.isNeeded()
         ? Future.succeededFuture(outcome)
-        : shared.workers.executeBlocking(
-            () -> outcome.with(own.remember(networks, outcome.findings())), false);
+        : shared.workers.executeBlocking(() -> outcome.with(own.finish(networks, outcome)), false);
   }
 
   private boolean isPreview() {
@@ -490,7 +489,7 @@ public final class StreamingPutSession implements PutSession {
 
   private Prepared collected() {
     PutRows rows = collector.rowsReady(Origin.local(options.source(), options.licence()));
-    networks = options.answering().remember() ? Set.copyOf(rows.networks()) : networks;
+    networks = answers != null && answers.isNeeded() ? Set.copyOf(rows.networks()) : networks;
     var info =
         new PutInfo(
             putId,
@@ -506,18 +505,28 @@ public final class StreamingPutSession implements PutSession {
             collector.findings(),
             collector.fingerprint().toProto(options));
     List<EarlierReading> others =
-        earlier.stream().filter(one -> collector.fingerprint().differsFrom(one.reading())).toList();
+        uncorrected(
+            earlier.stream()
+                .filter(one -> collector.fingerprint().differsFrom(one.reading()))
+                .toList());
     if (!others.isEmpty()) {
       otherReadings = EarlierReading.toRevert(others);
       info = info.with(List.of(EarlierReading.warning(others)));
     } else if (info.reading().getBytes() > 0 && !replaces() && rows.rows() > 0) {
       earlierColumns = EarlierColumns.of(rows, options.answering());
-      others = shared.target.conflictingReadings(collector.fingerprint(), rows.networks(), options);
+      others =
+          uncorrected(
+              shared.target.conflictingReadings(collector.fingerprint(), rows.networks(), options));
       if (!others.isEmpty()) {
         info = info.with(List.of(EarlierReading.conflictWarning(others)));
       }
     }
     return new Prepared(info, rows, ticket == null ? null : PutFootprint.of(info, rows));
+  }
+
+  private List<EarlierReading> uncorrected(List<EarlierReading> puts) {
+    PutAnswers own = answers;
+    return puts.stream().filter(put -> own == null || !own.isCorrected(put)).toList();
   }
 
   private void read(List<Piece> pieces) {

@@ -34,6 +34,22 @@ public record EditReverts(EditWriter writer) {
     return stamps.isEmpty() ? null : writer.retrying(state -> attempt(state, request, stamps));
   }
 
+  /** Withdraws the edits of a commit whose rows are reverted, or restores them with its rows. */
+  public void follow(long commit, boolean isReverted, String principal) {
+    Edits edits = writer.catalogue().confirmed().edits();
+    Long withdrawal = revertedBy(edits).get(commit);
+    long target = withdrawal == null ? commit : withdrawal;
+    Set<Stamp> stamps =
+        edits.batches().stream()
+            .map(EditBatch::stamp)
+            .filter(stamp -> stamp.commit() == target)
+            .collect(Collectors.toSet());
+    if (!stamps.isEmpty() && isReverted == (withdrawal == null)) {
+      writer.retrying(
+          state -> attempt(state, new Commits.Revert(target, "", "", 0, false, principal), stamps));
+    }
+  }
+
   private static Set<Stamp> targets(CatalogueState state, Commits.Revert request) {
     Journal journal = state.retention().journal();
     List<Stamp> all = state.edits().batches().stream().map(batch -> batch.stamp()).toList();
@@ -43,8 +59,11 @@ public record EditReverts(EditWriter writer) {
               ? request.commit()
               : commitOfPut(journal, request);
       CommitRecord record = journal.get(commit);
-      // The commit of a restore may have both rows and edits.
-      return request.upTo() != 0 || (record != null && record.getKind() == CommitRecord.Kind.PUT)
+      // The commit of a restore or of a sensor's correction may have both rows and edits.
+      return request.upTo() != 0
+              || (record != null
+                  && (record.getKind() == CommitRecord.Kind.PUT
+                      || record.getKind() == CommitRecord.Kind.REPLACE))
           ? Set.of()
           : all.stream().filter(stamp -> stamp.commit() == commit).collect(Collectors.toSet());
     }

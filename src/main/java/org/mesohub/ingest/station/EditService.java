@@ -13,11 +13,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.notice.Notice;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -26,6 +29,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.query.StoredVersions;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.retrieval.Retrieval;
+import org.mesohub.settings.SensorStore;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Join;
@@ -45,7 +49,8 @@ public record EditService(
     Reranker ranks,
     Retrieval retrieval,
     Executor changes,
-    NetworkRules networks)
+    NetworkRules networks,
+    Supplier<@Nullable SensorStore> sensors)
     implements StationEdits {
   /** Corrects the rank of restored values where joined stations overlap. Blocks. */
   public interface Reranker {
@@ -168,6 +173,18 @@ public record EditService(
               .forEach(key -> found.computeIfAbsent(renames.current(key), described::history));
           return found;
         });
+  }
+
+  @Override
+  public Future<List<String>> variablesOf(String heading, Predicate<String> allowed) {
+    SensorStore store = sensors.get();
+    return Future.succeededFuture(store == null ? List.of() : store.variablesOf(heading, allowed));
+  }
+
+  @Override
+  public Future<Map<StationKey, Set<Column>>> held(Predicate<String> allowed) {
+    SensorStore store = sensors.get();
+    return Future.succeededFuture(store == null ? Map.of() : store.held(allowed));
   }
 
   private Predicate<StationKey> selected(Filter filter, Renames renames) {

@@ -126,8 +126,16 @@ public record EditWriter(
       throw ApiException.unavailable(
           "not every member is known to support %s of stations; nothing was stored: start and upgrade all members"
               .formatted(
-                  isSupported(state) ? "joins and released ids" : "dated records and rules"));
+                  feature(isSupported(state) ? Snapshots.levelOf(edits) : Snapshots.WITH_EDITS)));
     }
+  }
+
+  private static String feature(int level) {
+    return switch (level) {
+      case Snapshots.WITH_DAY_RULES -> "rules for whole days";
+      case Snapshots.WITH_DATED_IDS -> "joins and released ids";
+      default -> "dated records and rules";
+    };
   }
 
   /** Stamps edits as a new batch with a random id. */
@@ -168,7 +176,9 @@ public record EditWriter(
         state, edits, before - shortened.values().stream().mapToLong(List::size).sum());
     Map<Stamp, List<Edit>> batches =
         edits.stream().collect(groupingBy(Edit::stamp, LinkedHashMap::new, toList()));
-    withNetworks(record, edits.stream().map(edit -> edit.station().network()).toList());
+    if (command.getNetworksCount() == 0) { // the catalogue records those of rows
+      withNetworks(record, edits.stream().map(edit -> edit.station().network()).toList());
+    }
     return propose(
         upload -> {
           var delta = EditsDelta.newBuilder().setBasis(state.edits().commit());

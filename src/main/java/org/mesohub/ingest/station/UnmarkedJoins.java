@@ -30,6 +30,9 @@ import org.mesohub.station.StoredId;
 /**
  * Finds the renames that joined two stations without a {@link Join}, as 0.3.0 stored them, from the
  * rows that were committed before them. Blocks.
+ *
+ * <p>They are not amended automatically, because that would prevent a rollback, and change values
+ * for which users may have compensated.
  */
 record UnmarkedJoins(StoredVersions stored) {
   /**

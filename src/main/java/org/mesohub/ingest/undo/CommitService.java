@@ -12,7 +12,9 @@ import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Commits;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.ingest.NetworkRules;
+import org.mesohub.ingest.sensor.SensorService;
 import org.mesohub.ingest.station.EditReverts;
+import org.mesohub.ingest.station.FileNames;
 import org.mesohub.retrieval.ApiErrors;
 
 /**
@@ -20,6 +22,7 @@ import org.mesohub.retrieval.ApiErrors;
  *
  * @param reverts runs one revert at a time, which may take minutes
  * @param featureLevel the lowest catalogue feature level of the voters
+ * @param sensors null where the node has no sensor records
  */
 public record CommitService(
     Vertx vertx,
@@ -27,7 +30,8 @@ public record CommitService(
     EditReverts edits,
     Executor reverts,
     NetworkRules networks,
-    IntSupplier featureLevel)
+    IntSupplier featureLevel,
+    @Nullable SensorService sensors)
     implements Commits {
   @Override
   public Future<Commits.Page> list(Filter filter) {
@@ -53,6 +57,19 @@ public record CommitService(
   }
 
   private Reverted run(Revert request) {
+    if (sensors == null) {
+      return revertAll(request);
+    }
+    boolean endsCorrection = sensors.checkRevert(request);
+    Reverted reverted = revertAll(request);
+    if (!request.dryRun()) {
+      sensors.followReverts(request.principal());
+      new FileNames(edits.writer()).followRevert(reverted.commit(), request.principal());
+    }
+    return endsCorrection ? reverted.endingCorrection() : reverted;
+  }
+
+  private Reverted revertAll(Revert request) {
     if (request.source().isEmpty()) {
       Reverted withdrawn = edits.revert(request);
       return withdrawn != null ? withdrawn : reverter.revert(request);

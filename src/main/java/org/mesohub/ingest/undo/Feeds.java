@@ -8,6 +8,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.mesohub.catalog.Journal;
+import org.mesohub.format.FieldChanges;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.RecordedPut;
 
@@ -19,7 +20,6 @@ final class Feeds {
   /** A feed has put in this many different hours of one UTC day. */
   private static final int HOURS_MIN = 12;
 
-  private static final Set<String> SENDER_SOURCES = Set.of("console", "influx");
   private static final String MQTT_PRINCIPAL = "mqtt";
   private static final Pattern NUMBERS = Pattern.compile("[0-9]+");
 
@@ -53,7 +53,7 @@ final class Feeds {
     return switch (record.getKind()) {
       case COPY, OBJECT -> true;
       case PUT, REPLACE ->
-          SENDER_SOURCES.contains(Journal.source(record, put))
+          FieldChanges.SENDER_SOURCES.contains(Journal.source(record, put))
               || record.getPrincipal().equals(MQTT_PRINCIPAL)
               || scheduled.contains(new Sender(record, put));
       default -> false;

@@ -68,6 +68,7 @@ final class LaterPuts {
   private final CatalogueState state;
   private final List<Reversal> activeBefore;
   private final List<Reversal> activeAfter;
+  private final Set<Repeats> all = new LinkedHashSet<>();
   private final List<Put> puts = new ArrayList<>();
   private final Map<StationKey, List<Station>> stations = new HashMap<>();
   private final Map<Column, Long> hashes = new HashMap<>();
@@ -85,7 +86,6 @@ final class LaterPuts {
     this.activeAfter = earlier.plus(revert).active();
     Set<Repeats> carried = new LinkedHashSet<>();
     earlier.list().forEach(one -> carried.addAll(one.getRepeatsList()));
-    Set<Repeats> all = new LinkedHashSet<>();
     state.retention().journal().all().forEach(one -> all.addAll(one.getRepeatsList()));
     all.addAll(carried);
     all.stream().filter(one -> one.getCommit() > state.floor()).map(Put::new).forEach(puts::add);
@@ -129,6 +129,16 @@ final class LaterPuts {
   boolean hasUnchanged(String source) {
     return puts.stream()
         .anyMatch(p -> !p.record.getChanged() && p.record.getSource().equals(source));
+  }
+
+  /** Whether a later state records further puts that repeated cells within a range. */
+  boolean hasOthers(CatalogueState current, TimeRange range) {
+    return current
+        .retention()
+        .journal()
+        .all()
+        .flatMap(commit -> commit.getRepeatsList().stream())
+        .anyMatch(put -> overlaps(put, range) && !all.contains(put));
   }
 
   /** The rows that puts had for a key, oldest first. */
@@ -245,12 +255,12 @@ final class LaterPuts {
   private static List<Repeats> withUnrecorded(CommitRecord commit) {
     Set<String> recorded =
         commit.getRepeatsList().stream().map(Repeats::getPutId).collect(Collectors.toSet());
-    List<Repeats> all = new ArrayList<>();
+    List<Repeats> records = new ArrayList<>();
     for (RecordedPut put : commit.getPutsList()) {
       if (commit.getKind() == CommitRecord.Kind.PUT
           && put.getUnchanged() + put.getCorrected() > 0
           && !recorded.contains(put.getId())) {
-        all.add(
+        records.add(
             Repeats.newBuilder()
                 .setPutId(put.getId())
                 .setSource(Journal.source(commit, put))
@@ -262,7 +272,7 @@ final class LaterPuts {
                 .build());
       }
     }
-    all.addAll(commit.getRepeatsList());
-    return all;
+    records.addAll(commit.getRepeatsList());
+    return records;
   }
 }

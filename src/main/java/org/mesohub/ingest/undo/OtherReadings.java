@@ -23,7 +23,12 @@ import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.RecordedPut;
 import org.mesohub.proto.internal.v1.TableReading;
 
-/** Finds the puts in the journal that read a table of the same name or headings. Thread-safe. */
+/**
+ * Finds the puts in the journal that read a table of the same name or headings. Thread-safe.
+ *
+ * <p>A table is recognized by the hashes that the journal records for its put, because the name of
+ * a source would also match other files.
+ */
 public final class OtherReadings {
   private static final int PUTS_MAX = 20_000;
   private static final int PUTS_PER_NAME_MAX = 100;

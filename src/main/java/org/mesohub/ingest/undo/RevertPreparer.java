@@ -103,7 +103,7 @@ final class RevertPreparer {
   }
 
   /**
-   * @param body where the output is stored; null if there was none
+   * @param body where the output is stored; null if there was none, and in a dry run
    */
   Entry.Builder entry(Commits.Revert request, RunRef.@Nullable Body body) {
     CatalogueState basis = stored.at();
@@ -111,9 +111,11 @@ final class RevertPreparer {
         RevertRows.newBuilder().setReversal(reversal).setBasis(basis.commit()).addAllDays(days);
     tombstones.forEach(tombstone -> command.addTombstones(Tombstones.toProto(tombstone)));
     if (body != null) {
+      command.getRowsBuilder().setBody(RunBodies.toProto(body));
+    }
+    if (!written.networks().isEmpty()) {
       command
           .getRowsBuilder()
-          .setBody(RunBodies.toProto(body))
           .addAllDays(written.deltas(basis))
           .addAllNetworks(written.networks())
           .setCondemnEpoch(basis.condemnEpoch());

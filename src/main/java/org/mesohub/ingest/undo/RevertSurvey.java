@@ -12,9 +12,11 @@ import org.mesohub.api.Commits;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Reversals;
 import org.mesohub.catalog.Tombstones;
+import org.mesohub.ingest.sensor.ValueCorrector;
 import org.mesohub.notice.ChangeCode;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.RepeatedStation;
 import org.mesohub.proto.internal.v1.Repeats;
 import org.mesohub.proto.internal.v1.Reversal;
@@ -145,7 +147,8 @@ final class RevertSurvey {
         && wholeCommit
         && target.onlyPuts()
         && sources.size() > 1
-        && !request.allSources()) {
+        && !request.allSources()
+        && !isCorrection(request.commit())) {
       throw refuse.because(
           Reason.INVALID, ChangeCode.COMMIT_IS_SHARED.of(sources.size(), request.commit()));
     }
@@ -191,6 +194,11 @@ final class RevertSurvey {
         obsoleteReverts.add(origin.commit());
       }
     }
+  }
+
+  /** Whether a put that came after this survey has repeated cells that the revert may change. */
+  boolean missesRepeats(CatalogueState current) {
+    return later.hasOthers(current, affected.range());
   }
 
   /** Returns the journal's description of the reverted target. */
@@ -260,5 +268,11 @@ final class RevertSurvey {
             true,
             0)
         .search(stored);
+  }
+
+  /** A correction of sensors is one change, although its values keep their sources. */
+  private boolean isCorrection(long commit) {
+    CommitRecord record = state.retention().journal().get(commit);
+    return record != null && ValueCorrector.made(record);
   }
 }

@@ -1,11 +1,16 @@
 package org.mesohub.ingest.undo;
 
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -22,6 +27,7 @@ import org.mesohub.ingest.commit.PutGroupCommit;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.Applied;
+import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.Reversal;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.StoredVersions;
@@ -56,7 +62,8 @@ public record Reverter(
 
   /**
    * After a join, returns the values that earlier reverts restored to their original rank among the
-   * station's ids. It commits a revert without a target if that changes a read.
+   * station's ids. It commits a revert without a target if that changes a read. A revert whose
+   * history has expired cannot be reranked.
    *
    * @param join the commit of the join
    * @param overlap the times at which both stations have rows
@@ -81,11 +88,13 @@ public record Reverter(
   }
 
   private Commits.Reverted revert(Commits.Revert request, RevertTarget target, List<Day> days) {
-    IntFunction<Optional<Commits.Reverted>> attempts =
-        count -> Optimistic.retry(count, number -> attempt(request, target, days));
-    return attempts
-        .apply(CONCURRENT_ATTEMPTS)
-        .or(() -> committer.exclusively(() -> attempts.apply(Optimistic.ATTEMPTS_MAX)).join())
+    Callable<Optional<Commits.Reverted>> onCommitter =
+        () ->
+            Optimistic.retry(
+                Optimistic.ATTEMPTS_MAX, number -> attempt(request, target, days, Runnable::run));
+    return Optimistic.retry(
+            CONCURRENT_ATTEMPTS, number -> attempt(request, target, days, this::betweenPuts))
+        .or(() -> committer.exclusively(onCommitter).join())
         .orElseThrow(
             () ->
                 new Refusals(request)
@@ -94,15 +103,32 @@ public record Reverter(
                         "repeated write conflicts with other commits; nothing was changed, try again"));
   }
 
-  /** Makes one commit attempt; returns null on a write conflict. */
+  private void betweenPuts(Runnable step) {
+    try {
+      committer.exclusively(Executors.callable(step, true)).join();
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    }
+  }
+
+  /**
+   * Makes one commit attempt; returns null on a write conflict.
+   *
+   * @param exclusive runs a step while no put can commit, and returns after it
+   */
   private Commits.@Nullable Reverted attempt(
-      Commits.Revert request, RevertTarget target, List<Day> days) {
+      Commits.Revert request, RevertTarget target, List<Day> days, Executor exclusive) {
     RunUpload upload = uploads.get();
-    return Leases.releaseAfter(() -> attempt(request, target, days, upload), upload::release);
+    return Leases.releaseAfter(
+        () -> attempt(request, target, days, exclusive, upload), upload::release);
   }
 
   private Commits.@Nullable Reverted attempt(
-      Commits.Revert request, RevertTarget target, List<Day> days, RunUpload upload) {
+      Commits.Revert request,
+      RevertTarget target,
+      List<Day> days,
+      Executor exclusive,
+      RunUpload upload) {
     try (Pins.Pinned pinned = pins.pin(catalogue::rows)) {
       var stored = new StoredVersions(engine, pinned.state());
       NetworkRules.requireCurrent(pinned.state(), target.networks());
@@ -119,8 +145,10 @@ public record Reverter(
       all.addAll(survey.daysOfEarlierReverts());
       all.forEach(prepared::add);
       long commit = 0;
-      if (!request.dryRun()) {
-        Applied applied = catalogue.propose(prepared.entry(request, upload.finish(0)));
+      if (request.dryRun()) {
+        CatalogueLog.requireFits(prepared.entry(request, null));
+      } else {
+        Applied applied = propose(prepared.entry(request, upload.finish(0)), survey, exclusive);
         if (!applied.hasDone()) {
           return null;
         }
@@ -137,6 +165,23 @@ public record Reverter(
           prepared.repeated(),
           0);
     }
+  }
+
+  /**
+   * A put that only repeats stored cells changes no day, so the catalogue would see no conflict
+   * with it, and the revert would remove its cells.
+   *
+   * @return an empty result if there was such a put since the survey
+   */
+  private Applied propose(Entry.Builder entry, RevertSurvey survey, Executor exclusive) {
+    var applied = new AtomicReference<>(Applied.getDefaultInstance());
+    exclusive.execute(
+        () -> {
+          if (!survey.missesRepeats(catalogue.state())) {
+            applied.set(catalogue.propose(entry));
+          }
+        });
+    return Objects.requireNonNull(applied.get());
   }
 
   /**

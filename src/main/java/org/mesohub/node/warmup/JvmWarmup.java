@@ -45,6 +45,9 @@ import org.slf4j.LoggerFactory;
  * of a member that never led would wait for a thousand classes to load, and all clients with them.
  * A single node with its own folder and a loopback port stores some rows, is queried and is
  * removed. Failures there are harmless.
+ *
+ * <p>A returning member warms up before it opens its public port, because clients rotate among the
+ * nodes, and one cold node would stall them all.
  */
 public final class JvmWarmup {
   private static final Logger LOG = LoggerFactory.getLogger(JvmWarmup.class);

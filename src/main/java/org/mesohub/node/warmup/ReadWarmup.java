@@ -22,6 +22,9 @@ import org.slf4j.LoggerFactory;
  * Warms up the read path, once per process: while a node with many rows is idle, it sends itself
  * typical requests. That loads their classes, compiles their loops and fills the metadata caches,
  * so that a user's first question is not answered by the interpreter. Failures are harmless.
+ *
+ * <p>A first round over one day loads the classes. Once the tiles are built, longer rounds compile
+ * the loops. Nothing is sent during a put, or shortly after a client's read.
  */
 public final class ReadWarmup implements AutoCloseable {
   /** The principal of its requests. No configured one has such a name. */

@@ -36,7 +36,7 @@ final class AirColumn {
             .filter(Objects::nonNull)
             .limit(5)
             .toList();
-    warmth = new float[barometer.endHour() - barometer.firstHour()];
+    warmth = barometer.arrays.allocate(barometer.endHour() - barometer.firstHour());
     var around = new double[others.size()];
     boolean known = false;
     for (int i = 0; i < warmth.length; i++) {

@@ -28,9 +28,11 @@ final class Background {
   private final Map<StationKey, List<CheckedSite>> sites;
   private final Rules rules;
   private final TimeRange context;
+  private final HourArrays arrays;
   private final Map<CheckedSite, Map<Column, CheckedSeries>> bySite = new LinkedHashMap<>();
 
-  Background(Collection<CheckedSite> sites, Rules rules, TimeRange context) {
+  Background(Collection<CheckedSite> sites, Rules rules, TimeRange context, HourArrays arrays) {
+    this.arrays = arrays;
     this.sites = sites.stream().collect(Collectors.groupingBy(CheckedSite::station));
     this.rules = rules;
     this.context = context;
@@ -80,7 +82,8 @@ final class Background {
                 quantity,
                 cells.limits.at(site, quantity),
                 site.stored().intersect(context).toMicros(),
-                own.values()));
+                own.values(),
+                arrays));
   }
 
   /** Analyses the series after the last rows, and prepares the checks of some sites in a range. */

@@ -153,7 +153,9 @@ public final class CheckSuite {
     Set<String> read = withWitnesses(variables);
     read.removeIf(id -> !Limits.BY_VARIABLE.containsKey(id) && !Gauges.VARIABLES.contains(id));
     Set<StationKey> checked = stations(plan.checked());
-    var background = new Background(plan.needed(), forHistory, plan.context());
+    var background =
+        new Background(
+            plan.needed(), forHistory, plan.context(), new HourArrays(observations::hold));
     boolean onlyGauges = Gauges.VARIABLES.containsAll(read);
     if (!read.isEmpty()) {
       for (TimeRange months : onlyGauges ? List.<TimeRange>of() : plan.earlierYears()) {

@@ -30,6 +30,7 @@ final class CheckedSeries {
   final CheckedSite site;
   final Column quantity;
   final Limits limits;
+  final HourArrays arrays;
   final TemporalChecks temporal;
   final MonthlyLimits climate;
   final ExtremeCheck extremes = new ExtremeCheck(this);
@@ -75,7 +76,9 @@ final class CheckedSeries {
       Column quantity,
       Limits limits,
       long endMicros,
-      Collection<CheckedSeries> siblings) {
+      Collection<CheckedSeries> siblings,
+      HourArrays arrays) {
+    this.arrays = arrays;
     this.siblings = siblings;
     showers = Showers.of(quantity);
     this.site = site;
@@ -132,7 +135,7 @@ final class CheckedSeries {
   }
 
   private CheckedSeries emptyCopy() {
-    return new CheckedSeries(site, quantity, limits, hourLimit * HOUR, siblings);
+    return new CheckedSeries(site, quantity, limits, hourLimit * HOUR, siblings, arrays);
   }
 
   /**
@@ -164,7 +167,7 @@ final class CheckedSeries {
     if (index >= hours.length) {
       int known = hours.length;
       int wanted = Math.min(hourLimit - firstHour, Math.max(INITIAL_HOURS, 2 * index));
-      hours = Arrays.copyOf(hours, Math.max(index + 1, wanted));
+      hours = arrays.grow(hours, Math.max(index + 1, wanted));
       Arrays.fill(hours, known, hours.length, Float.NaN);
     }
     hours[index] = (float) value;

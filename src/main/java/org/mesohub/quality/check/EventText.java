@@ -69,7 +69,10 @@ record EventText(FindingGroup group, Event.Context station) {
               moved ? FindingCode.FIRST_AND_LAST.of(value, value(last)) : value);
       case RANGE -> phrase("impossible " + subject, value);
       case SPIKE -> phrase("spike in " + subject, versus);
-      case STEP -> phrase("jump in " + subject, FindingCode.JUMP.of(value, value(cause.next())));
+      case STEP ->
+          Gauges.VARIABLES.contains(column.variable())
+              ? phrase("doubtful step of the " + gauge, value)
+              : phrase("jump in " + subject, FindingCode.JUMP.of(value, value(cause.next())));
       case CONSISTENCY ->
           phrase(subject + " too " + side + " for the station's other values", value);
       case CLIMATE -> phrase(subject + " unusually " + side + " for the month", value);

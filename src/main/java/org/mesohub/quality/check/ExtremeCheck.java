@@ -2,6 +2,7 @@ package org.mesohub.quality.check;
 
 import java.util.List;
 import java.util.TreeMap;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.IntervalExtremes;
 
@@ -62,8 +63,9 @@ final class ExtremeCheck {
     long from = time - cells.column.intervalSeconds() * 1_000_000L;
     double bound = Double.NaN;
     for (CheckedCells other : columns) {
-      if (other.quantity.equals(samples.quantity) && other.isPresent(row) && !other.isBad(row)) {
-        bound = side * other.value(row);
+      if (isSample(other.quantity) && other.isPresent(row) && !other.isBad(row)) {
+        double own = side * other.value(row);
+        bound = own > bound || Double.isNaN(bound) ? own : bound;
       }
     }
     // The hours of a daily table's row, or of an extreme without an interval, are not known.
@@ -94,5 +96,13 @@ final class ExtremeCheck {
     double limit =
         (2 * samples.spatial().isolated() + PER_MISSING_HOUR * longest) * samples.spatial().scale();
     return side * value - bound > limit ? side * bound : Double.NaN;
+  }
+
+  /**
+   * Whether a quantity is that of the samples, at any interval: a short one comes nearest to an
+   * extreme.
+   */
+  private boolean isSample(Column quantity) {
+    return quantity.withInterval(0).equals(samples.quantity.withInterval(0));
   }
 }

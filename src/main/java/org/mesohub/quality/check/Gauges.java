@@ -36,6 +36,10 @@ import org.mesohub.station.Edit;
 /** Compares the daily totals of rain gauges with those of their nearest neighbours. */
 final class Gauges {
   static final Column TOTAL = Column.decimal(PlainNames.PRECIPITATION, 86_400, "mm");
+
+  /** Stands for the readings of any kind of gauge. */
+  private static final Column READINGS = TOTAL.withInterval(0);
+
   private static final Target ANY_GAUGE =
       new Target(TOTAL.variable(), null, Target.ANY, Target.ANY);
   static final List<String> VARIABLES = ANY_GAUGE.variables();
@@ -64,6 +68,8 @@ final class Gauges {
 
   /**
    * The sum of {@link Around#wetness} that a gauge must miss if no single rain proves it blocked.
+   * Wetness grows as ln(1 + mm), because one storm often misses a gauge, but five wet days rarely
+   * do.
    */
   private static final double WETNESS_MIN = 4.5;
 
@@ -93,6 +99,8 @@ final class Gauges {
   /** The days whose totals are more than lower bounds. */
   private final Map<CheckedSite, BitSet> complete = new HashMap<>();
 
+  private final Map<StationKey, List<Observations.DoubtfulSteps>> doubts = new HashMap<>();
+
   /** The gauges that were reported as dry until the last day. */
   private final Set<CheckedSite> blocked = new HashSet<>();
 
@@ -120,6 +128,10 @@ final class Gauges {
   }
 
   void add(Observations.DailyTotal total) {
+    Observations.DoubtfulSteps steps = total.steps();
+    if (steps != null && range.overlapsClosed(steps.firstMicros(), steps.lastMicros())) {
+      doubts.computeIfAbsent(total.station(), absent -> new ArrayList<>()).add(steps);
+    }
     int day = total.day().epochDay() - firstDay;
     for (CheckedSite site : sites.getOrDefault(total.station(), List.of())) {
       if (day >= 0 && day < days && site.period().contains(total.day().startMicros())) {
@@ -161,6 +173,30 @@ final class Gauges {
         omit(site, Unchecked.Reason.TOO_FEW_REPORTS, omitted);
       }
       checkAfterFlag(site, own, near, source);
+      reportDoubts(site.station());
+    }
+  }
+
+  /** Only a person can tell whether such a step is wrong, so it has no period to flag. */
+  private void reportDoubts(StationKey station) {
+    for (var steps :
+        Objects.requireNonNullElse(doubts.remove(station), List.<Observations.DoubtfulSteps>of())) {
+      String evidence =
+          Wording.value(READINGS, steps.millimetres()) + " may be rain or a fault of the gauge";
+      outcomes.found(
+          new Finding(
+              station,
+              READINGS,
+              Check.STEP,
+              steps.firstMicros(),
+              steps.lastMicros(),
+              1,
+              steps.millimetres(),
+              Double.NaN,
+              Double.NaN,
+              List.of(),
+              evidence,
+              null));
     }
   }
 

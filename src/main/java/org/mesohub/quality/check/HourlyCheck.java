@@ -45,9 +45,9 @@ final class HourlyCheck {
     this.series = series;
     firstHour = Math.max(series.firstHour(), CheckedSeries.hourOf(range.fromMicros()) - 1);
     int end = Math.min(series.endHour(), CheckedSeries.hourOf(range.toMicros()) + 2);
-    expected = new float[Math.max(0, end - firstHour)];
-    tolerance = new float[expected.length];
-    residual = new float[expected.length];
+    expected = series.arrays.allocate(Math.max(0, end - firstHour));
+    tolerance = series.arrays.allocate(expected.length);
+    residual = series.arrays.allocate(expected.length);
     for (int from = firstHour; from < end; from += BLOCK_HOURS) {
       fit(from, Math.min(end, from + BLOCK_HOURS));
     }

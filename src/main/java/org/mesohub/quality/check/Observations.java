@@ -2,6 +2,7 @@ package org.mesohub.quality.check;
 
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
@@ -14,9 +15,31 @@ import org.mesohub.observation.TimeRange;
  */
 @Internal(shared = true)
 public interface Observations {
-  /** The precipitation of one UTC day, as statistics define it. */
+  /**
+   * The precipitation of one UTC day, as statistics define it.
+   *
+   * @param steps null if none of its steps is in doubt
+   */
   @Internal(shared = true)
-  record DailyTotal(StationKey station, Day day, double millimetres, double coverage) {}
+  record DailyTotal(
+      StationKey station,
+      Day day,
+      double millimetres,
+      double coverage,
+      @Nullable DoubtfulSteps steps) {
+    public DailyTotal(StationKey station, Day day, double millimetres, double coverage) {
+      this(station, day, millimetres, coverage, null);
+    }
+  }
+
+  /**
+   * Steps of a gauge that may be rain or a fault, with the times of their first and last readings.
+   */
+  @Internal(shared = true)
+  record DoubtfulSteps(double millimetres, long firstMicros, long lastMicros) {}
+
+  /** Charges the heap of the series that are made of the rows; throws if it is too much. */
+  default void hold(long bytes) {}
 
   /** Reads rows of any station, in time order for each. */
   void read(

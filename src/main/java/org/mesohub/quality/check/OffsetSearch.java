@@ -32,7 +32,10 @@ final class OffsetSearch {
   /** Weather regimes last for weeks, so longer windows get a higher limit. */
   private static final double LONG = 1.6;
 
-  /** The limit grows exponentially with {@link Shift#diurnalRange}, at this rate. */
+  /**
+   * The limit grows exponentially with {@link Shift#diurnalRange}, at this rate. Sea breezes and
+   * inversions favour some hours of the day, and a faulty sensor does not.
+   */
   private static final double DIURNAL = 0.55;
 
   /**

@@ -6,6 +6,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Target;
 import org.mesohub.station.Change;
+import org.mesohub.station.Dismissal;
 import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
 
@@ -18,9 +19,15 @@ public final class Reviews {
 
   private Reviews() {}
 
-  /** The note that dismisses an event, if it has the event's period. */
+  /** What dismisses an event, if its note has the event's period. */
+  public static Dismissal dismissalOf(Event event) {
+    var checks = event.findings().stream().map(one -> one.check().toString()).distinct().toList();
+    return new Dismissal(checks, event.variables(), "");
+  }
+
+  /** The note of that dismissal. */
   public static Change.Note dismissal(Event event) {
-    return Dismissal.of(event).note();
+    return dismissalOf(event).note();
   }
 
   /**
@@ -30,13 +37,9 @@ public final class Reviews {
     return isDismissed(finding, history) || flags.stream().anyMatch(flag -> covers(flag, finding));
   }
 
-  /** Notes of station lists do not count, since putting a list needs no right to curate. */
   public static boolean isDismissed(Finding finding, RecordHistory history) {
-    return history.notes().stream()
-        .filter(note -> !note.stamp().isOfList())
-        .filter(note -> note.period().overlapsClosed(finding.fromMicros(), finding.toMicros()))
-        .flatMap(note -> Dismissal.of((Change.Note) note.change()).stream())
-        .anyMatch(dismissal -> dismissal.covers(finding));
+    return Dismissal.periods(history, finding.check().toString(), finding.column().variable())
+        .anyMatch(period -> period.overlapsClosed(finding.fromMicros(), finding.toMicros()));
   }
 
   private static boolean covers(Edit flag, Finding finding) {
@@ -47,7 +50,7 @@ public final class Reviews {
       return false; // it outlasts the flag, although on the same day
     }
     Target target = Target.parse(((Change.Flag) flag.change()).variable());
-    TimeRange period = RulePeriod.rows(flag.period(), false, finding.column());
+    TimeRange period = RulePeriod.rows(flag, finding.column());
     // A gauge's finding ends with its last day, and a step lies between two rows.
     boolean end = period.contains(finding.toMicros()) || flag.period().equals(finding.wrong());
     return target != null

@@ -9,6 +9,10 @@ import java.util.stream.Stream;
  * Decides whether the other sensors of a site confirm an unexpected value. A fault moves one
  * sensor, while a shower, a sea breeze or a downslope wind moves several in directions that physics
  * fixes.
+ *
+ * <p>A sensor's own extremes are no witnesses, because they share its faults. Humidity confirms no
+ * temperature at a station with METAR or SYNOP text. Elsewhere, a humidity that the source computed
+ * from the dew point can confirm a wrong temperature.
  */
 final class Witnesses {
   static final String TEMPERATURE = "air_temperature";

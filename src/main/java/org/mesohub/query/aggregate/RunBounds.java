@@ -2,6 +2,7 @@ package org.mesohub.query.aggregate;
 
 import java.util.Arrays;
 import org.mesohub.Internal;
+import org.mesohub.observation.ColumnVector;
 
 /** Finds where a run of rows ends without visiting each row. */
 @Internal(shared = true)
@@ -12,6 +13,19 @@ public final class RunBounds {
   public static int end(int[] codes, int from, int to) {
     int change = Arrays.mismatch(codes, from, to - 1, codes, from + 1, to);
     return change < 0 ? to : from + change + 1;
+  }
+
+  /** The row after the equal texts, or the cells without one, that begin at {@code from}. */
+  public static int end(ColumnVector.Texts cells, int from, int to) {
+    byte[] states = cells.states();
+    int[] codes = cells.codes();
+    int end = from + 1;
+    while (end < to
+        && states[end] == states[from]
+        && (states[end] < 0 || codes[end] == codes[from])) {
+      end++;
+    }
+    return end;
   }
 
   /** The row after the equal states that begin at {@code from}, at most {@code to}. */

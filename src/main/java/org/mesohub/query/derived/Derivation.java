@@ -181,7 +181,8 @@ public final class Derivation {
   }
 
   /** Keeps what a hint says of stations and order: derived values change the rest. */
-  private static ScanHint inputHint(ScanHint hint) {
+  @Internal(shared = true)
+  public static ScanHint inputHint(ScanHint hint) {
     if (hint instanceof ScanHint.Filtered filtered) {
       ScanHint rows = inputHint(filtered.rows());
       return filtered.tests().values().isEmpty()

@@ -22,6 +22,9 @@ import org.mesohub.segment.ChunkId;
  * its input, so a stale one is never found: {@code ID} for a chunk, {@code NAME} for what is left
  * of it, and {@code FIRST-COUNT-HASH} for a segment, after the {@link Entry#name}s of its chunks.
  * Thread-safe.
+ *
+ * <p>A summary outlives the loss of its chunk, so the directory stays complete until {@code repair
+ * --drop-damaged} gives up the rows.
  */
 public record SavedStations(SummaryStore store) {
   /** A smaller chunk is decoded about as quickly as a file is read, and soon compacted. */

@@ -46,6 +46,8 @@ import org.mesohub.station.StoredId;
  * RenamedIds#chains} pass the deletions under their stored ids, and are then relabelled, merged,
  * folded and tested. All other stations take the ordinary scan.
  *
+ * <p>Of two versions with the same key and commit, the one under the current id wins.
+ *
  * @param scan of all selected stations
  */
 record RenamedRead(Scans scans, CatalogueState at, RenamedIds ids, ScanContext scan) {

@@ -39,6 +39,10 @@ public final class RowRead {
     this.shapes = new ResultShapes(scans, at);
   }
 
+  /**
+   * Starts a query. Tiles serve it if the SeriesPlanner accepts it; otherwise its chunks are
+   * planned and scanned.
+   */
   public static Answer open(Scans scans, CatalogueState state, Query asked) {
     long commit = Scans.commit(state, asked.asOfCommit());
     DeletedHistory deleted = asked.deletions() ? DeletedHistory.of(state, asked, commit) : null;
@@ -100,7 +104,10 @@ public final class RowRead {
   }
 
   /**
-   * @param columns a plan without chunks, which are planned only for days without tiles
+   * Starts a query that reads tiles.
+   *
+   * @param columns a plan with only the columns; chunks are planned later, for the days that lack
+   *     tiles
    */
   private Answer openSeries(
       SeriesPlanner tiles,
@@ -171,7 +178,8 @@ public final class RowRead {
     if (renamed.isEmpty()) {
       return stored;
     }
-    // Chunks that match entirely are still counted from their manifests.
+    // Replace the count under the stored ids of renamed stations by their merged count. Counting
+    // all rows first lets whole chunks be counted from their manifests.
     KeyScope ids = renamed.all().scope();
     return stored
         - RowCounter.count(

@@ -94,7 +94,10 @@ public record Scans(
     static Caches of(ChunkSource chunks) {
       var planner = new Planner(chunks);
       return new Caches(
-          planner, new PlanColumns(planner, chunks), new ResultColumns(chunks), new DayHashCache());
+          planner,
+          new PlanColumns(planner, chunks),
+          new ResultColumns(chunks),
+          new DayHashCache(chunks));
     }
   }
 
@@ -184,6 +187,10 @@ public record Scans(
     RenamedIds renamed = RenamedIds.of(at, query);
     return ResultFingerprint.of(
         at, query, latest, rank().owned(), caches.dayHashes, renamed, moves(at, query));
+  }
+
+  public boolean isQuicklyNamed(CatalogueState at, Query query) {
+    return ResultFingerprint.isQuick(at, query, caches.dayHashes);
   }
 
   public List<Edit> moves(CatalogueState at, Query query) {

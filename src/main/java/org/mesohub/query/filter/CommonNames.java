@@ -1,15 +1,16 @@
 package org.mesohub.query.filter;
 
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import org.mesohub.Internal;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
 
 /** The words that people use for variables. Requests accept them; files do not. */
 public final class CommonNames {
-  private static final Map<String, List<String>> VARIABLES = new HashMap<>();
+  private static final Map<String, List<String>> VARIABLES = new LinkedHashMap<>();
 
   static {
     add(
@@ -39,6 +40,11 @@ public final class CommonNames {
     for (String word : words.split(" ", -1)) {
       VARIABLES.put(word, List.of(variables));
     }
+  }
+
+  @Internal
+  public static List<String> words() {
+    return List.copyOf(VARIABLES.keySet());
   }
 
   /**

@@ -136,7 +136,7 @@ public record RowPredicate(
       columns.addAll(box.longitudes());
     }
     columns.addAll(flags);
-    columns.addAll(review.speeds());
+    columns.addAll(review.context());
     intervals.forEach(test -> columns.addAll(test.column().columns()));
     return columns;
   }

@@ -92,7 +92,7 @@ public final class ShownColumn {
       stored.stream().map(VariableDictionary::flags).filter(planned::contains).forEach(read::add);
     }
     this.review = review.covering(stored, planned);
-    read.addAll(this.review.speeds());
+    read.addAll(this.review.context());
     this.channels = Channels.withPlainNames(stored, List.of(quantity));
     this.trace = Trace.of(quantity);
   }

@@ -20,6 +20,9 @@ import org.mesohub.segment.Origin;
  * tombstone that hides it hides the earlier one too. So only the last member of a chain, and the
  * last with a cell in each column, can show. That depends on nothing outside the block. It does not
  * hold under the tombstone of a revert.
+ *
+ * <p>It is computed on the first read of a cached chunk's block. Reads of the history, and reads as
+ * of a commit within the chunk, decode every version.
  */
 public final class CurrentVersions {
   /** Stands for a block that is read in full. */

@@ -11,6 +11,7 @@ import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Day;
+import org.mesohub.query.ChunkSource;
 import org.mesohub.segment.ChunkId;
 
 /**
@@ -24,6 +25,12 @@ public final class DayHashCache {
 
   private final DaysMemo<List<Day>, byte[]> ranges = new DaysMemo<>(RANGES_MAX);
   private final Cache<List<RunRef>, byte[]> names = Caffeine.newBuilder().weakKeys().build();
+
+  final RecentVersions recent;
+
+  public DayHashCache(ChunkSource chunks) {
+    this.recent = new RecentVersions(chunks);
+  }
 
   /** SHA-256 of the runs of a day: their commits with the hashes of their content. */
   byte[] of(DayEntry day) {

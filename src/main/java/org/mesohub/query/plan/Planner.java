@@ -34,15 +34,18 @@ import org.mesohub.segment.ChunkSummary;
  * still list the old manifest.
  */
 public record Planner(ChunkSource source) {
-  /** Distinct columns in the chunks of a plan; each takes some 256 bytes until the plan is done. */
+  /**
+   * Most distinct columns in the chunks of a plan. Each takes about 256 bytes while the plan is in
+   * use; even a small heap allows 64 MiB of them.
+   */
   private static final long COLUMNS_MAX = Math.max(1 << 18, HeapPlan.ONE_PLAN.bytes() / 256);
 
-  /** The plan for some keys at a catalogue. */
+  /** Plans the scan of a scope's keys in a snapshot. */
   public QueryPlan plan(CatalogueState at, KeyScope scope) {
     return plan(at, scope, Long.MIN_VALUE);
   }
 
-  /** The same of the runs that have versions of commits after one. */
+  /** Plans the scan of only those runs that have versions from commits after {@code after}. */
   public QueryPlan plan(CatalogueState at, KeyScope scope, long after) {
     if (scope.range().isEmpty()) {
       return new QueryPlan(List.of(), List.of());
@@ -65,10 +68,10 @@ public record Planner(ChunkSource source) {
   }
 
   /**
-   * Refuses variables that neither the dictionary nor any day knows.
+   * Rejects variables that are neither in the dictionary nor stored on any day.
    *
-   * @param plan of the days asked for; what it leaves open is looked up in the others, from the
-   *     latest on
+   * @param plan the plan of the queried days; a variable that it lacks is searched for in all days,
+   *     newest first
    */
   public void demandKnown(CatalogueState at, List<String> variables, QueryPlan plan) {
     variables.stream()
@@ -90,7 +93,7 @@ public record Planner(ChunkSource source) {
     return columns.stream().anyMatch(column -> column.variable().equals(variable));
   }
 
-  /** The plan for the rows of some runs by day, whatever the catalogue lists beside them. */
+  /** Plans the scan of the given runs on the given days, ignoring all other runs. */
   public QueryPlan plan(SortedMap<Day, List<RunRef>> runs) {
     var days = new ArrayList<Integer>();
     var listedBy = new LinkedHashMap<RunRef, BitSet>();
@@ -148,7 +151,10 @@ public record Planner(ChunkSource source) {
     return new QueryPlan(MergeGroup.split(slices), columns.ordered());
   }
 
-  /** Cuts a part into slices of catalogue days that list it, consecutive in the catalogue. */
+  /**
+   * Cuts a chunk into slices. Each covers consecutive days of the catalogue that all list the
+   * chunk's reference.
+   */
   private static void slice(
       RunChunk part,
       int order,
@@ -183,8 +189,8 @@ public record Planner(ChunkSource source) {
   }
 
   /**
-   * Days {@code start} to {@code end - 1} as offsets from the first; null when none between is left
-   * out.
+   * Returns the days at {@code start} to {@code end - 1} as offsets from the range's first day;
+   * null if they have no gaps.
    */
   private static @org.jspecify.annotations.Nullable BitSet offsets(
       List<Integer> days, int start, int end, TimeRange range) {

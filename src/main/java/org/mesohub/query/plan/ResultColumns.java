@@ -30,6 +30,9 @@ import org.mesohub.segment.ChunkSummary;
  * Leaves out of a result the columns without a cell in its selection, so that it does not depend on
  * which rows share a chunk. Manifests describe the chunks that are selected wholly, and block
  * headers most of the others. Thread-safe.
+ *
+ * <p>Replaced and deleted versions count for as long as they are kept. {@code ColumnProbe} finds
+ * the exact columns for named stations and small limits.
  */
 public final class ResultColumns {
   /** Entries of all cached sets together; each takes some 8 bytes besides its shared column. */

@@ -7,11 +7,15 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.hash.Sha256;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -28,8 +32,9 @@ import org.mesohub.station.StoredId;
 
 /**
  * Computes the cache key of a result: a hash of the query and of the runs and tombstones of the
- * days that it reads. Results with one key have the same rows in the same order, whenever and
- * wherever they are read; whatever changes a result changes its key.
+ * days that it reads, or of its stations' {@link RecentVersions}. Results with one key have the
+ * same rows in the same order, whenever and wherever they are read; whatever changes a result
+ * changes its key.
  */
 public final class ResultFingerprint {
   /** Each is about 50 bytes to hash. */
@@ -78,16 +83,64 @@ public final class ResultFingerprint {
     TimeRange range = query.selection().range().intersect(TimeRange.ALL);
     if (!range.isEmpty()) {
       name.renames(at, range, renamed);
-      if (range.lastDay().epochDay() - range.firstDay().epochDay() < SHORT_DAYS) {
-        runs.addDays(at, range.firstDay(), range.lastDay(), name.digest);
+      TimeRange recent = namedByStation(at, query);
+      if (recent.isEmpty()) {
+        name.days(at, range, runs);
       } else {
-        name.digest.update(runs.of(at, range.firstDay(), range.lastDay()));
+        name.days(at, new TimeRange(range.fromMicros(), recent.fromMicros()), runs);
+        name.versions(at, recent, storedIds(query, renamed), runs);
       }
       at.tombstones().stream()
           .filter(tombstone -> !tombstone.range().intersect(range).isEmpty())
           .forEach(name::deletion);
     }
     return HexFormat.of().formatHex(name.digest.digest());
+  }
+
+  /**
+   * The last part of a query's range, in which only the versions of its stations are named. Other
+   * queries may return the empty columns of the stations that share a chunk.
+   */
+  private static TimeRange namedByStation(CatalogueState at, Query query) {
+    boolean readsOnlyOwnRows =
+        !query.selection().stations().isEmpty()
+            && query.hint() instanceof ScanHint.Order
+            && query.versions() == null
+            && query.asOfCommit() == 0;
+    long from =
+        readsOnlyOwnRows ? RecentVersions.firstDay(at).startMicros() : TimeRange.TIME_END_MICROS;
+    return query.selection().range().intersect(new TimeRange(from, TimeRange.TIME_END_MICROS));
+  }
+
+  private static List<String> storedIds(Query query, RenamedIds renamed) {
+    return Stream.concat(
+            query.selection().stations().stream().map(StationSelector::station),
+            renamed.stations().stream()
+                .flatMap(station -> renamed.storedIds(station).stream())
+                .map(stored -> stored.id().station()))
+        .toList();
+  }
+
+  private void days(CatalogueState at, TimeRange range, DayHashCache runs) {
+    if (range.isEmpty()) {
+      return;
+    }
+    if (range.lastDay().epochDay() - range.firstDay().epochDay() < SHORT_DAYS) {
+      runs.addDays(at, range.firstDay(), range.lastDay(), digest);
+    } else {
+      digest.update(runs.of(at, range.firstDay(), range.lastDay()));
+    }
+  }
+
+  private void versions(CatalogueState at, TimeRange range, List<String> ids, DayHashCache runs) {
+    for (Map.Entry<Day, DayEntry> day : at.daysBetween(range.firstDay(), range.lastDay())) {
+      OptionalLong sum = runs.recent.sum(day.getKey(), day.getValue(), ids);
+      if (sum.isEmpty()) {
+        runs.addDays(at, day.getKey(), day.getKey(), digest);
+      } else if (sum.getAsLong() != 0) {
+        add(sum.getAsLong());
+      }
+    }
   }
 
   /** The hash of a deletion, as names include it. */
@@ -97,8 +150,8 @@ public final class ResultFingerprint {
     return name.digest.digest();
   }
 
-  /** Whether few runs and deletions are to be named. */
-  public static boolean isQuick(CatalogueState at, Query query) {
+  /** Whether few runs and deletions are to be named, and no chunk is to be read. */
+  public static boolean isQuick(CatalogueState at, Query query, DayHashCache hashes) {
     TimeRange range = query.selection().range().intersect(TimeRange.ALL);
     if (!at.edits().isIndexed()
         || (query.asOfCommit() != 0 && query.asOfCommit() < at.edits().commit())) {
@@ -118,7 +171,11 @@ public final class ResultFingerprint {
         }
       }
     }
-    return runs <= QUICK_RUNS_MAX;
+    TimeRange recent = namedByStation(at, query);
+    return runs <= QUICK_RUNS_MAX
+        && (recent.isEmpty()
+            || at.daysBetween(recent.firstDay(), recent.lastDay()).stream()
+                .allMatch(day -> hashes.recent.isAtHand(day.getKey(), day.getValue())));
   }
 
   private void question(Query query) {
@@ -158,7 +215,7 @@ public final class ResultFingerprint {
   /** Adds nothing without rules, so the fingerprints that exports have stored stay valid. */
   private void rules(Review review) {
     if (!review.rules().isEmpty()) {
-      add(review.withoutBad() ? 1 : 0);
+      add((review.withoutBad() ? 1 : 0) + (review.rules().isForTotals() ? 1 : 0));
       add(review.rules().hash());
     }
   }

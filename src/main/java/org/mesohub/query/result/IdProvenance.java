@@ -13,7 +13,6 @@ import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.Calms;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -101,7 +100,7 @@ public final class IdProvenance {
         rules
             .cover(rows.rows(), rows::stationAt, rows.station(), rows.timeMicros())
             .traced(column -> row -> (int) provenance[row])
-            .withSpeeds(Calms.speedsOfAll(columns.keySet(), columns.keySet()), columns::get);
+            .withContext(Rules.anyContext(columns.keySet(), columns.keySet()), columns::get);
     var removed = new HashMap<Column, BitSet>();
     for (ColumnVector cells : columns.values()) {
       Column column = cells.column();

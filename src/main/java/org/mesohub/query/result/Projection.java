@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.EmptyVectors;
@@ -19,6 +18,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.quality.RuleCoverage;
+import org.mesohub.quality.Rules;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.GaugeRules;
 import org.mesohub.query.Quality;
@@ -61,7 +61,7 @@ public record Projection(
     }
     Review own = review.covering(GaugeRules.reviewed(query, returned), stored);
     // The cluster that merges versions may have rules that this one lacks.
-    flags.addAll(query.versions() == null ? own.speeds() : Calms.speedsOfAll(returned, stored));
+    flags.addAll(query.versions() == null ? own.context() : Rules.anyContext(returned, stored));
     GaugeRules.columns(query, returned, own.rules())
         .forEach(column -> targets.putIfAbsent(column, List.of()));
     if (!(query.hint() instanceof ScanHint.Sums sums && !sums.marksAdjusted())

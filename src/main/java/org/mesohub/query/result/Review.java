@@ -19,10 +19,10 @@ import org.mesohub.query.Selection;
  *
  * @param rules only those that can change the result
  * @param withoutBad see {@link RuleMode#WITHOUT_BAD}
- * @param speeds stored columns that must be read to recognize calms
+ * @param context see {@link Rules#context}
  */
 public record Review(
-    Quality quality, Rules rules, boolean withoutBad, Moves moves, List<Column> speeds) {
+    Quality quality, Rules rules, boolean withoutBad, Moves moves, List<Column> context) {
   public static final Review NONE = new Review(Quality.KEEP, Rules.NONE, false);
 
   public Review(Quality quality, Rules rules, boolean withoutBad) {
@@ -30,7 +30,7 @@ public record Review(
   }
 
   public Review with(Moves others) {
-    return new Review(quality, rules, withoutBad, others, speeds);
+    return new Review(quality, rules, withoutBad, others, context);
   }
 
   public static Review of(CatalogueState at, Query query) {
@@ -54,7 +54,10 @@ public record Review(
     if (rawTotal) {
       return new Review(query.quality(), rules.joins(), false);
     }
-    boolean withoutBad = query.rules() == RuleMode.WITHOUT_BAD;
+    boolean withoutBad = query.rules().removesBad();
+    if (query.rules() == RuleMode.FOR_TOTALS) {
+      return new Review(query.quality(), rules.forTotals(), true);
+    }
     return new Review(
         query.quality(),
         query.quality() == Quality.KEEP && !withoutBad ? rules.adjustments() : rules,
@@ -66,7 +69,7 @@ public record Review(
     if (rules.isEmpty() && moves.isEmpty()) {
       return this;
     }
-    List<Column> needed = rules.speeds(columns, stored);
+    List<Column> needed = rules.context(columns, stored);
     return new Review(
         quality,
         rules.covering(Stream.concat(columns.stream(), needed.stream()).toList()),
@@ -92,7 +95,7 @@ public record Review(
                 rules.cover(rows, cells::stationAt, cells.station(), cells.timeMicros()),
                 cells,
                 null)
-            .withSpeeds(speeds, cells::column);
+            .withContext(context, cells::column);
   }
 
   /** For the cells at {@link Hits#picks}. */
@@ -107,6 +110,6 @@ public record Review(
             row -> hits.stationAt(picks[row]),
             SelectionVector.gather(hits.station(), picks),
             SelectionVector.gather(hits.timeMicros(), picks));
-    return IdProvenance.trace(coverage, hits, picks).withSpeeds(speeds, hits::picked);
+    return IdProvenance.trace(coverage, hits, picks).withContext(context, hits::picked);
   }
 }

@@ -167,10 +167,10 @@ public final class ValueChecks {
     }
     byte[] all = marks;
     @Nullable Grade[] grades = coverage.grades(stored.column());
+    byte[] before = stored.states();
+    byte[] after = adjusted.states();
     for (int row = 0; row < rows; row++) {
-      if (stored.isPresent(row)
-          && !adjusted.isPresent(row)
-          && (grades == null || grades[row] != Grade.BAD)) {
+      if (before[row] >= 0 && after[row] < 0 && (grades == null || grades[row] != Grade.BAD)) {
         all = all == null ? new byte[rows] : all;
         all[row] = UNADJUSTABLE;
       }

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
+import org.mesohub.hash.Mix;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.segment.ChunkId;
@@ -80,7 +81,7 @@ final class DayStamps {
         long hash = hash(tombstone);
         int first = covered.firstDay().epochDay() - range.firstDay().epochDay();
         for (int i = first + TilePeriod.days(covered) - 1; i >= first; i--) {
-          hashes[i] = mix(hashes[i], hash);
+          hashes[i] = Mix.of(hashes[i], hash);
         }
       }
     }
@@ -112,8 +113,8 @@ final class DayStamps {
         run.body() instanceof RunRef.Body.Stored stored
             ? stored.manifest()
             : ((RunRef.Body.Inline) run.body()).id();
-    long hash = mix(seed, ByteBuffer.wrap(content.hash()).getLong());
-    return mix(mix(hash, run.commit()), run.commitTimeMicros());
+    long hash = Mix.of(seed, ByteBuffer.wrap(content.hash()).getLong());
+    return Mix.of(Mix.of(hash, run.commit()), run.commitTimeMicros());
   }
 
   /**
@@ -121,13 +122,18 @@ final class DayStamps {
    * changed in another way.
    */
   OptionalLong appendedSince(int day, long stamp) {
+    return appendedRuns(day, stamp).stream().mapToLong(RunRef::commit).min();
+  }
+
+  /** The runs that were appended to a day since it had a stamp; none after any other change. */
+  List<RunRef> appendedRuns(int day, long stamp) {
     List<RunRef> all = Objects.requireNonNullElse(runs.get(day), List.of());
     long hash = deletions[day];
     int known = 0;
     while (stamp != 0 && hash != stamp && known < all.size()) {
       hash = hash(hash, all.get(known++));
     }
-    return all.stream().skip(known).mapToLong(RunRef::commit).min();
+    return all.subList(known, all.size());
   }
 
   /** Whether a day may have versions of later commits. A compacted run has its newest input's. */
@@ -136,13 +142,5 @@ final class DayStamps {
     return all != null
         && versions[day] > commit
         && all.stream().anyMatch(run -> run.commit() > commit);
-  }
-
-  /** The finalizer of SplitMix64. */
-  private static long mix(long hash, long value) {
-    long mixed = hash + value + 0x9e3779b97f4a7c15L;
-    mixed = (mixed ^ (mixed >>> 30)) * 0xbf58476d1ce4e5b9L;
-    mixed = (mixed ^ (mixed >>> 27)) * 0x94d049bb133111ebL;
-    return mixed ^ (mixed >>> 31);
   }
 }

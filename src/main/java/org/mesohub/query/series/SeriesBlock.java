@@ -114,7 +114,7 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
   RuleCoverage cover(Review review) {
     return review.rules().isEmpty()
         ? RuleCoverage.NONE
-        : review.rules().cover(key(), timeMicros()).withSpeeds(review.speeds(), this::column);
+        : review.rules().cover(key(), timeMicros()).withContext(review.context(), this::column);
   }
 
   /** The cells of a decimal column after a review; null if all are absent. */

@@ -22,6 +22,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.Rules;
 import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
@@ -29,10 +30,12 @@ import org.mesohub.query.AnswerSources;
 import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.DayBlock;
 import org.mesohub.query.DaySummaries;
+import org.mesohub.query.GaugeRules;
 import org.mesohub.query.Query;
 import org.mesohub.query.QueryEdits;
 import org.mesohub.query.Selection;
 import org.mesohub.query.plan.KeyScope;
+import org.mesohub.query.result.Review;
 import org.mesohub.query.series.SummaryKeeper.Span;
 import org.mesohub.query.tile.SummaryFile;
 
@@ -43,6 +46,8 @@ import org.mesohub.query.tile.SummaryFile;
 public final class SummarizedAnswer implements Answer {
   /** More stations are found by a scan of all. */
   private static final int NAMED_MAX = 256;
+
+  private record OpenSet(SummarySet set, SummaryFile file) {}
 
   private final SummaryKeeper keeper;
   private final CatalogueState at;
@@ -55,6 +60,10 @@ public final class SummarizedAnswer implements Answer {
   private final Deque<Runnable> steps = new ArrayDeque<>();
 
   private Predicate<StationKey> needsRows = station -> true;
+
+  /** Those that {@link GaugeRules#COLUMN} lists. */
+  private Rules gaugeRules = Rules.NONE;
+
   private boolean isDivided;
   private volatile @Nullable Answer part;
   private volatile boolean closed;
@@ -91,6 +100,10 @@ public final class SummarizedAnswer implements Answer {
     if (query.selection().stations().isEmpty()) {
       keeper.request(at, recipes, days);
     }
+    List<Column> columns = header().columns();
+    if (columns.contains(GaugeRules.COLUMN)) {
+      gaugeRules = Review.of(at, query).rules().covering(GaugeRules.reviewed(query, columns));
+    }
     long time = range.fromMicros();
     for (Span span : keeper.spans(at, recipes, days)) {
       addRows(new TimeRange(time, span.days().fromMicros()));
@@ -120,13 +133,13 @@ public final class SummarizedAnswer implements Answer {
     var declined = new HashSet<StationKey>();
     boolean isListed;
     try {
-      List<SummaryFile> files = files(span);
+      List<OpenSet> files = open(span);
       isListed = !files.isEmpty();
       Selection named = query.selection().withAllIds(at.edits().ledger().renames());
       KeyScope scope = KeyScope.of(named);
-      for (int page : isListed ? pages(files.get(0), named) : new int[0]) {
+      for (int page : isListed ? pages(files.get(0).file, named) : new int[0]) {
         checkOpen();
-        for (StationKey station : files.get(0).stations(page)) {
+        for (StationKey station : files.get(0).file.stations(page)) {
           if (scope.has(station)) {
             (skip(station, span, files, reader) ? skipped : declined).add(station);
           }
@@ -146,8 +159,8 @@ public final class SummarizedAnswer implements Answer {
   }
 
   /** Those that have columns; each lists every station with rows. None if rows must be read. */
-  private List<SummaryFile> files(Span span) throws IOException {
-    var files = new ArrayList<SummaryFile>();
+  private List<OpenSet> open(Span span) throws IOException {
+    var files = new ArrayList<OpenSet>();
     for (SummarySet set : span.sets()) {
       keeper.store().size(set.files().manifestFile()); // a use protects it from eviction
       var file = new SummaryFile(keeper.store(), set.files().keyFile());
@@ -155,7 +168,7 @@ public final class SummarizedAnswer implements Answer {
         return List.of();
       }
       if (file.pages() > 0) {
-        files.add(file);
+        files.add(new OpenSet(set, file));
       }
     }
     return files;
@@ -171,23 +184,26 @@ public final class SummarizedAnswer implements Answer {
 
   /** Returns false if the station's rows are needed. */
   private boolean skip(
-      StationKey station, Span span, List<SummaryFile> files, DaySummaries.Reader reader)
+      StationKey station, Span span, List<OpenSet> files, DaySummaries.Reader reader)
       throws IOException {
     var sources = new ArrayList<DayBlock>();
     var blocks = new ArrayList<Map<String, DayBlock>>();
-    for (SummaryFile file : files) {
-      SummaryFile.Entry entry = file.entry(station);
-      if (entry == null || entry.blocks().isEmpty()) {
+    for (OpenSet open : files) {
+      SummaryFile.Entry entry = open.file.entry(station);
+      if (entry == null
+          || entry.blocks().isEmpty()
+          || !open.set.holds(station, entry, span.edits())) {
         return false;
       }
       sources.add(entry.sources());
       blocks.add(entry.blocks());
     }
     List<Source> credited = SourceDays.credited(sources, span.days());
-    if (credited == null) {
+    String ofGauges = GaugeRules.cell(station, gaugeRules);
+    if (credited == null || ofGauges == null) {
       return false;
     }
-    if (reader.skip(station, span.days(), blocks)) {
+    if (reader.skip(new DaySummaries.Skipped(station, span.days(), ofGauges), blocks)) {
       sources().add(station.network(), credited);
       return true;
     }

@@ -37,8 +37,8 @@ public final class SummaryKeeper implements TileStore.Maintainer {
   /** Shorter periods are mostly margin. */
   private static final int DAYS_MIN = 16;
 
-  /** Days on which one set of each recipe is valid. */
-  record Span(TimeRange days, List<SummarySet> sets) {}
+  /** Days on which one set of each recipe is valid, at the stations that it holds. */
+  record Span(TimeRange days, List<SummarySet> sets, EditStamps edits) {}
 
   private final PeriodFiles tiles;
   private final SummaryBuild build;
@@ -68,13 +68,16 @@ public final class SummaryKeeper implements TileStore.Maintainer {
     return edits;
   }
 
-  /** Those of tiles, as far as their margins end before yesterday, where a live feed writes. */
+  /**
+   * Those of tiles, as far as their margins end before yesterday, where a live feed writes. The
+   * short periods of a store with many stations are joined.
+   */
   private List<TilePeriod> periods(CatalogueState at, TimeRange range) {
     long end = Day.of(at.timeMicros()).startMicros() - Day.MICROS - SummarySet.MARGIN;
     var settled = new TimeRange(Long.MIN_VALUE, end);
-    return tiles.periods(at, range).stream()
+    return TilePeriods.joined(tiles.periods(at, TimeRange.ALL), DAYS_MIN).stream()
         .map(one -> new TilePeriod(one.range().intersect(settled), one.networks(), one.files()))
-        .filter(one -> TilePeriod.days(one.range()) >= DAYS_MIN)
+        .filter(one -> one.overlaps(range) && TilePeriod.days(one.range()) >= DAYS_MIN)
         .toList();
   }
 
@@ -86,16 +89,17 @@ public final class SummaryKeeper implements TileStore.Maintainer {
 
   /** Ascending, and within some whole days. */
   List<Span> spans(CatalogueState at, List<Recipe> recipes, TimeRange within) {
-    List<Span> spans = List.of(new Span(within, List.of()));
+    EditStamps edits = edits(at);
+    List<Span> spans = List.of(new Span(within, List.of(), edits));
     for (Recipe recipe : recipes) {
       var narrowed = new ArrayList<Span>();
       for (Span span : spans) {
         for (SummarySet set : overlapping(recipe, span.days)) {
           List<SummarySet> all = Stream.concat(span.sets.stream(), Stream.of(set)).toList();
-          set.validRanges(at, edits(at)).stream()
+          set.validRanges(at, edits).stream()
               .map(span.days::intersect)
               .filter(days -> TilePeriod.days(days) >= build.parts().settings().queryDaysMin())
-              .forEach(days -> narrowed.add(new Span(days, all)));
+              .forEach(days -> narrowed.add(new Span(days, all, edits)));
         }
       }
       spans = narrowed;
@@ -219,7 +223,9 @@ public final class SummaryKeeper implements TileStore.Maintainer {
       this.period = period;
       this.before = overlapping(recipe, period);
       this.isStale =
-          !before.isEmpty() && !before.get(0).validRanges(at, edits(at)).contains(period);
+          !before.isEmpty()
+              && !(before.get(0).holdsAll(edits(at))
+                  && before.get(0).validRanges(at, edits(at)).contains(period));
     }
 
     boolean isLacking() {
@@ -254,11 +260,12 @@ public final class SummaryKeeper implements TileStore.Maintainer {
     @Override
     public void run(boolean all, Executor helper, Runnable checkpoint) throws IOException {
       try (HeapPool.Reservation heap = HeapPool.PROCESS.reservation()) {
-        // The schedule charges no patch, but this one reads its whole period.
+        // The schedule charges no patch, but this one may read its whole period.
         long bytes = isPatch() ? TileSettings.HEAP_BYTES_PER_ROW * at.rowsOfDays(period) : 0;
         heap.growTo(Math.min(bytes, HeapPlan.TILE_BUILD.bytes()));
-        replace(
-            recipe, period, List.of(build.run(at, recipe, period, edits(at), prefix, checkpoint)));
+        SummarySet outdated = isStale && !isRequested() ? before.get(0) : null;
+        SummarySet built = build.run(at, recipe, period, outdated, edits(at), prefix, checkpoint);
+        replace(recipe, period, List.of(built));
       }
       requests.getOrDefault(period, new HashSet<>()).remove(recipe);
     }

@@ -1,10 +1,9 @@
 package org.mesohub.query.series;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.DaySummaries;
 import org.mesohub.query.tile.SummaryFile;
@@ -29,22 +28,23 @@ record SummarySet(TileSet files, SummaryFile.Head head) {
     return !period().intersect(range).isEmpty();
   }
 
-  /** The days for which it can stand in, ascending. */
+  /** The days for which it can stand in at the stations that {@link #holds}, ascending. */
   List<TimeRange> validRanges(CatalogueState at, EditStamps edits) {
-    long[] now = edits.days(at, files.range());
-    int first = files.range().firstDay().epochDay();
-    var ranges = new ArrayList<TimeRange>();
-    for (TimeRange rows : files.validRanges(at)) {
-      int end = rows.lastDay().epochDay() + 1 - first;
-      for (int from = rows.firstDay().epochDay() - first, to; from < end; from = to + 1) {
-        int equal = Arrays.mismatch(now, from, end, head.edits(), from, end);
-        to = equal < 0 ? end : from + equal;
-        ranges.add(
-            widened(
-                new TimeRange((first + from) * Day.MICROS, (first + to) * Day.MICROS), -MARGIN));
-      }
-    }
-    ranges.removeIf(TimeRange::isEmpty);
-    return ranges;
+    return !head.renames().equals(edits.renames)
+        ? List.of()
+        : files.validRanges(at).stream()
+            .map(rows -> widened(rows, -MARGIN))
+            .filter(days -> !days.isEmpty())
+            .toList();
+  }
+
+  /** Whether no station has other rules than at the build. */
+  boolean holdsAll(EditStamps edits) {
+    return head.rules().equals(edits.rules(files.range()));
+  }
+
+  /** Whether a station has the rules with which its entry was built. */
+  boolean holds(StationKey station, SummaryFile.Entry entry, EditStamps edits) {
+    return holdsAll(edits) || entry.rules().equals(edits.rules(files.range(), station));
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.query.series;
 
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -16,6 +17,12 @@ import org.mesohub.observation.TimeRange;
 record TilePeriod(TimeRange range, Set<String> networks, @Nullable TileSet files) {
   boolean overlaps(TimeRange other) {
     return !range.intersect(other).isEmpty();
+  }
+
+  TilePeriod plus(TilePeriod later) {
+    var all = new HashSet<>(networks);
+    all.addAll(later.networks);
+    return new TilePeriod(range.span(later.range), all, files == null ? null : later.files);
   }
 
   static String nameOf(Column column) {

@@ -38,6 +38,29 @@ final class TilePeriods {
     return periods;
   }
 
+  /**
+   * Joins consecutive periods of fewer than some days within each aligned window of {@link
+   * #SHORT_DAYS}. A joined period has the files of one part, if all parts have files.
+   */
+  static List<TilePeriod> joined(List<TilePeriod> periods, int daysMin) {
+    var joined = new ArrayList<TilePeriod>();
+    boolean followsShort = false;
+    for (TilePeriod next : periods) {
+      boolean isShort = TilePeriod.days(next.range()) < daysMin;
+      int last = joined.size() - 1;
+      if (isShort
+          && followsShort
+          && window(joined.get(last).range().firstDay(), SHORT_DAYS)
+              == window(next.range().lastDay(), SHORT_DAYS)) {
+        joined.set(last, joined.get(last).plus(next));
+      } else {
+        joined.add(next);
+      }
+      followsShort = isShort;
+    }
+    return joined;
+  }
+
   private static void split(
       List<Map.Entry<Day, DayEntry>> days,
       int length,
@@ -46,7 +69,8 @@ final class TilePeriods {
     int rowsMax = settings.periodRowsMax();
     rowsMax = length > SHORT_DAYS ? Math.min(rowsMax, LONG_ROWS_MAX) : rowsMax;
     for (int from = 0, to = 1; to <= days.size(); to++) {
-      if (to < days.size() && window(days.get(to), length) == window(days.get(from), length)) {
+      if (to < days.size()
+          && window(days.get(to).getKey(), length) == window(days.get(from).getKey(), length)) {
         continue;
       }
       List<Map.Entry<Day, DayEntry>> window = days.subList(from, to);
@@ -60,8 +84,8 @@ final class TilePeriods {
     }
   }
 
-  private static int window(Map.Entry<Day, DayEntry> day, int length) {
-    return Math.floorDiv(day.getKey().epochDay(), length);
+  private static int window(Day day, int length) {
+    return Math.floorDiv(day.epochDay(), length);
   }
 
   static long rows(List<Map.Entry<Day, DayEntry>> days) {

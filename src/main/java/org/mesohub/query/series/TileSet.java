@@ -2,15 +2,20 @@ package org.mesohub.query.series;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.tile.PeriodManifest;
+import org.mesohub.segment.Chunk;
 import org.mesohub.segment.Tombstone;
 
 /** The files of one build of a period, and the days for which they are still valid. Thread-safe. */
@@ -117,6 +122,33 @@ final class TileSet {
       }
     }
     return !now.hasVersionsAfter(day, commit) || !reader.mayNeed(day(day), commit + 1);
+  }
+
+  /**
+   * The stored ids of the rows that were put since the build; null unless small puts are the only
+   * change.
+   */
+  @Nullable Set<StationKey> stationsOfLateRows(CatalogueState at) {
+    long[] held = manifest.stamps();
+    DayStamps now = stamps(at);
+    var late = new HashSet<RunRef>();
+    for (int day = 0; day < held.length; day++) {
+      if (held[day] != now.stamps[day]) {
+        List<RunRef> appended = now.appendedRuns(day, held[day]);
+        if (appended.isEmpty()) {
+          return null;
+        }
+        late.addAll(appended);
+      }
+    }
+    var stations = new HashSet<StationKey>();
+    for (RunRef run : late) {
+      if (!(run.body() instanceof RunRef.Body.Inline inline)) {
+        return null;
+      }
+      stations.addAll(Chunk.open(inline.chunk()).stations());
+    }
+    return stations;
   }
 
   private Day day(int position) {

@@ -12,6 +12,9 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.DayBlock;
@@ -24,7 +27,7 @@ import org.mesohub.query.TileStore;
  */
 public final class SummaryFile {
   /** Part of every file name: increment it with any change to the format. */
-  public static final int FORMAT = 1;
+  public static final int FORMAT = 2;
 
   public static final Comparator<StationKey> ORDER =
       Comparator.comparing(StationKey::station).thenComparing(StationKey::network);
@@ -32,15 +35,24 @@ public final class SummaryFile {
   private static final int PAGE_BYTES = 16 << 10;
 
   /**
-   * @param edits per day, a hash of the rules and renames that were applied
+   * @param renames a hash of the renames that were applied
+   * @param rules a hash of the rules of all stations
    * @param records a hash of the station records that gave the zones
    * @param isRefused whether the summaries could not be made
    */
-  @SuppressWarnings("ArrayRecordComponent")
-  public record Head(DaySummaries.Recipe recipe, long[] edits, String records, boolean isRefused) {}
+  public record Head(
+      DaySummaries.Recipe recipe,
+      String renames,
+      String rules,
+      String records,
+      boolean isRefused) {}
 
-  /** What the file holds of a station with rows. */
-  public record Entry(DayBlock sources, Map<String, DayBlock> blocks) {}
+  /**
+   * What the file holds of a station with rows.
+   *
+   * @param rules a hash of its rules
+   */
+  public record Entry(String rules, DayBlock sources, Map<String, DayBlock> blocks) {}
 
   private record Page(String firstId, long position, int length, int checksum) {}
 
@@ -60,7 +72,7 @@ public final class SummaryFile {
     try {
       SequenceReader in = Footer.read(store, file);
       var recipe = new DaySummaries.Recipe(List.copyOf(new LazyList<>(in, SequenceReader::text)));
-      head = new Head(recipe, in.sequence(in.integer()), in.text(), in.integer() == 1);
+      head = new Head(recipe, in.text(), in.text(), in.text(), in.integer() == 1);
       pages =
           new LazyList<>(in, at -> new Page(at.text(), at.number(), at.integer(), at.integer()));
     } catch (IOException e) {
@@ -97,11 +109,22 @@ public final class SummaryFile {
       return null;
     }
     SequenceReader in = start.at(0);
-    var entry = new Entry(block(in), new HashMap<>());
+    var entry = new Entry(texts.get(in.integer()), block(in), new HashMap<>());
     for (int left = in.integer(); left > 0; left--) {
       entry.blocks.put(texts.get(in.integer()), block(in));
     }
     return entry;
+  }
+
+  /** All entries, in {@link #ORDER}. */
+  public SortedMap<StationKey, Entry> entries() throws IOException {
+    var all = new TreeMap<StationKey, Entry>(ORDER);
+    for (int page = 0; page < pages(); page++) {
+      for (StationKey station : stations(page)) {
+        all.put(station, Objects.requireNonNull(entry(station)));
+      }
+    }
+    return all;
   }
 
   private DayBlock block(SequenceReader in) {
@@ -152,8 +175,8 @@ public final class SummaryFile {
         file,
         out -> {
           LazyList.write(head.recipe.words(), SequenceWriter::text, out);
-          out.number(head.edits.length);
-          out.sequence(head.edits, head.edits.length);
+          out.text(head.renames);
+          out.text(head.rules);
           out.text(head.records);
           out.number(head.isRefused ? 1 : 0);
           LazyList.write(pages, SummaryFile::writePage, out);
@@ -181,6 +204,7 @@ public final class SummaryFile {
       id = station.station();
       Entry entry = left.remove().getValue();
       var own = new SequenceWriter();
+      own.number(texts.computeIfAbsent(entry.rules, absent -> texts.size()));
       writeBlock(entry.sources, texts, own);
       own.number(entry.blocks.size());
       for (Map.Entry<String, DayBlock> block : entry.blocks.entrySet()) {

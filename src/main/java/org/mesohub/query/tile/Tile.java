@@ -10,6 +10,9 @@ import org.mesohub.observation.StationKey;
 /**
  * The blocks of a range of station ids in one file, with their bounds: the unit of reading,
  * verifying and caching. All files of a period have the same tiles and blocks. Immutable.
+ *
+ * <p>Blocks store no sums: each converted value is rounded, so a converted sum would differ from
+ * the sum of the rows shown.
  */
 public final class Tile {
   /** The bound of a block without numbers. */

@@ -1,6 +1,6 @@
 /**
  * The file format of a station-major {@link Tile}: one column of a period's current rows, ordered
- * by station id, network and time. See docs/development/design/018-tiles.md.
+ * by station id, network and time. See docs/development/design/reads.md#tiles.
  */
 @NullMarked
 package org.mesohub.query.tile;

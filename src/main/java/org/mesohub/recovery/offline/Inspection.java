@@ -14,11 +14,13 @@ import java.util.SortedSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.FutureTimes;
 import org.mesohub.cluster.CatalogueImage;
 import org.mesohub.cluster.LogBootstrap;
 import org.mesohub.cluster.LogSalvage;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.observation.ClockReading;
 import org.mesohub.observation.Day;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
@@ -40,6 +42,7 @@ final class Inspection {
   private final NodeConfig config;
   private final Path data;
   private final @Nullable Path otherLog;
+  private final boolean trustsClock;
   private final List<String> problems = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
   private final List<String> actions = new ArrayList<>();
@@ -50,8 +53,10 @@ final class Inspection {
 
   /**
    * @param otherLog a folder {@code raft} to recover from, whatever the store says; null: none
+   * @param trustsClock whether commits that lie in the future are dated back
    */
-  Inspection(Vertx vertx, NodeConfig config, @Nullable Path otherLog) {
+  Inspection(Vertx vertx, NodeConfig config, @Nullable Path otherLog, boolean trustsClock) {
+    this.trustsClock = trustsClock;
     this.vertx = vertx;
     this.config = config;
     this.data = config.data();
@@ -196,8 +201,15 @@ final class Inspection {
     List<String> damage =
         LogBootstrap.problems(log, !hasOthers, evidence.list(), evidence.hasData());
     problems.addAll(damage);
+    long nowMicros = ChronoUnit.MICROS.between(Instant.EPOCH, Instant.now());
+    boolean datesBack = checkClock(choice.image().state(), nowMicros);
     if (members != null && hasOthers) {
       Optional<String> leader = LeaderProbe.find(vertx, config, log.clusterId(), members);
+      if (leader.isPresent() && datesBack) {
+        throw new IllegalStateException(
+            "node %s leads the cluster: stop all members, and run this on the one with the highest commit"
+                .formatted(leader.get()));
+      }
       if (leader.isPresent()) {
         notes.add(
             "node %s leads the cluster, so it has a quorum: start this node, and it gets the log and missing chunks from the others"
@@ -205,14 +217,41 @@ final class Inspection {
         return Optional.empty();
       }
       planClusterOfOne(members, choice);
-    } else if (damage.isEmpty() && otherLog == null) {
+    } else if (damage.isEmpty() && otherLog == null && !datesBack) {
       notes.add("the log is intact: " + describe(choice.image().state()));
       return Optional.empty();
     }
     accountForLosses(evidence, salvage, choice, log);
     long term = Math.max(salvage.lastTerm(), evidence.lastTerm());
-    return Optional.of(
-        NewLog.image(choice.image(), log.clusterId(), term, members, roster, Instant.now()));
+    CatalogueImage image = choice.image();
+    if (datesBack) {
+      actions.add("give all commits that lie in the future the time " + time(nowMicros));
+      actions.add("end the invitations that have not been used");
+      var times = new FutureTimes(nowMicros, new FutureSettings(nowMicros));
+      image = new CatalogueImage(image.history(), times.mend(image.state()));
+    }
+    return Optional.of(NewLog.image(image, log.clusterId(), term, members, roster, Instant.now()));
+  }
+
+  /** Returns whether commits are to be dated back. */
+  private boolean checkClock(CatalogueState state, long nowMicros) {
+    if (state.timeMicros() <= nowMicros + ClockReading.TOLERANCE_MICROS) {
+      return false;
+    }
+    if (trustsClock && ClockReading.of(nowMicros).isBehind()) {
+      throw new IllegalStateException(
+          "this machine's clock says %s: set it, and the node needs no recovery"
+              .formatted(time(nowMicros)));
+    }
+    String finding =
+        "the log is dated %s, but this machine's clock says %s"
+            .formatted(time(state.timeMicros()), time(nowMicros));
+    if (trustsClock) {
+      problems.add(finding);
+    } else {
+      notes.add(finding + ": set the clock, or if it is right, add --clock");
+    }
+    return trustsClock;
   }
 
   private Roster latestRoster(CatalogueState state) {
@@ -241,7 +280,7 @@ final class Inspection {
         "make this node a cluster of one, to which nodes can be added; %s will be fenced"
             .formatted(others));
     losses.add(
-        "whatever the other members committed after %s; continue only if they are permanently lost, and on the member with the highest commit"
+        "whatever the other members committed after %s; continue only if they are permanently lost or stopped for this recovery, and on the member with the highest commit"
             .formatted(position(choice.image().state())));
   }
 

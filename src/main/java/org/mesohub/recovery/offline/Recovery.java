@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.cluster.CatalogueImage;
 import org.mesohub.cluster.LogBootstrap;
 import org.mesohub.cluster.RaftConfig;
@@ -63,11 +64,21 @@ public final class Recovery implements Closeable {
    * @param otherLog a folder {@code raft} to recover from instead; null: none
    */
   public Recovery(NodeConfig config, @Nullable Path otherLog) throws IOException {
+    this(config, otherLog, false);
+  }
+
+  /**
+   * @param trustsClock whether commits that lie in the future by this machine's clock are dated
+   *     back
+   */
+  @Internal(shared = true)
+  public Recovery(NodeConfig config, @Nullable Path otherLog, boolean trustsClock)
+      throws IOException {
     this.config = config;
     this.lock = LogBootstrap.lock(config.data());
     this.vertx = Vertx.vertx();
     try {
-      this.plan = new Inspection(vertx, config, otherLog).plan();
+      this.plan = new Inspection(vertx, config, otherLog, trustsClock).plan();
     } catch (StoreException e) {
       close();
       throw new IllegalStateException(e.getMessage(), e);

@@ -4,7 +4,12 @@ import java.util.Arrays;
 import org.mesohub.segment.codec.EncodeScratch;
 import org.mesohub.segment.codec.Histogram;
 
-/** Builds the {@code Prediction} streams of a dense column, which has a number in every row. */
+/**
+ * Builds the {@code Prediction} streams of a dense column, which has a number in every row.
+ *
+ * <p>The streams of first and later numbers are merged without branches, at 2.8 to 3.5 ns per row.
+ * Merging run by run takes 4.5 to 5 ns, because run lengths defeat branch prediction.
+ */
 final class DenseStreams {
   /** Part of the rows that is looked at when predictions are compared, and its bounds. */
   private static final int SAMPLE_PART = 8;

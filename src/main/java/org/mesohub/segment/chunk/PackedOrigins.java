@@ -27,7 +27,16 @@ public final class PackedOrigins extends AbstractList<Origin> implements RandomA
   private final char[] stampOf;
   private final char[] sourceOf;
 
-  private record Stamp(long commit, long originCommit, long timeMicros) {}
+  /** Own and foreign origins share none, because they are resolved differently. */
+  private record Stamp(long commit, long originCommit, long timeMicros, boolean isOwn) {
+    static Stamp of(Origin origin) {
+      return new Stamp(
+          origin.commit(),
+          origin.originCommit(),
+          origin.originTimeMicros(),
+          origin.cluster().isEmpty());
+    }
+  }
 
   private record Source(String cluster, String source, String licence) {}
 
@@ -53,7 +62,7 @@ public final class PackedOrigins extends AbstractList<Origin> implements RandomA
     var sourceOf = new char[count];
     for (int i = 0; i < count; i++) {
       Origin origin = next.get();
-      var stamp = new Stamp(origin.commit(), origin.originCommit(), origin.originTimeMicros());
+      Stamp stamp = Stamp.of(origin);
       var source = new Source(origin.cluster(), origin.source(), origin.licence());
       stampOf[i] = position(stamps, stamp);
       sourceOf[i] = position(sources, source);
@@ -79,9 +88,11 @@ public final class PackedOrigins extends AbstractList<Origin> implements RandomA
   /** The table with {@link Origin#resolve} applied to each origin. */
   public PackedOrigins resolve(long commit, long commitTimeMicros) {
     var resolved = new long[stamps.length];
-    for (int at = 0; at < stamps.length / 3; at++) {
-      Origin o = origin(at, sources.get(0)).resolve(commit, commitTimeMicros);
-      set(resolved, at, new Stamp(o.commit(), o.originCommit(), o.originTimeMicros()));
+    int next = 0; // stamps are numbered in the order of their first origins
+    for (int i = 0; i < size(); i++) {
+      if (stampOf[i] == next) {
+        set(resolved, next++, Stamp.of(get(i).resolve(commit, commitTimeMicros)));
+      }
     }
     return new PackedOrigins(resolved, sources, stampOf, sourceOf);
   }

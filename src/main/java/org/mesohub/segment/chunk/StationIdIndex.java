@@ -7,6 +7,9 @@ import java.util.BitSet;
  * A secondary index by station id over a dictionary that is ordered by network first: positions
  * sorted by the hash of their id. Not a hash table, which ids chosen to collide would make slow.
  * Immutable once built.
+ *
+ * <p>It is built on the first lookup and from the raw bytes, because a small cache reopens chunks
+ * often.
  */
 final class StationIdIndex {
   private final byte[] ids;

@@ -1,5 +1,6 @@
 /**
- * The chunk and manifest formats: {@link ChunkFormat}, docs/development/design/001-chunk-format.md.
+ * The chunk and manifest formats: {@link ChunkFormat},
+ * docs/development/stored-formats.md#chunk-format.
  */
 @NullMarked
 package org.mesohub.segment.chunk;

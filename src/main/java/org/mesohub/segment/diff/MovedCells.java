@@ -1,6 +1,6 @@
 package org.mesohub.segment.diff;
 
-import static org.mesohub.segment.diff.ShownCells.NONE;
+import static org.mesohub.segment.ShownCells.NONE;
 
 import java.math.BigDecimal;
 import java.util.HashMap;
@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.segment.ShownCells;
 
 /**
  * Withdraws the values that an earlier release stored in the wrong column. A stored value counts as

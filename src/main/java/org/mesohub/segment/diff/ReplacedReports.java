@@ -1,6 +1,6 @@
 package org.mesohub.segment.diff;
 
-import static org.mesohub.segment.diff.ShownCells.NONE;
+import static org.mesohub.segment.ShownCells.NONE;
 
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -11,6 +11,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.WholeReports;
 import org.mesohub.segment.RowKey;
+import org.mesohub.segment.ShownCells;
 import org.mesohub.segment.vector.KeyGroups;
 
 /**

@@ -253,7 +253,8 @@ public final class IndexRequest {
   }
 
   /** The position of a statistic in the daily rows. */
-  int position(Measure measure) {
+  @Internal(shared = true)
+  public int position(Measure measure) {
     return measures.indexOf(measure);
   }
 
@@ -286,13 +287,9 @@ public final class IndexRequest {
 
   /** Whole periods and the base period, with the days beside them that some index looks at. */
   private TimeRange read() {
-    long from = timing.widest().fromMicros();
-    long to = timing.widest().toMicros();
-    if (!isWhole) {
-      long period = timing.every().seconds() * Micros.SECOND / 30 * 31;
-      from -= period;
-      to += period;
-    }
+    TimeRange periods = isWhole ? timing.widest() : timing.wholePeriods();
+    long from = periods.fromMicros();
+    long to = periods.toMicros();
     if (needsBase()) {
       // A winter of the first year begins in the year before.
       long first = base.days().from() * Micros.DAY - YEAR;
@@ -346,22 +343,23 @@ public final class IndexRequest {
           "--elevation",
           period -> !Double.isNaN(StationTimeline.metres(period)));
     }
-    if (needsBase() && !sites.isEmpty() && sites.stream().noneMatch(this::spansBase)) {
+    if (needsBase()
+        && !sites.isEmpty()
+        && sites.stream().noneMatch(one -> base.isSpannedBy(one.rows))) {
       Site longest =
           sites.stream()
               .max(Comparator.comparingLong(one -> Micros.length(one.rows)))
               .orElseThrow();
-      int first = year(longest.rows.fromMicros() + YEAR - 32 * Micros.DAY);
-      int last = year(longest.rows.toMicros() + 32 * Micros.DAY - YEAR);
+      BasePeriod whole = BasePeriod.wholeYears(longest.rows);
       throw new InvalidQueryException(
           ReadCode.RECORD_TOO_SHORT
               .of(
                   base.toString(),
                   longest.key,
-                  year(longest.rows.fromMicros()),
-                  year(longest.rows.toMicros() - 1),
-                  last > first
-                      ? "set base-period to " + new BasePeriod(first, last)
+                  BasePeriod.year(longest.rows.fromMicros()),
+                  BasePeriod.year(longest.rows.toMicros() - 1),
+                  whole.years() > 1
+                      ? "set base-period to " + whole
                       : "they need at least two whole years, so leave them out")
               .at("base-period"));
     }
@@ -395,17 +393,6 @@ public final class IndexRequest {
     }
     return site.variables.contains(variable)
         || Derived.named(variable).filter(one -> options.derive || !one.isMeasured()).isPresent();
-  }
-
-  private boolean spansBase(Site site) {
-    Span days = base.days();
-    var range = new TimeRange(days.from() * Micros.DAY, days.to() * Micros.DAY);
-    long shared = Math.max(0, Micros.length(range.intersect(site.rows)));
-    return BasePeriod.suffices(shared + 7 * Micros.DAY, Micros.length(range));
-  }
-
-  private static int year(long micros) {
-    return Micros.local(micros, ZoneOffset.UTC).getYear();
   }
 
   public Stage stage(List<Site> sites) {

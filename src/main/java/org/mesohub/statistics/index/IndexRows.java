@@ -78,7 +78,9 @@ final class IndexRows implements Iterator<StatisticsRow> {
     Span known = first < end ? new Span(first, end) : stored;
     int from = periods.hasStart() ? days.step(range.fromMicros()) : known.from();
     int to = periods.hasEnd() ? Math.max(from + 1, days.step(range.toMicros())) : known.to();
-    if (!periods.hasStart() && periods.hasEnd() && days.step(range.toMicros()) <= from) {
+    if (!periods.hasStart()
+        && periods.hasEnd()
+        && (stored.length() == 0 || days.step(range.toMicros()) <= from)) {
       return new Span(from, from);
     }
     if (!request.isWhole) {

@@ -2,11 +2,13 @@ package org.mesohub.statistics.index;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.statistics.AmountNotices;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Subject;
 
@@ -59,6 +61,7 @@ final class InputSeries {
   private double[] cells;
 
   private final List<String> bases = new ArrayList<>();
+  private final BitSet doubtful = new BitSet();
   private int size;
 
   /**
@@ -89,6 +92,9 @@ final class InputSeries {
     cells[++size * width - 1] = row.coverage();
     boolean repeats = size > 1 && bases.get(size - 2).equals(row.basis());
     bases.add(repeats ? bases.get(size - 2) : row.basis());
+    if (repeats ? doubtful.get(size - 2) : AmountNotices.isDoubtful(row.basis())) {
+      doubtful.set(size - 1);
+    }
   }
 
   int size() {
@@ -109,6 +115,10 @@ final class InputSeries {
 
   String basis(int entry) {
     return bases.get(entry);
+  }
+
+  boolean isDoubtful(int entry) {
+    return doubtful.get(entry);
   }
 
   long bytes() {

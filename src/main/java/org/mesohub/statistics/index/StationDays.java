@@ -31,7 +31,12 @@ final class StationDays {
 
   /** Of the statistics' bases, these words are passed on. */
   private static final List<String> NOTED =
-      List.of(StationZones.ASSUMED, AmountNotices.POSSIBLE_OUTAGE, "derived", "adjusted");
+      List.of(
+          StationZones.ASSUMED,
+          AmountNotices.POSSIBLE_OUTAGE,
+          AmountNotices.DOUBTFUL,
+          "derived",
+          "adjusted");
 
   /** The value of an entry of a series, in the series' unit; NaN to leave the day to others. */
   interface Reading {
@@ -108,7 +113,7 @@ final class StationDays {
     return (int)
         (request.isHourly
             ? Math.floorDiv(periods.at(micros).fromMicros(), Micros.HOUR)
-            : periods.date(micros).toEpochDay());
+            : periods.epochDay(micros));
   }
 
   TimeRange range(int step) {
@@ -142,8 +147,11 @@ final class StationDays {
             unit,
             usable,
             (track, entry) ->
-                track.coverage(entry) >= needed ? track.value(entry, position) : Double.NaN);
+                track.coverage(entry) >= needed && !track.isDoubtful(entry)
+                    ? track.value(entry, position)
+                    : Double.NaN);
     if (measure != Measure.MEAN) {
+      int longSum = measure == Measure.SUM ? request.position(Measure.LONG_SUM) : -1;
       fill(
           complete.withBounds(measure == Measure.MIN ? -1 : 1),
           variable,
@@ -151,7 +159,7 @@ final class StationDays {
           usable,
           (track, entry) -> {
             int day = track.step(entry);
-            if (measure == Measure.SUM) {
+            if (longSum >= 0 && !Double.isNaN(track.value(entry, longSum))) {
               addLongAmount(complete.measured(), track, entry, unit);
             }
             if (!complete.measured().has(day)
@@ -182,9 +190,6 @@ final class StationDays {
 
   private void addLongAmount(Daily into, InputSeries track, int entry, String unit) {
     double sum = value(track, entry, Measure.LONG_SUM);
-    if (Double.isNaN(sum)) {
-      return;
-    }
     long start = (long) value(track, entry, Measure.LONG_START);
     long end = (long) value(track, entry, Measure.LONG_END);
     // A total of whole days has the dates that its daily readings would have had.

@@ -1,8 +1,11 @@
 package org.mesohub.statistics.precipitation;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.statistics.time.Micros;
 
 /**
  * What fell after {@code start} and up to {@code end}, in microseconds since 1970.
@@ -21,6 +24,9 @@ public record Amount(
     int kind,
     @Nullable TimeRange spread,
     double agreement) {
+  /** A spread amount that crosses a bound by less than this is not divided. */
+  public static final long EDGE = 15 * Micros.MINUTE;
+
   /** An amount that no shorter report confirms. */
   public Amount(long start, long end, double millimetres, int kind, @Nullable TimeRange spread) {
     this(start, end, millimetres, kind, spread, 0);
@@ -28,6 +34,11 @@ public record Amount(
 
   public long length() {
     return end - start;
+  }
+
+  /** The instant that decides its period. */
+  public long instant(List<Column> kinds) {
+    return Reports.instant(kinds.get(kind), start, end);
   }
 
   public boolean isWet() {

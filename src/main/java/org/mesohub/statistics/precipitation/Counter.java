@@ -15,7 +15,7 @@ abstract class Counter implements ReportDecoder {
   /** A level that lasts longer than this before it is taken back may have been real. */
   static final long GLITCH_MAX = 3 * Micros.HOUR;
 
-  /** How long a reading affects later ones. A read has at least this time before its range. */
+  /** How long a fall is remembered: only a wet day shows the time of a daily reset. */
   static final long MEMORY = 6 * Micros.DAY;
 
   final ReportQueue readings = new ReportQueue();
@@ -27,11 +27,14 @@ abstract class Counter implements ReportDecoder {
   /** Time of the last accepted reading. */
   long last;
 
+  /** Whether the last accepted step had rain. */
+  boolean wasWet;
+
   /** Readings before this time are ignored. */
   private long resume = Long.MIN_VALUE;
 
   /** Whether the amount of the next step is only a lower bound. */
-  private boolean doubtful;
+  private boolean uncovered;
 
   Counter(Amounts out) {
     this.out = out;
@@ -39,6 +42,9 @@ abstract class Counter implements ReportDecoder {
 
   @Override
   public final void add(long time, double millimetres) {
+    while (readings.size() > 0 && time - readings.time(0) > Reports.STEP_MAX) {
+      step();
+    }
     readings.add(time, millimetres);
     while (time - readings.time(0) > Micros.DAY) {
       step();
@@ -53,7 +59,9 @@ abstract class Counter implements ReportDecoder {
   }
 
   private void step() {
+    double before = mark;
     if (readings.time(0) >= resume && accept(readings.time(0), readings.value(0))) {
+      wasWet = readings.value(0) > before;
       last = readings.time(0);
     }
     readings.remove(1);
@@ -80,18 +88,28 @@ abstract class Counter implements ReportDecoder {
   /**
    * Ignores the readings before a position.
    *
-   * @param certain whether the step across them has a known amount; else its time is not covered
+   * @param certain whether they are false for certain; else the step across them is in doubt, and
+   *     its time is not covered
    * @return false, for {@link #accept}
    */
   final boolean skipTo(int index, boolean certain) {
     resume = readings.time(index);
-    doubtful |= !certain;
+    double size = readings.value(0) - mark;
+    if (!certain && Math.abs(size) > JITTER) {
+      doubt(size > 0 ? Doubt.Cause.SPIKE : Doubt.Cause.DIP, Math.abs(size), false);
+    }
+    uncovered |= !certain;
     return false;
   }
 
+  /** Reports the step that ends with the oldest reading. */
+  final void doubt(Doubt.Cause cause, double millimetres, boolean isCounted) {
+    out.doubt(new Doubt(last, readings.time(0), millimetres, cause, isCounted));
+  }
+
   /** Makes the next step's amount a lower bound, whose time is not covered. */
-  final void doubt() {
-    doubtful = true;
+  final void uncover() {
+    uncovered = true;
   }
 
   /**
@@ -118,12 +136,17 @@ abstract class Counter implements ReportDecoder {
 
   /** Emits what a reading has above the mark. */
   final void rise(long time, double value) {
-    if (!doubtful) {
-      out.add(last, time, Math.max(0, value - mark));
-    } else if (value > mark) {
-      out.add(time - 1, time, value - mark);
+    long start = uncovered ? time - 1 : last;
+    boolean isAlone = !wasWet && readings.size() > 1 && readings.value(1) <= value;
+    if (value > mark
+        && Doubt.exceeds(
+            isAlone ? Doubt.HOURLY_ALONE : Doubt.HOURLY_STEEP, value - mark, time - last)) {
+      out.doubt(new Doubt(start, time, value - mark, Doubt.Cause.STEEP, true));
     }
-    doubtful = false;
+    if (!uncovered || value > mark) {
+      out.add(start, time, Math.max(0, value - mark));
+    }
+    uncovered = false;
     mark = Math.max(mark, value);
   }
 

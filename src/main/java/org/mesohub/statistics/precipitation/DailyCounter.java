@@ -1,7 +1,9 @@
 package org.mesohub.statistics.precipitation;
 
-import java.time.LocalDate;
+import java.time.LocalDateTime;
+import java.time.LocalTime;
 import java.time.ZoneId;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.statistics.time.Micros;
 
 /**
@@ -21,6 +23,9 @@ final class DailyCounter extends Counter {
 
   /** Whether the zone is the station's, and not merely the default. */
   private final boolean zoneKnown;
+
+  /** The declared time of the reset, for which midnight stands here; null if none is declared. */
+  private final @Nullable LocalTime reset;
 
   /** How far from midnight a reset may be. */
   private final long window;
@@ -43,8 +48,10 @@ final class DailyCounter extends Counter {
    * @param stated whether the variable itself names the zone
    * @param zoneKnown whether the variable or the user does
    */
-  DailyCounter(ZoneId zone, boolean stated, boolean zoneKnown, Amounts out) {
+  DailyCounter(
+      ZoneId zone, boolean stated, boolean zoneKnown, @Nullable LocalTime reset, Amounts out) {
     super(out);
+    this.reset = reset;
     this.zone = zone;
     this.stated = stated;
     this.zoneKnown = zoneKnown;
@@ -67,7 +74,7 @@ final class DailyCounter extends Counter {
       // A reset that was seen is known only to within a step.
       boolean expected =
           newDay || time == nextMidnight || (lag != 0 && last - midnight <= time - last);
-      int change = nextChange(JITTER);
+      int change = out.isConfirmed(time) ? 0 : nextChange(JITTER);
       if (!expected && isOutage(change)) {
         return skipTo(change, stated || (isSoon(change) && !mayReset(time)));
       }
@@ -83,34 +90,46 @@ final class DailyCounter extends Counter {
           && isResetTimeKnown()
           && last - midnight > Micros.LAG
           && nextMidnight - time > Micros.LAG) {
-        doubt(); // the zeros may be an outage that lasts until the reset
+        uncover(); // the zeros may be an outage that lasts until the reset
       }
       if (!stated && time - last > Micros.LAG && last != midnight && !(expected && zoneKnown)) {
-        doubt(); // what fell between the last reading and the reset is unknown
+        uncover(); // what fell between the last reading and the reset is unknown
       }
       // Away from midnight, a fall that ends above zero may be a correction.
       boolean ambiguous = !expected && value > JITTER && time - last <= Micros.HOUR;
-      if (!stated && time - last <= Micros.HOUR) {
+      if (!stated && reset == null && time - last <= Micros.HOUR) {
         learnLag(time);
       }
       lastFall = time;
       restart();
       if (ambiguous) {
+        doubt(Doubt.Cause.FALL, value, false);
         mark = value;
-        doubt();
+        uncover();
       }
+    } else if (newDay && isStuck(time, value)) {
+      doubt(Doubt.Cause.HIDDEN_RESET, value, false);
     } else if (newDay && hasHiddenReset(value)) {
       if (mark > 0 && !zoneKnown && !isResetTimeKnown()) {
-        doubt(); // it may have been at any time of the day
+        uncover(); // it may have been at any time of the day
+      }
+      if (mark > JITTER && lag != 0 && reset == null) {
+        doubt(Doubt.Cause.HIDDEN_RESET, mark, true);
       }
       restart();
     }
-    int end = value > mark + JITTER ? endOfSpike(value) : 0;
+    int end = value > mark + JITTER && !out.isConfirmed(time) ? endOfSpike(value) : 0;
     if (end > 0 && isSpike(end)) {
       return skipTo(end, isSoon(end));
     }
     if (end > 0 && value > mark + JUMP && mayBeSpike(end)) {
       return skipTo(end, false);
+    }
+    if (end > 0
+        && isSoon(end)
+        && !wasWet
+        && Doubt.exceeds(Doubt.HOURLY_HEAVY, value - mark, time - last)) {
+      doubt(Doubt.Cause.SPIKE, value - mark, true); // or a shower just before the reset
     }
     rise(time, value);
     return true;
@@ -174,13 +193,17 @@ final class DailyCounter extends Counter {
   }
 
   private boolean isResetTimeKnown() {
-    return stated || lastFall != Long.MIN_VALUE;
+    return stated || (reset != null && zoneKnown) || lastFall != Long.MIN_VALUE;
   }
 
   private void findDay(long time) {
-    LocalDate date = Micros.local(time - 1 - lag, zone).toLocalDate();
-    midnight = Micros.of(date.atStartOfDay(), zone) + lag;
-    nextMidnight = Micros.of(date.plusDays(1).atStartOfDay(), zone) + lag;
+    LocalDateTime start =
+        Micros.local(time - 1 - lag, zone)
+            .toLocalDate()
+            .atTime(reset == null ? LocalTime.MIDNIGHT : reset);
+    start = Micros.of(start, zone) + lag >= time ? start.minusDays(1) : start;
+    midnight = Micros.of(start, zone) + lag;
+    nextMidnight = Micros.of(start.plusDays(1), zone) + lag;
   }
 
   private void begin(long time, double value) {
@@ -208,6 +231,17 @@ final class DailyCounter extends Counter {
         || readings.time(index) < nextMidnight - Micros.HOUR / 2;
   }
 
+  /** Whether it shows yesterday's total just after the reset, and keeps it all day. */
+  private boolean isStuck(long time, double value) {
+    int change = value == mark ? nextChange(0) : 0;
+    return value == mark
+        && (change == 0 || readings.time(change) > nextMidnight)
+        && mark > JITTER
+        && time - last <= Micros.LAG
+        && !out.isConfirmed(time)
+        && hasHiddenReset(value);
+  }
+
   private boolean hasHiddenReset(double value) {
     if (mark == 0) {
       return true;
@@ -219,6 +253,7 @@ final class DailyCounter extends Counter {
     long until = stated ? midnight + window : nextMidnight;
     for (int i = 1; i < readings.size() && readings.time(i - 1) <= until; i++) {
       if ((stated ? readings.time(i) < nextMidnight : isOtherReset(i))
+          && readings.value(i) < value
           && isFall(readings.value(i - 1), readings.value(i))) {
         return false;
       }

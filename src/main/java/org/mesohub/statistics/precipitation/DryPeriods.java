@@ -76,7 +76,7 @@ final class DryPeriods implements Supplier<@Nullable Amount> {
     }
     int back = 1;
     while (back <= HOURS
-        && reported[Math.floorMod(hour - back, HOURS)] < report.end() - Reports.MARGIN) {
+        && reported[Math.floorMod(hour - back, HOURS)] < report.end() - Reports.WINDOW) {
       back++;
     }
     return Math.min(hoursMax, Math.max(DryReports.synopticHours(hour), back > HOURS ? 0 : back));

@@ -7,14 +7,19 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.GaugeCell;
 import org.mesohub.query.GaugeCell.Instrument;
 import org.mesohub.query.GaugeRules;
+import org.mesohub.station.GaugeKind;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.statistics.time.Every;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
@@ -25,7 +30,7 @@ import org.mesohub.statistics.time.Periods;
  * it. A counter is decoded as it was read, and its increments take the gain. It also starts again
  * where a joined station changes from one gauge to the other. Of two that run side by side, it
  * follows the one whose id sorts first, whatever range is read, until only the other has reported
- * for an hour.
+ * for an hour. The step at that change is a gap.
  */
 @Internal(shared = true)
 public final class Gauge {
@@ -44,8 +49,15 @@ public final class Gauge {
   private final Amounts out;
   private ReportDecoder decoder;
 
-  /** The first decoder, if it is that of a running total. */
-  private final @Nullable RunningGauge running;
+  private final GaugeRecord record;
+
+  /** The kinds of gauge that are declared after the current report, each from a time on. */
+  private final NavigableMap<Long, Optional<GaugeKind>> declarations;
+
+  private @Nullable GaugeKind declared;
+
+  /** The last accepted reading of a counter, without its gain. */
+  private double lastReading;
 
   /** The cells of the rows so far, by their text; a station has a few. */
   private final Map<String, GaugeCell> cells = new HashMap<>();
@@ -85,10 +97,37 @@ public final class Gauge {
   private final class Decoded implements Amounts {
     @Override
     public void add(long start, long end, double millimetres) {
-      emit(start, end, millimetres);
+      double amount = amount(start, end, millimetres);
+      if (!Double.isNaN(amount)) {
+        out.add(start, end, amount);
+      }
     }
 
-    /** Runs come only from {@link Gauge#addRun}, where no rule applies. */
+    @Override
+    public void addRolling(long start, long end, double millimetres) {
+      double amount = amount(start, end, millimetres);
+      if (!Double.isNaN(amount)) {
+        out.addRolling(start, end, amount);
+      }
+    }
+
+    @Override
+    public void doubt(Doubt doubt) {
+      boolean isSettled =
+          isGood(doubt.end())
+              || record.isDismissed(doubt.end())
+              || rules.hasBadDay(doubt.instant(), doubt.instant());
+      if (!isSettled) {
+        out.doubt(doubt);
+      }
+    }
+
+    @Override
+    public boolean isConfirmed(long time) {
+      return isGood(time);
+    }
+
+    /** Runs come only from {@link Gauge#addRun}, where no rule changes an amount. */
     @Override
     public void addRun(RegularRun run) {
       out.addRun(run);
@@ -96,8 +135,11 @@ public final class Gauge {
   }
 
   /** Aligned with the days of a zone. */
-  public Gauge(Column kind, ZoneId zone, Amounts out) {
-    this(kind, new Periods(Every.DAY, zone, LocalTime.MIDNIGHT, TimeRange.ALL, false), out);
+  public Gauge(Column kind, ZoneId zone, GaugeRecord record, Amounts out) {
+    this(
+        kind,
+        new Periods(Every.DAY, zone, LocalTime.MIDNIGHT, TimeRange.ALL, false).withGauges(record),
+        out);
   }
 
   public Gauge(Column kind, Periods periods, Amounts out) {
@@ -106,8 +148,13 @@ public final class Gauge {
     this.interval = kind.intervalSeconds() * Micros.SECOND;
     this.periods = periods;
     this.out = out;
-    this.decoder = ReportDecoder.of(kind, periods, new Decoded());
-    this.running = decoder instanceof RunningGauge total ? total : null;
+    this.record = periods.gauges();
+    this.declarations = record.of(kind);
+    this.decoder = newDecoder();
+  }
+
+  private ReportDecoder newDecoder() {
+    return ReportDecoder.of(kind, declared, periods, new Decoded());
   }
 
   /**
@@ -148,23 +195,30 @@ public final class Gauge {
   }
 
   /**
-   * Takes reports without rules that continue the last one at their step; false if they must be
-   * added one by one.
+   * Takes the first of some reports at once. They have the rules of the report before them.
+   *
+   * @return how many it took; the next must be added alone
    */
   @Internal
-  public boolean addRun(RegularRun run) {
-    if (counts || !cell.isEmpty() || !rules.isEmpty() || run.first() - run.step() != lastTime) {
-      return false;
+  public int addRun(RegularRun reports) {
+    if (counts || !declarations.isEmpty() || reports.first() - reports.step() != lastTime) {
+      return 0;
     }
+    // A rule decides about the amounts that reach into it. One without an interval may be a day's.
+    long reach = interval == 0 ? Reports.WINDOW : interval + SLACK;
+    long end = Math.min(rules.unflaggedUntil(lastTime - reach), TimeRange.TIME_END_MICROS + reach);
+    RegularRun run = reports.slice(reports.from(), reports.indexAt(end - reach));
     for (int i = run.from(); i < run.to(); i++) {
       i += decoder.addSteady(run.slice(i, run.to()));
       if (i < run.to()) {
         decoder.add(run.time(i), run.millimetres()[i]);
       }
     }
-    lastTime = run.time(run.to() - 1);
-    lastRow = lastTime;
-    return true;
+    if (run.size() > 0) {
+      lastTime = run.time(run.to() - 1);
+      lastRow = lastTime;
+    }
+    return run.size();
   }
 
   /** Changes to the gauge of the first waiting reading. */
@@ -176,6 +230,8 @@ public final class Gauge {
 
   private boolean accept(long rowTime, long time, double millimetres, GaugeCell rowCell) {
     waiting.clear();
+    // A reading from before the range of the read has the rules of its own time.
+    GaugeRules earlier = rules;
     if (!rowCell.equals(cell)) {
       cell = rowCell;
       if (counts) {
@@ -190,17 +246,40 @@ public final class Gauge {
         && (rules.isBad(rowTime) || (!counts && interval > 0 && isBadAmount(rowTime)))) {
       return false;
     }
+    if (!declarations.isEmpty() && declarations.firstKey() <= time) {
+      declare(time);
+    }
     if (counts && lastRow == NEVER) {
       first = time;
-    } else if (counts && !rules.isEmpty() && rules.hasBad(lastRow, rowTime)) {
+    } else if (counts
+        && (hasBad(rules, rowTime) || (cell.instrument() == null && hasBad(earlier, rowTime)))) {
       decoder.finish();
-      decoder = ReportDecoder.of(kind, periods, new Decoded());
+      decoder = newDecoder();
       first = time;
     }
-    decoder.add(time, counts ? reading(time, millimetres) : millimetres);
+    lastReading = counts ? reading(time, millimetres) : millimetres;
+    decoder.add(time, lastReading);
     lastRow = rowTime;
     lastTime = time;
     return true;
+  }
+
+  private boolean hasBad(GaugeRules some, long rowTime) {
+    return !some.isEmpty() && some.hasBad(lastRow, rowTime);
+  }
+
+  /**
+   * Continues with the kind of gauge that is declared for a time. A counter keeps its last level.
+   */
+  private void declare(long time) {
+    declared = Objects.requireNonNull(declarations.floorEntry(time)).getValue().orElse(null);
+    declarations.headMap(time, true).clear();
+    decoder.finish();
+    decoder = newDecoder();
+    if (counts && lastRow != NEVER) {
+      replaced = lastTime;
+      decoder.add(lastTime, lastReading);
+    }
   }
 
   /** Ends the readings of the previous gauge under its own rules. */
@@ -210,7 +289,7 @@ public final class Gauge {
     }
     if (gauge != null && lastRow != NEVER) {
       decoder.finish();
-      decoder = ReportDecoder.of(kind, periods, new Decoded());
+      decoder = newDecoder();
       replaced = lastTime;
       lastRow = NEVER;
     }
@@ -229,21 +308,48 @@ public final class Gauge {
         : Math.rint(millimetres / gain * STEPS) / STEPS;
   }
 
-  private void emit(long start, long end, double millimetres) {
+  /** A decoded amount after the rules; NaN if it is left out. */
+  private double amount(long start, long end, double millimetres) {
     if (start < replaced) {
-      return; // a total since midnight, part of which the earlier gauge has reported
+      return Double.NaN; // a total since midnight, part of which the earlier gauge has reported
     }
     if (rules.isEmpty() && gains.isEmpty()) {
-      out.add(start, end, millimetres);
-    } else if (counts) {
-      // A daily counter's first reading has the rain since a reset whose time is not certain.
-      if (end != first || !rules.hasBad(end - Micros.DAY + SLACK, end)) {
-        Map.Entry<Long, Double> scale = millimetres > Amounts.TRACE ? gains.floorEntry(end) : null;
-        out.add(start, end, scale == null ? millimetres : millimetres * scale.getValue());
-      }
-    } else if (interval > 0 || !isBadIncrement(start, end)) {
-      out.add(start, end, millimetres);
+      return millimetres;
     }
+    long instant = Reports.instant(kind, start, end);
+    if (isLeftOut(start, end, instant)) {
+      return Double.NaN;
+    }
+    if (interval > 0 || millimetres <= Amounts.TRACE) {
+      return millimetres;
+    }
+    Map.Entry<Long, Double> scale = counts ? gains.floorEntry(end) : null;
+    return millimetres
+        * (scale == null ? 1 : scale.getValue())
+        * rules.gainOfDay(counts ? end : lastRow, instant);
+  }
+
+  /**
+   * Most amounts of bad days stay until the kinds are merged, so that the days beside them do not
+   * change.
+   */
+  private boolean isLeftOut(long start, long end, long instant) {
+    if (!IntervalExtremes.coversDay(kind)
+        && (rules.isBadDayOfSome(instant)
+            || (gauge != null && rules.hasBadDay(instant, instant)))) {
+      return true;
+    }
+    if (!counts) {
+      return interval == 0 && isBadIncrement(start, end);
+    }
+    // A daily counter's first reading has the rain since a reset whose time is not certain.
+    return (end == first && rules.hasBad(end - Micros.DAY + SLACK, end))
+        || (end - start > Reports.STEP_MAX && rules.hasBadDay(start, end - 1));
+  }
+
+  /** Its rules, whose bad days the caller must leave out of the merged amounts. */
+  public GaugeRules rules() {
+    return gauge == null ? rules : GaugeRules.NONE;
   }
 
   /** For the last accepted report. That of a daily table is of the day that begins at its row. */
@@ -274,11 +380,6 @@ public final class Gauge {
       followWaiting();
     }
     decoder.finish();
-  }
-
-  /** Whether rows before those of the read may change a range's total; after {@link #finish}. */
-  public boolean needsEarlierRows(TimeRange range) {
-    return running != null && running.needsEarlierRows(range);
   }
 
   /** Heap in use, an estimate. */

@@ -16,13 +16,19 @@ final class HourlyCycles implements ReportDecoder {
 
   private static final int HOURS = 24;
 
+  private final boolean isDeclared;
   private final Amounts out;
+  private final PassedReports passed = new PassedReports();
   private final ReportQueue reports = new ReportQueue();
   private RoutineMinute routine = new RoutineMinute();
   private long lastTime = Long.MIN_VALUE;
   private long dayEnd = Long.MIN_VALUE;
 
-  HourlyCycles(Amounts out) {
+  /**
+   * @param isDeclared whether they are declared to roll
+   */
+  HourlyCycles(boolean isDeclared, Amounts out) {
+    this.isDeclared = isDeclared;
     this.out = new OverlapFilter(LATE, out);
   }
 
@@ -31,7 +37,7 @@ final class HourlyCycles implements ReportDecoder {
     if (time > dayEnd) {
       // What a shorter read would not see must not decide the minute.
       boolean resumes =
-          reports.size() > 0 && time - reports.time(reports.size() - 1) > Reports.MARGIN;
+          reports.size() > 0 && time - reports.time(reports.size() - 1) > Reports.WINDOW;
       if (reports.size() > 0 && time - reports.time(0) > Micros.DAY / 2) {
         emit(time);
       }
@@ -133,7 +139,19 @@ final class HourlyCycles implements ReportDecoder {
         lastTime > due && count > 1 && amount > Amounts.TRACE && routine.hasSpecials()
             ? reports.time(count - 2)
             : lastTime;
-    out.add((routine.restarts() ? due : lastTime) - Micros.HOUR, end, amount);
+    long start = (routine.restarts() ? due : lastTime) - Micros.HOUR;
+    for (int i = 0; i < count - 1; i++) {
+      passed.add(reports.value(i));
+    }
+    if (!isDeclared && !routine.restarts() && passed.contradict(start, amount)) {
+      out.doubt(new Doubt(start, end, passed.sum(), Doubt.Cause.OVERLAP, false));
+    }
+    passed.restart(lastTime, amount);
+    if (count > 1 && !routine.hasSpecials()) {
+      out.addRolling(start, end, amount);
+    } else {
+      out.add(start, end, amount);
+    }
     reports.remove(count);
   }
 

@@ -10,15 +10,16 @@ import org.mesohub.statistics.time.Periods;
 
 /**
  * Amounts without a stated interval, which are taken to have fallen since the previous report. In a
- * daily table, where the time is a bare date, they belong to that date. Reports beyond {@link
- * Reports#MARGIN}, which not every read has, decide only whether an isolated amount is a day's.
+ * daily table, where the time is a bare date, they belong to that date. Without another report in
+ * the {@link Reports#WINDOW}, an amount is a day's only if the station's recorded interval or its
+ * time says so.
  */
 final class Increments implements ReportDecoder {
   private static final long UNKNOWN = Long.MAX_VALUE / 4;
   private static final long NO_DATE = Long.MIN_VALUE;
 
   /** A longer gap is {@link #UNKNOWN}. A report may be made half a day after its day. */
-  private static final long GAP_MAX = Reports.MARGIN - Micros.DAY / 2;
+  private static final long GAP_MAX = Reports.WINDOW - Micros.DAY / 2;
 
   private final Periods periods;
   private final Amounts out;
@@ -27,11 +28,6 @@ final class Increments implements ReportDecoder {
   private double heldAmount;
   private long gap = UNKNOWN;
   private long earlierGap = UNKNOWN;
-
-  /** The same two gaps, however long. */
-  private long fullGap = UNKNOWN;
-
-  private long earlierFullGap = UNKNOWN;
 
   /** The gaps of the current UTC day, and the reporting interval of the day before, or 0. */
   private final Gaps ofDay = new Gaps();
@@ -58,11 +54,10 @@ final class Increments implements ReportDecoder {
         earlierInterval = ofDay.estimate(2, Micros.DAY / 4, 0);
         ofDay.drain();
       }
-      earlierGap = gap + time - heldTime <= Reports.MARGIN ? gap : UNKNOWN;
+      earlierGap = gap + time - heldTime <= Reports.WINDOW ? gap : UNKNOWN;
       gap = time - heldTime;
     }
-    earlierFullGap = fullGap;
-    fullGap = held ? time - heldTime : UNKNOWN;
+
     held = true;
     heldTime = time;
     heldAmount = millimetres;
@@ -95,7 +90,7 @@ final class Increments implements ReportDecoder {
     long usual = Math.min(nextGap, earlierGap);
     long span = Math.min(gap, usual);
     long nearest =
-        span == UNKNOWN ? Math.min(fullGap, Math.min(nextFullGap, earlierFullGap)) : span;
+        span == UNKNOWN && periods.recordedInterval(heldTime) == Micros.DAY ? Micros.DAY : span;
     long date = nearest >= 23 * Micros.HOUR ? date() : NO_DATE;
     if (date != NO_DATE) {
       TimeRange day = periods.dayOfDate(date);

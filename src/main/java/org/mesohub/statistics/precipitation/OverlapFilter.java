@@ -19,12 +19,32 @@ final class OverlapFilter implements Amounts {
 
   @Override
   public void add(long start, long end, double millimetres) {
+    pass(start, end, millimetres, false);
+  }
+
+  @Override
+  public void addRolling(long start, long end, double millimetres) {
+    pass(start, end, millimetres, true);
+  }
+
+  @Override
+  public void doubt(Doubt doubt) {
+    out.doubt(doubt);
+  }
+
+  private void pass(long start, long end, double millimetres, boolean rolls) {
     boolean wet = millimetres > TRACE;
-    if (end > lastEnd && !(wet && start + tolerance < wetEnd)) {
-      out.add(start - tolerance <= lastEnd ? lastEnd : start, end, millimetres);
-      lastEnd = end;
-      wetEnd = wet ? end : wetEnd;
+    if (end <= lastEnd || (wet && start + tolerance < wetEnd)) {
+      return;
     }
+    long from = start - tolerance <= lastEnd ? lastEnd : start;
+    if (rolls) {
+      out.addRolling(from, end, millimetres);
+    } else {
+      out.add(from, end, millimetres);
+    }
+    lastEnd = end;
+    wetEnd = wet ? end : wetEnd;
   }
 
   @Override

@@ -4,6 +4,7 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.query.GaugeRules;
 import org.mesohub.statistics.time.Every;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
@@ -23,6 +25,9 @@ import org.mesohub.statistics.time.Periods;
  * period is totalled from the same amounts. Starting from the shortest, each layer is laid over the
  * result so far: a report fills the gaps between the amounts inside it, and corrects them if it is
  * the better source. Supplies amounts in time order, then null. Not thread-safe.
+ *
+ * <p>If a period ends within a report that has corrected its hours, those hours are estimates, and
+ * lower the period's coverage.
  */
 @Internal(shared = true)
 public final class Reconciliation implements Supplier<@Nullable Amount> {
@@ -46,11 +51,16 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
   /**
    * The amounts of one kind of report and one {@link #lengthClass}, in time order and then null.
    *
-   * @param rolling when the kind repeats a long total at short intervals
+   * @param rolls whether they are of a total that is repeated at shorter steps
+   * @param rules those of the kind
    */
   @Internal(shared = true)
   public record Layer(
-      Supplier<@Nullable Amount> amounts, int lengthClass, RollingDays rolling, int kind) {}
+      Supplier<@Nullable Amount> amounts,
+      int lengthClass,
+      boolean rolls,
+      int kind,
+      GaugeRules rules) {}
 
   private final List<Column> kinds;
   private final Periods periods;
@@ -97,8 +107,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     // Within a class, a counter's steps are shorter than the total that is polled with it.
     boolean hasCounter = layers.stream().anyMatch(one -> Reports.isCounter(kinds.get(one.kind)));
     ordered.sort(
-        Comparator.comparingInt(Layer::lengthClass)
-            .thenComparing(one -> hasCounter && one.rolling.prevail()));
+        Comparator.comparingInt(Layer::lengthClass).thenComparing(one -> hasCounter && one.rolls));
     int hoursMax = ordered.stream().mapToInt(one -> CLASS_HOURS[one.lengthClass]).max().orElse(24);
     // Dry reports precede daily totals, so that the rounding of shorter amounts is not spread over
     // them.
@@ -113,7 +122,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
         merged = merged == null ? layer.amounts : new Reconciliation(kinds, periods, merged, layer);
       }
     }
-    return merged == null ? () -> null : merged;
+    return merged == null ? () -> null : WithoutBadDays.of(merged, kinds, layers);
   }
 
   /** As {@link #of}, for amounts as reported: a daily total fills gaps but corrects no hours. */
@@ -209,7 +218,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     int order = inside.stream().mapToInt(one -> compare(over, one)).max().orElse(1);
     // A rolling total that was cut to follow the one before may repeat part of that.
     long stated = kinds.get(over.kind()).intervalSeconds() * Micros.SECOND;
-    boolean cut = longer.rolling.contains(over) && over.length() < stated - stated / 24;
+    boolean cut = longer.rolls && over.length() < stated - stated / 24;
     boolean corrects =
         whole && !cut && over.length() <= periods.usualMicros() * 3 / 2 && order <= 0;
     if (corrects && summary && fitsDay(over)) {
@@ -257,9 +266,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
   private int compare(Amount over, Amount inside) {
     Column first = kinds.get(over.kind());
     Column second = kinds.get(inside.kind());
-    return longer.rolling.contains(over)
-            && Reports.isCounter(second)
-            && first.sensor() == second.sensor()
+    return longer.rolls && Reports.isCounter(second) && first.sensor() == second.sensor()
         ? 0
         : Reports.AUTHORITY.compare(first, second);
   }
@@ -275,7 +282,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
 
   /** Observers and archives correct these, and leave the hours as they were reported. */
   private boolean isDailySummary(Amount amount) {
-    return !longer.rolling.contains(amount)
+    return !longer.rolls
         && !Reports.isCounter(kinds.get(amount.kind()))
         && Math.abs(amount.length() - Micros.DAY) <= Micros.HOUR;
   }
@@ -318,6 +325,17 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
   private List<Amount> filled(
       Amount over, List<Amount> inside, List<TimeRange> gaps, double remainder) {
     var all = new ArrayList<>(inside);
+    // A counter's long step belongs to its end, so its remainder is not spread over earlier
+    // periods.
+    TimeRange longest =
+        !gaps.isEmpty() && Reports.isCounter(kinds.get(over.kind()))
+            ? Collections.max(gaps, Comparator.comparingLong(Micros::length))
+            : null;
+    if (longest != null && Micros.length(longest) > Reports.STEP_MAX) {
+      all.add(new Amount(longest.fromMicros(), longest.toMicros(), remainder, over.kind(), null));
+      all.sort(Comparator.comparingLong(Amount::end));
+      return all;
+    }
     double length = (double) gaps.stream().mapToLong(Micros::length).sum();
     boolean trace =
         over.millimetres() == Amounts.TRACE

@@ -3,10 +3,13 @@ package org.mesohub.statistics.precipitation;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.station.GaugeKind;
 import org.mesohub.statistics.time.Every;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
@@ -18,24 +21,38 @@ public interface ReportDecoder {
    * @param periods with which overlapping reports are aligned
    */
   static ReportDecoder of(Column kind, Periods periods, Amounts out) {
+    return of(kind, null, periods, out);
+  }
+
+  /**
+   * @param declared null to take the kind of gauge that the variable implies
+   */
+  @Internal
+  static ReportDecoder of(Column kind, @Nullable GaugeKind declared, Periods periods, Amounts out) {
     long interval = kind.intervalSeconds() * Micros.SECOND;
     return switch (kind.variable()) {
-      case Reports.GAUGE -> new RunningGauge(out);
-      case PlainNames.SINCE_0000_UTC -> new DailyCounter(ZoneOffset.UTC, true, true, out);
+      case Reports.GAUGE -> new RunningGauge(declared, out);
+      case PlainNames.SINCE_0000_UTC -> new DailyCounter(ZoneOffset.UTC, true, true, null, out);
       case PlainNames.SINCE_LOCAL_MIDNIGHT -> {
         ZoneId own = periods.stationZone();
-        yield new DailyCounter(own == null ? periods.zone() : own, false, own != null, out);
+        yield new DailyCounter(
+            own == null ? periods.zone() : own,
+            false,
+            own != null,
+            declared == null ? null : declared.reset(),
+            out);
       }
       default -> {
         if (Reports.isDrySynop(kind)) {
           yield (time, zero) -> out.add(time - Micros.HOUR, time, zero);
         }
-        if (interval == 0) {
+        boolean isDeclaredNew = declared != null && declared.type() == GaugeKind.Type.INCREMENTS;
+        if (interval == 0 || (isDeclaredNew && !IntervalExtremes.coversDay(kind))) {
           yield new Increments(periods, out);
         }
         yield interval == Micros.HOUR
-            ? new HourlyCycles(out)
-            : new FixedPeriods(interval, periods, out);
+            ? new HourlyCycles(declared != null, out)
+            : new FixedPeriods(interval, declared != null, periods, out);
       }
     };
   }

@@ -27,7 +27,7 @@ import org.mesohub.statistics.time.Micros;
 
 /** The precipitation reports of a batch, by kind and in millimetres. Not thread-safe. */
 public final class Reports {
-  static final String GAUGE = "precipitation_gauge_total";
+  static final String GAUGE = PlainNames.GAUGE_TOTAL;
 
   /** In order of preference. */
   public static final List<String> VARIABLES =
@@ -57,11 +57,24 @@ public final class Reports {
   /** The variable that shows which amounts without an interval are from MADIS. */
   public static final String FLAGS = MadisAmounts.FLAGS;
 
-  /** Microseconds before and after a range whose reports the decoders need. */
-  public static final long MARGIN = 2 * Micros.DAY;
+  /**
+   * How far before or after it a report can affect another, in microseconds; but see {@link
+   * Counter#MEMORY}.
+   */
+  static final long WINDOW = 2 * Micros.DAY;
 
-  /** The same for counters, whose level and time of reset come from earlier days. */
-  static final long COUNTER_MARGIN = Counter.MEMORY + MARGIN;
+  /**
+   * Microseconds before a range whose reports every read of totals has: the memory of the reports
+   * that reach into it.
+   */
+  public static final long MARGIN = Counter.MEMORY + Micros.DAY;
+
+  /** The same after a range: the window of the reports that reach out of it. */
+  @Internal(shared = true)
+  public static final long MARGIN_AFTER = WINDOW + Micros.DAY;
+
+  /** A counter's step is long if it exceeds this: no day can have it. */
+  static final long STEP_MAX = Micros.DAY * 3 / 2;
 
   /** The better source first: the first gauge, and amounts before counters. */
   static final Comparator<Column> AUTHORITY =
@@ -127,14 +140,20 @@ public final class Reports {
     millimetres = new double[kinds.size()][0];
   }
 
-  /**
-   * The margin of totals. It is independent of their periods, so that days add up to the whole.
-   *
-   * @param counters whether the rows may have a counter
-   */
+  /** The instant that decides the period of an amount. */
   @Internal(shared = true)
-  public static long margin(TimeRange range, boolean counters) {
-    return counters || Micros.length(range) >= 7 * Micros.DAY ? COUNTER_MARGIN : MARGIN;
+  public static long instant(Column kind, long start, long end) {
+    return end - start > STEP_MAX && isCounter(kind)
+        ? instantOfStep(start, end)
+        : Micros.anchor(start, end);
+  }
+
+  /**
+   * A long step of a counter belongs to its end, since no fixed margin would show it to an earlier
+   * period.
+   */
+  static long instantOfStep(long start, long end) {
+    return end - start > STEP_MAX ? end - 1 : Micros.anchor(start, end);
   }
 
   /** Whether one of some variables accumulates. */

@@ -10,7 +10,9 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.query.DayBlock;
+import org.mesohub.query.DaySummaries.Skipped;
 import org.mesohub.query.GaugeRules;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
@@ -90,13 +92,13 @@ public final class AmountInput implements StorableInput {
     return cells == null || !cells.isPresent(row) ? "" : cells.dictionary()[cells.codes()[row]];
   }
 
+  /** The row after those that have the same {@link #rules} as one, at most {@code to}. */
+  int endOfRules(int row, int to) {
+    return rules == null ? to : RunBounds.end(rules, row, to);
+  }
+
   boolean hasRules(int from, int to) {
-    for (int row = from; rules != null && row < to; row++) {
-      if (rules.isPresent(row)) {
-        return true;
-      }
-    }
-    return false;
+    return !rules(from).isEmpty() || endOfRules(from, to) < to;
   }
 
   /** The times of the reports of a kind in the current batch. */
@@ -143,12 +145,9 @@ public final class AmountInput implements StorableInput {
     return false;
   }
 
-  /** Rules reach counters and long amounts from beyond the days that a block has seen. */
   @Override
   public boolean isStorable() {
-    return rulesPosition < 0
-        || reports.kinds().stream()
-            .noneMatch(one -> Reports.isCounter(one) || one.intervalSeconds() > 86_400);
+    return true;
   }
 
   @Override
@@ -171,9 +170,9 @@ public final class AmountInput implements StorableInput {
 
   @Override
   public @Nullable Series skip(
-      @Nullable Series series, DayBlock block, TimeRange days, Periods periods, PeriodStore store) {
+      @Nullable Series series, DayBlock block, Skipped rows, Periods periods, PeriodStore store) {
     var amounts = series == null ? new AmountSeries(this, periods, store) : (AmountSeries) series;
-    return amounts.replay(block, days) ? amounts : series;
+    return amounts.replay(block, rows) ? amounts : series;
   }
 
   @Override

@@ -3,6 +3,7 @@ package org.mesohub.statistics.series;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -10,20 +11,23 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.query.DayBlock;
+import org.mesohub.query.DaySummaries.Skipped;
 import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.precipitation.Amount;
 import org.mesohub.statistics.precipitation.Amounts;
+import org.mesohub.statistics.precipitation.Doubt;
 import org.mesohub.statistics.precipitation.Gauge;
 import org.mesohub.statistics.precipitation.Reconciliation;
 import org.mesohub.statistics.precipitation.RegularRun;
 import org.mesohub.statistics.precipitation.Reports;
-import org.mesohub.statistics.precipitation.RollingDays;
 import org.mesohub.statistics.series.ReportMaxima.Maximum;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
@@ -54,6 +58,11 @@ public final class AmountSeries implements Series {
   /** The length of the shortest amount in the range; 0 while there is none. */
   private long shortest;
 
+  /** The first wet step of a counter in the range that is too long for the periods. */
+  private @Nullable Amount leftOver;
+
+  private final PeriodDoubts doubts = new PeriodDoubts();
+
   /** Whether some row had gauge rules. */
   private boolean hasRules;
 
@@ -65,17 +74,23 @@ public final class AmountSeries implements Series {
     final int kind;
     final long interval;
     final Gauge gauge;
-    final @Nullable AmountLog[] logs = new AmountLog[Reconciliation.LENGTH_CLASSES];
+
+    /** Two for each class of length: the second is for rolling totals. */
+    final @Nullable AmountLog[] logs = new AmountLog[2 * Reconciliation.LENGTH_CLASSES];
+
     int logCount;
     final @Nullable ReportMaxima maxima;
     long lastTime = Long.MIN_VALUE / 2;
 
-    final RollingDays rolling;
+    /** The UTC days with reports, from that of the first one on. */
+    private final BitSet days = new BitSet(0);
+
+    private int firstDay;
 
     Channel(int kind) {
       this.kind = kind;
       this.interval = kinds.get(kind).intervalSeconds() * Micros.SECOND;
-      this.rolling = new RollingDays(interval);
+
       this.gauge = new Gauge(kinds.get(kind), periods, this);
       this.maxima =
           input.needsReportMaxima() ? new ReportMaxima(interval, periods, store.new Log()) : null;
@@ -83,10 +98,12 @@ public final class AmountSeries implements Series {
 
     void report(long rowTime, long time, double millimetres, String rules) {
       if (time > lastTime && gauge.add(rowTime, time, millimetres, rules)) {
-        if (direct == null) {
-          rolling.add(time);
-        }
+
+        noteDays(time, time);
         lastTime = time;
+        if (isOfBadDay(time - interval, time)) {
+          return;
+        }
         if (reported != null && interval > 0) {
           reported.accept(new Amount(time - interval, time, millimetres, kind, null));
         }
@@ -96,19 +113,27 @@ public final class AmountSeries implements Series {
       }
     }
 
-    /** Takes reports that have no rules, and the times of their rows. */
-    void report(RegularRun run) {
-      report(run.first(), run.first(), run.millimetres()[run.from()], "");
-      RegularRun rest = run.slice(run.from() + 1, run.to());
-      if (reported == null && maxima == null && rest.size() > 0 && gauge.addRun(rest)) {
-        for (int i = rest.from(); direct == null && i < rest.to(); i++) {
-          rolling.add(run.time(i));
-        }
-        lastTime = run.time(run.to() - 1);
-        return;
+    private void noteDays(long first, long last) {
+      if (direct == null) {
+        firstDay = days.isEmpty() ? Day.epochDayOf(first) : firstDay;
+        days.set(Day.epochDayOf(first) - firstDay, Day.epochDayOf(last) - firstDay + 1);
       }
-      for (int i = rest.from(); i < rest.to(); i++) {
-        report(run.time(i), run.time(i), run.millimetres()[i], "");
+    }
+
+    boolean hasDayOf(long time) {
+      return Day.epochDayOf(time) >= firstDay && days.get(Day.epochDayOf(time) - firstDay);
+    }
+
+    /** Takes reports that have the times of their rows, and the same rules. */
+    void report(RegularRun run, String rules) {
+      for (int i = run.from(); i < run.to(); ) {
+        long time = run.time(i);
+        report(time, time, run.millimetres()[i++], rules);
+        if (reported == null && maxima == null && lastTime == time && i < run.to()) {
+          i += gauge.addRun(run.slice(i, run.to()));
+          lastTime = run.time(i - 1);
+          noteDays(time, lastTime);
+        }
       }
     }
 
@@ -127,7 +152,31 @@ public final class AmountSeries implements Series {
     }
 
     @Override
+    public void doubt(Doubt doubt) {
+      if (periods.range().contains(doubt.instant())) {
+        doubts.add(kind, doubt);
+      }
+    }
+
+    @Override
     public void add(long start, long end, double millimetres) {
+      add(start, end, millimetres, false);
+    }
+
+    @Override
+    public void addRolling(long start, long end, double millimetres) {
+      add(start, end, millimetres, true);
+    }
+
+    private boolean isOfBadDay(long start, long end) {
+      if (!hasRules || IntervalExtremes.coversDay(kinds.get(kind))) {
+        return false;
+      }
+      long instant = Reports.instant(kinds.get(kind), start == end ? start - 1 : start, end);
+      return gauge.rules().hasBadDay(instant, instant);
+    }
+
+    private void add(long start, long end, double millimetres, boolean rolls) {
       if (millimetres > 0
           && !gauge.isGood(end)
           && input.removes(kinds.get(kind), start, end, millimetres, periods.range())) {
@@ -138,15 +187,20 @@ public final class AmountSeries implements Series {
           && periods.range().contains(Micros.anchor(start, end))) {
         shortest = end - start;
       }
+      if (millimetres > TRACE && end - start > 1.5 * (double) periods.usualMicros()) {
+        noteLeftOver(new Amount(start, end, millimetres, kind, null));
+      }
       if (direct != null) {
-        direct.add(start, end, millimetres, kind);
+        if (!isOfBadDay(start, end)) {
+          direct.add(start, end, millimetres, kind);
+        }
         return;
       }
-      int lengthClass = Reconciliation.lengthClass(end - start);
-      AmountLog amounts = logs[lengthClass];
+      int layer = 2 * Reconciliation.lengthClass(end - start) + (rolls ? 1 : 0);
+      AmountLog amounts = logs[layer];
       if (amounts == null) {
         amounts = new AmountLog(kind, store.new Log());
-        logs[lengthClass] = amounts;
+        logs[layer] = amounts;
         logCount++;
       }
       amounts.add(start, end, millimetres);
@@ -174,8 +228,17 @@ public final class AmountSeries implements Series {
     this.direct = kinds.size() == 1 && reported == null ? totals(log::append) : null;
   }
 
+  /** Long reports beside shorter ones are usual, and leave nothing over. */
+  private void noteLeftOver(Amount amount) {
+    if (leftOver == null
+        && isOfCounter(amount)
+        && periods.range().contains(amount.instant(kinds))) {
+      leftOver = amount;
+    }
+  }
+
   private PeriodTotals totals(Consumer<Summary> out) {
-    return new PeriodTotals(kinds.size(), periods, input.request, out);
+    return new PeriodTotals(kinds, periods, input.request, out);
   }
 
   @Override
@@ -186,9 +249,8 @@ public final class AmountSeries implements Series {
     }
     hasRules |= input.hasRules(from, to);
     if (storedUnit == null) {
-      // Rows before the margin are read only for the outage of some gauge.
-      TimeRange range = input.request.widestRange();
-      long start = range.fromMicros() - Reports.margin(range, true);
+      // A running total's readings from before the margin do not decide the unit.
+      long start = input.request.widestRange().fromMicros() - Reports.MARGIN;
       storedUnit =
           input.reports.storedUnitOfFirst(
               RunBounds.after(input.reports.times(), from, to, start - 1), to);
@@ -198,10 +260,11 @@ public final class AmountSeries implements Series {
       double[] values = input.reports.millimetres(kind);
       boolean moves = input.dates.moves(kinds.get(kind), periods);
       long[] rowTime = input.reports.times();
-      if (!hasRules
-          && !moves
-          && (time == rowTime || Arrays.equals(time, from, to, rowTime, from, to))) {
-        addRuns(kind, time, values, from, to);
+      if (!moves && (time == rowTime || Arrays.equals(time, from, to, rowTime, from, to))) {
+        for (int row = from, end; row < to; row = end) {
+          end = input.endOfRules(row, to);
+          addRuns(kind, time, values, row, end);
+        }
         continue;
       }
       Channel channel = null;
@@ -215,6 +278,7 @@ public final class AmountSeries implements Series {
     }
   }
 
+  /** For rows with the same rules. */
   private void addRuns(int kind, long[] time, double[] values, int from, int to) {
     for (int row = from, end; row < to; row = end) {
       end = row + 1;
@@ -226,7 +290,7 @@ public final class AmountSeries implements Series {
             && !Double.isNaN(values[end])) {
           end++;
         }
-        channel(kind).report(new RegularRun(time[row], step, values, row, end));
+        channel(kind).report(new RegularRun(time[row], step, values, row, end), input.rules(row));
       }
     }
   }
@@ -236,18 +300,19 @@ public final class AmountSeries implements Series {
   }
 
   boolean accepts(DayBlock block) {
-    return !hasRules && (storedUnit != null || !StoredReports.unit(block).isEmpty());
+    return storedUnit != null || !StoredReports.unit(block).isEmpty();
   }
 
   /** Takes the reports of some days from a block; false if it has had none so far. */
-  boolean replay(DayBlock block, TimeRange days) {
+  boolean replay(DayBlock block, Skipped rows) {
+    hasRules |= !rows.gaugeRules().isEmpty();
     List<String> keys = StoredReports.kindKeys(block);
     StoredReports.replay(
         block,
-        days,
+        rows.days(),
         (run, stored) -> {
           storedUnit = storedUnit == null ? StoredReports.unit(block) : storedUnit;
-          channel(input.kindKeys.indexOf(keys.get(stored))).report(run);
+          channel(input.kindKeys.indexOf(keys.get(stored))).report(run, rows.gaugeRules());
         });
     return storedUnit != null;
   }
@@ -263,14 +328,14 @@ public final class AmountSeries implements Series {
 
   @Override
   public long bytes() {
-    long bytes = BYTES + (recording == null ? 0 : recording.bytes());
+    long bytes = BYTES + doubts.bytes() + (recording == null ? 0 : recording.bytes());
     for (Channel channel : channels) {
       bytes +=
           channel == null
               ? 4
               : BYTES
                   + channel.gauge.bytes()
-                  + channel.rolling.bytes()
+                  + channel.days.size() / Byte.SIZE
                   + (long) channel.logCount * AmountLog.BYTES;
     }
     return bytes;
@@ -293,6 +358,7 @@ public final class AmountSeries implements Series {
         channel.gauge.finish();
       }
     }
+    doubts.end();
   }
 
   @Override
@@ -317,16 +383,28 @@ public final class AmountSeries implements Series {
         && !input.request.has(one -> one.is(Measure.Trait.LONG));
   }
 
-  /** See {@link Gauge#needsEarlierRows}; valid after {@link #end}. */
-  public boolean needsEarlierRows() {
-    return needsEarlierRows(periods.range());
+  /**
+   * The first wet step of a counter that is too long for the periods, unless the request shows such
+   * amounts; valid after {@link #end}.
+   */
+  public @Nullable Amount leftOver() {
+    return input.request.has(one -> one.is(Measure.Trait.LONG)) ? null : leftOver;
   }
 
-  /** The same for one of its periods, if it holds for the range. */
-  public boolean needsEarlierRows(TimeRange period) {
-    return Arrays.stream(channels)
-        .anyMatch(
-            one -> one != null && one.gauge.needsEarlierRows(period.intersect(periods.range())));
+  /**
+   * The doubtful steps in the range, unless a preferred kind of report has their days; valid after
+   * {@link #end}.
+   */
+  public List<Doubt> doubts() {
+    return doubts.all(
+        (kind, doubt) ->
+            Arrays.stream(channels, 0, kind)
+                .noneMatch(one -> one != null && one.hasDayOf(doubt.end())));
+  }
+
+  /** Whether one of its {@link #amounts} is the step of a counter. */
+  public boolean isOfCounter(Amount amount) {
+    return Reports.isCounter(kinds.get(amount.kind()));
   }
 
   /** The merged amounts in time order, then null. Once, instead of {@link #finish}. */
@@ -336,7 +414,9 @@ public final class AmountSeries implements Series {
       for (int i = 0; channel != null && i < channel.logs.length; i++) {
         AmountLog amounts = channel.logs[i];
         if (amounts != null) {
-          layers.add(new Reconciliation.Layer(amounts.read(), i, channel.rolling, channel.kind));
+          layers.add(
+              new Reconciliation.Layer(
+                  amounts.read(), i / 2, i % 2 == 1, channel.kind, channel.gauge.rules()));
         }
       }
     }
@@ -365,12 +445,20 @@ public final class AmountSeries implements Series {
     TimeRange period = periods.closed(summary.period(), summary.first(), summary.last());
     Maximum report = greatestReport(summary.period());
     List<Statistic> statistics = input.request.computed();
+    List<Doubt> doubtful = doubts.of(total.kind(), summary.period());
     var values = new double[statistics.size()];
     for (int i = 0; i < values.length; i++) {
-      values[i] = value(statistics.get(i).measure(), total, report, conversion);
+      Measure measure = statistics.get(i).measure();
+      values[i] =
+          measure.is(Measure.Trait.DOUBT)
+              ? PeriodDoubts.value(measure, doubtful, conversion)
+              : value(measure, total, report, conversion);
     }
     return new PeriodResult(
-        period, values, total.coverage(period, periods), input.kindName(total.kind()));
+        period,
+        values,
+        total.coverage(period, periods),
+        input.kindName(total.kind()).concat(PeriodDoubts.words(doubtful)));
   }
 
   private @Nullable Maximum greatestReport(TimeRange period) {

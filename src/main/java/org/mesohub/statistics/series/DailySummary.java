@@ -1,6 +1,5 @@
 package org.mesohub.statistics.series;
 
-import java.time.LocalDateTime;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -8,7 +7,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.IntervalExtremes;
+import org.mesohub.observation.Assignment;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Subject;
@@ -17,8 +16,12 @@ import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
 /**
- * Defines the low, high and mean of one sensor's days, as docs/reference/daily-summary.md describes
- * them. Each depends only on the values of its day and of the two days beside it.
+ * Defines the low, high and mean of one sensor's days, as
+ * docs/reference/statistics.md#the-daily-summary describes them. Each depends only on the values of
+ * its day and of the two days beside it.
+ *
+ * <p>An extreme without a stated period counts at its row's time. If it is reported more rarely
+ * than the samples, as in older ISD files, it counts only within an hour of a day's end.
  */
 final class DailySummary {
   /** Sparser samples miss the extremes of a day by too much. */
@@ -31,7 +34,7 @@ final class DailySummary {
   static final long SPARSE = 1L << 63;
 
   private static final int SPARSE_SAMPLES_MIN = 3;
-  private static final int WARMEST_HOUR = 14;
+
   private static final int TALLY_BYTES = 700;
   private static final int REPORT_BYTES = 48;
 
@@ -107,7 +110,8 @@ final class DailySummary {
     this.periods = periods;
     this.needsHours = sources.stream().anyMatch(one -> one.isLongExtreme() && !one.isDaily());
     this.needsFrequentSamples =
-        subject.variables().size() > 1 || subject.element().equals("midrange");
+        !subject.isGust()
+            && (subject.variables().size() > 1 || subject.element().equals("midrange"));
   }
 
   /**
@@ -243,7 +247,7 @@ final class DailySummary {
      * Ranks extremes of 24 hours: a summary of 23:59 first, then by distance from the day's end.
      */
     private long misfit(long end) {
-      return Math.abs(end - range.toMicros()) + (TableDates.isLastMinute(end) ? 0 : Micros.DAY);
+      return Math.abs(end - range.toMicros()) + (Assignment.isLastMinute(end) ? 0 : Micros.DAY);
     }
 
     /** The high for the sign 1, and the low for -1. */
@@ -474,14 +478,10 @@ final class DailySummary {
       return isMostlyOneDay || !isTemperature ? middle : Long.MIN_VALUE;
     }
 
-    /** For temperatures of half a day or more, the last usual hour of the extreme in a report. */
     private long usualTime(Report report, int sign) {
-      if (!isTemperature || report.end - report.start < 12 * Micros.HOUR) {
-        return Long.MIN_VALUE;
-      }
-      LocalDateTime end = Micros.local(report.end, periods.zone()).toLocalDateTime();
-      int hour = sign < 0 ? IntervalExtremes.COLDEST_HOUR : WARMEST_HOUR;
-      return Micros.of(end.minusHours(hour).toLocalDate().atTime(hour, 0), periods.zone()) - 1;
+      return isTemperature
+          ? Assignment.usualTime(sign, report.start, report.end, periods.zone())
+          : Assignment.NONE;
     }
 
     /** As {@link DayTally#peak}, of the samples between two times of one day. */

@@ -18,6 +18,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.DayBlock;
+import org.mesohub.query.DaySummaries.Skipped;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derivation;
 import org.mesohub.statistics.StatisticsRequest;
@@ -114,7 +115,7 @@ final class DayInput implements StorableInput {
     boolean isOwn = column.variable().equals(daily.variable());
     int sign = column.variable().endsWith("_minimum") ? -1 : 1;
     return new DailySummary.Source(
-        (daily.isGust() ? isOwn : !isOwn) ? sign : 0,
+        (daily.isGust() ? daily.matches(column) : !isOwn) ? sign : 0,
         column.intervalSeconds() * Micros.SECOND,
         column.level().isEmpty() ? 0 : Math.abs(Double.parseDouble(column.level()) - 2));
   }
@@ -199,9 +200,9 @@ final class DayInput implements StorableInput {
 
   @Override
   public Series skip(
-      @Nullable Series series, DayBlock block, TimeRange days, Periods periods, PeriodStore store) {
+      @Nullable Series series, DayBlock block, Skipped rows, Periods periods, PeriodStore store) {
     DaySeries own = series == null ? new DaySeries(this, periods, store) : (DaySeries) series;
-    own.skip(block, days);
+    own.skip(block, rows.days());
     return own;
   }
 }

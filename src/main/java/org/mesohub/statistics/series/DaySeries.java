@@ -1,6 +1,7 @@
 package org.mesohub.statistics.series;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -9,6 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
@@ -44,6 +46,9 @@ final class DaySeries implements Series {
   private @Nullable Series plain;
   private @Nullable DayStatistics statistics;
 
+  /** By source, the last value of a running maximum. */
+  private final double[] lastRunning;
+
   DaySeries(DayInput input, Periods periods, PeriodStore store) {
     this.input = input;
     this.periods = periods;
@@ -51,6 +56,8 @@ final class DaySeries implements Series {
     this.log = store.new Log();
     this.summary = new DailySummary(input.sources, input.daily, periods, input.request.cadence());
     this.units = new String[input.cells.size()];
+    this.lastRunning = new double[units.length];
+    Arrays.fill(lastRunning, Double.NaN);
     this.recorded =
         Stream.generate(DaySet::new).limit(input.isRecording ? units.length : 0).toList();
   }
@@ -84,6 +91,7 @@ final class DaySeries implements Series {
     boolean isDaily = input.sources.get(source).isDaily();
     DaySet days = input.isRecording ? recorded.get(source) : null;
     hasMixedUnits |= days != null && input.cells.get(source).hasOtherUnit(unit, from, to);
+    boolean isRunning = input.cells.get(source).column().variable().equals(PlainNames.DAILY_GUST);
     long[] tableTimes = input.dates.times();
     DailySummary.LocalDay day = null;
     DayTally open = null;
@@ -94,6 +102,13 @@ final class DaySeries implements Series {
         }
         double stored = QuantityCells.value(cells, row);
         double value = conversion.apply(trace != null && trace.matches(stored) ? 0 : stored);
+        if (isRunning) {
+          // Only a change is a gust since the last report, whenever the console's day begins.
+          if (value == lastRunning[source]) {
+            continue;
+          }
+          lastRunning[source] = value;
+        }
         long time = isDaily ? input.dates.summaryTime(row, times[row], periods) : times[row];
         if (day != null
             && open != null

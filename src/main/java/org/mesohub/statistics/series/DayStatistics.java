@@ -40,6 +40,9 @@ final class DayStatistics {
   private final boolean isHigh;
   private @Nullable Summary ahead;
 
+  /** The time by which that day belongs to a period. */
+  private long middle;
+
   DayStatistics(DayInput input, Periods periods, String unit) {
     this.input = input;
     this.periods = periods;
@@ -86,7 +89,7 @@ final class DayStatistics {
     advance(days);
     return () -> {
       if (plain == null) {
-        return ahead == null ? null : read(days, middle(ahead)).result();
+        return ahead == null ? null : read(days, middle).result();
       }
       PeriodResult next = plain.get();
       return next == null ? null : read(days, next.period().fromMicros()).addedTo(next);
@@ -94,26 +97,24 @@ final class DayStatistics {
   }
 
   private void advance(Supplier<@Nullable Summary> days) {
-    do {
-      ahead = days.get();
-    } while (ahead != null && !isRequested(ahead));
+    while ((ahead = days.get()) != null) {
+      middle = Micros.anchor(ahead.period().fromMicros(), ahead.period().toMicros());
+      if (isRequested(ahead.period())) {
+        return;
+      }
+    }
   }
 
   /** A day that the range cuts has its own row, but is in a longer period only with its middle. */
-  private boolean isRequested(Summary day) {
-    return periods.range().contains(middle(day))
-        || (!periods.range().intersect(day.period()).isEmpty()
-            && periods.at(middle(day)).equals(day.period()));
-  }
-
-  private static long middle(Summary day) {
-    return Micros.anchor(day.period().fromMicros(), day.period().toMicros());
+  private boolean isRequested(TimeRange day) {
+    return periods.range().contains(middle)
+        || (!periods.range().intersect(day).isEmpty() && periods.at(middle).equals(day));
   }
 
   private Totals read(Supplier<@Nullable Summary> days, long time) {
     var totals = new Totals(periods.at(time));
-    for (; ahead != null && middle(ahead) < totals.period.toMicros(); advance(days)) {
-      if (totals.period.contains(middle(ahead))) {
+    for (; ahead != null && middle < totals.period.toMicros(); advance(days)) {
+      if (totals.period.contains(middle)) {
         totals.add(ahead);
       }
     }

@@ -11,7 +11,7 @@ final class DayTally {
   private static final int HOURS_MAX = 25;
 
   int count;
-  double sum;
+
   long first;
   long last;
 
@@ -20,6 +20,7 @@ final class DayTally {
 
   private final long dayStart;
   private final Gaps gaps = new Gaps();
+  private final WeightedMean weights = new WeightedMean();
   private long @Nullable [] drained;
 
   /** The last gaps, which are equal and not yet in {@link #gaps}. */
@@ -49,7 +50,7 @@ final class DayTally {
       steps++;
     }
     last = time;
-    sum += value;
+    weights.weigh(time, value);
     addPeak(0, time, -value);
     addPeak(1, time, value);
   }
@@ -89,9 +90,9 @@ final class DayTally {
     return 2 + 2 * (int) Math.max(0, Math.min(HOURS_MAX - 1, (time - dayStart) / Micros.HOUR));
   }
 
-  /** The mean for the sign 0. */
+  /** The mean, weighted by time, for the sign 0. */
   double value(int sign) {
-    return sign == 0 ? sum / count : sign * peaks[Math.max(0, sign)];
+    return sign == 0 ? weights.mean() : sign * peaks[Math.max(0, sign)];
   }
 
   long time(int sign) {

@@ -11,6 +11,11 @@ public final class Digits {
     return size < 1e9 ? Math.rint(value * factor) / factor + 0.0 : value;
   }
 
+  /** Whether one number is greater than another after {@link #round}; mostly without rounding. */
+  static boolean exceeds(double one, double other) {
+    return one > other && (one - other > 2e-6 || round(one) > round(other));
+  }
+
   /** To four decimal places, from 0 to 1. */
   public static double share(double value) {
     return Math.rint(Math.max(0, Math.min(1, value)) * 1e4) / 1e4;

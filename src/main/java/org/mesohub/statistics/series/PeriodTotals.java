@@ -1,8 +1,10 @@
 package org.mesohub.statistics.series;
 
 import java.util.Arrays;
+import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.statistics.Measure;
@@ -15,9 +17,8 @@ import org.mesohub.statistics.time.Periods;
 
 /** Adds up amounts, which come in time order and do not overlap, by period. */
 final class PeriodTotals {
-  /** A spread amount that crosses a bound by less than this is not divided. */
-  private static final long EDGE = 15 * Micros.MINUTE;
 
+  private final List<Column> kinds;
   private final Periods periods;
   private final Consumer<Summary> out;
   private final @Nullable LongestRun run;
@@ -102,13 +103,15 @@ final class PeriodTotals {
     }
   }
 
-  PeriodTotals(int kinds, Periods periods, StatisticsRequest request, Consumer<Summary> out) {
+  PeriodTotals(
+      List<Column> kinds, Periods periods, StatisticsRequest request, Consumer<Summary> out) {
     this.keepsLong = request.has(one -> one.is(Measure.Trait.LONG));
     this.run = request.has(Measure::isRun) ? new LongestRun() : null;
     this.periods = periods;
     this.out = out;
-    this.wetByKind = new double[kinds];
-    this.timeByKind = new long[kinds];
+    this.wetByKind = new double[kinds.size()];
+    this.timeByKind = new long[kinds.size()];
+    this.kinds = kinds;
   }
 
   /** Adds a measured amount. Most are dry and like the one before, which takes no other test. */
@@ -154,9 +157,9 @@ final class PeriodTotals {
       return;
     }
     long start = amount.start();
-    while (start + EDGE < periods.range().toMicros()) {
-      long bound = periods.boundAfter(start + EDGE);
-      if (bound >= amount.end() - EDGE) {
+    while (start + Amount.EDGE < periods.range().toMicros()) {
+      long bound = periods.boundAfter(start + Amount.EDGE);
+      if (bound >= amount.end() - Amount.EDGE) {
         break;
       }
       addWhole(amount.part(start, bound));
@@ -166,7 +169,7 @@ final class PeriodTotals {
   }
 
   private void addWhole(Amount amount) {
-    long anchor = Micros.anchor(amount.start(), amount.end());
+    long anchor = amount.instant(kinds);
     if (!periods.range().contains(anchor)) {
       return;
     }
@@ -216,8 +219,8 @@ final class PeriodTotals {
   }
 
   private static boolean contains(TimeRange period, TimeRange spread) {
-    return spread.fromMicros() + EDGE >= period.fromMicros()
-        && spread.toMicros() - EDGE <= period.toMicros();
+    return spread.fromMicros() + Amount.EDGE >= period.fromMicros()
+        && spread.toMicros() - Amount.EDGE <= period.toMicros();
   }
 
   private void addToDay(long anchor, double amount) {
@@ -227,7 +230,7 @@ final class PeriodTotals {
       wetDays++;
     }
     dayTotal += amount;
-    if (dayTotal > wettest && Digits.round(dayTotal) > Digits.round(wettest)) {
+    if (Digits.exceeds(dayTotal, wettest)) {
       wettest = dayTotal;
       wettestStart = Math.max(day.fromMicros(), period.fromMicros());
     }

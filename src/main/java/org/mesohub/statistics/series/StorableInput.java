@@ -3,6 +3,7 @@ package org.mesohub.statistics.series;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.DayBlock;
+import org.mesohub.query.DaySummaries.Skipped;
 import org.mesohub.statistics.time.Periods;
 
 /**
@@ -27,9 +28,9 @@ public interface StorableInput extends SeriesInput {
    * Takes a block between the rows or blocks before and after it.
    *
    * @param series null if the station has had no value
-   * @param days whole UTC days, at least two days within the requested range
+   * @param rows at least two days within the requested range
    * @return the series, which is opened if necessary
    */
   @Nullable Series skip(
-      @Nullable Series series, DayBlock block, TimeRange days, Periods periods, PeriodStore store);
+      @Nullable Series series, DayBlock block, Skipped rows, Periods periods, PeriodStore store);
 }

@@ -25,11 +25,15 @@ import org.mesohub.statistics.time.Micros;
 final class StoredReports {
   private static final int COLUMNS = 4;
 
-  /** Runs and changes a day above which a block saves too little over the rows. */
+  /** A block saves too little over the rows if it has more runs and changes than both of these. */
   private static final int DAILY_ENTRIES_MAX = 24;
 
-  /** Limits the array into which a kind is replayed. */
-  private static final int REPORTS_MAX = 1 << 16;
+  private static final double ENTRIES_PER_REPORT_MAX = 0.25;
+
+  /**
+   * The most reports that are replayed as one run, so that their array stays in the CPU's cache.
+   */
+  private static final int REPLAYED_MAX = 4_096;
 
   private final AmountInput input;
   private final Map<Integer, Encoder> kinds = new TreeMap<>();
@@ -65,7 +69,7 @@ final class StoredReports {
       }
       last = time;
       size++;
-      needsRows |= ++count > REPORTS_MAX;
+      count++;
     }
 
     void endRun() {
@@ -81,7 +85,7 @@ final class StoredReports {
     this.input = input;
   }
 
-  /** Takes rows of the input's batch. Gauge rules and the dates of daily tables are not stored. */
+  /** Takes rows of the input's batch. The dates of daily tables are not stored. */
   void add(int from, int to) {
     long[] times = input.reports.times();
     firstTime = Math.min(firstTime, times[from]);
@@ -95,7 +99,7 @@ final class StoredReports {
           reports = true;
         }
       }
-      needsRows |= reports && (input.dates.isStated(row) || !input.rules(row).isEmpty());
+      needsRows |= reports && input.dates.isStated(row);
       String own = "".equals(unit) ? null : input.reports.storedUnitOfFirst(row, row + 1);
       if (reports || own != null) {
         unit = reports && own != null && (unit == null || unit.equals(own)) ? own : "";
@@ -110,7 +114,10 @@ final class StoredReports {
   /** Once, after the last row; null if the station needs its rows. */
   @Nullable DayBlock block() {
     long days = 1 + (lastTime - firstTime) / Micros.DAY;
-    if (needsRows || unit == null || entries > DAILY_ENTRIES_MAX * days) {
+    long reports = kinds.values().stream().mapToLong(one -> one.count).sum();
+    boolean savesLittle =
+        entries > DAILY_ENTRIES_MAX * days && entries > ENTRIES_PER_REPORT_MAX * (double) reports;
+    if (needsRows || unit == null || savesLittle) {
       return null;
     }
     var texts = new ArrayList<>(List.of(unit));
@@ -143,18 +150,40 @@ final class StoredReports {
       long[] firsts = columns.integers()[COLUMNS * kind];
       long[] steps = columns.integers()[COLUMNS * kind + 1];
       long[] sizes = columns.integers()[COLUMNS * kind + 2];
-      long[] changes = columns.integers()[COLUMNS * kind + 3];
-      var values = new double[(int) Arrays.stream(sizes).sum()];
-      for (int i = 0; i < changes.length; i++) {
-        int end = i + 1 < changes.length ? (int) changes[i + 1] : values.length;
-        Arrays.fill(values, (int) changes[i], end, columns.doubles()[kind][i]);
-      }
+      var values = new Values(columns.integers()[COLUMNS * kind + 3], columns.doubles()[kind]);
+      var buffer = new double[(int) Math.min(REPLAYED_MAX, Arrays.stream(sizes).max().orElse(0))];
       for (int i = 0, from = 0; i < firsts.length; from += (int) sizes[i++]) {
-        var run = new RegularRun(firsts[i], steps[i], values, from, from + (int) sizes[i]);
-        RegularRun part = run.slice(run.indexAt(range.fromMicros()), run.indexAt(range.toMicros()));
-        if (part.size() > 0) {
-          out.accept(part, kind);
+        var whole = new RegularRun(firsts[i], steps[i], buffer, from, from + (int) sizes[i]);
+        int end = whole.indexAt(range.toMicros());
+        for (int start = whole.indexAt(range.fromMicros()); start < end; start += buffer.length) {
+          int size = Math.min(buffer.length, end - start);
+          values.copy(start, size, buffer);
+          out.accept(new RegularRun(whole.time(start), steps[i], buffer, 0, size), kind);
         }
+      }
+    }
+  }
+
+  /**
+   * Expands the values of a kind, at ascending positions. They are zero before the first change.
+   */
+  private static final class Values {
+    private final long[] changes;
+    private final double[] values;
+    private int next;
+
+    Values(long[] changes, double[] values) {
+      this.changes = changes;
+      this.values = values;
+    }
+
+    void copy(int from, int size, double[] into) {
+      for (int done = 0, end; done < size; done = end) {
+        while (next < changes.length && changes[next] <= from + done) {
+          next++;
+        }
+        end = next < changes.length ? (int) Math.min(size, changes[next] - from) : size;
+        Arrays.fill(into, done, end, next == 0 ? 0 : values[next - 1]);
       }
     }
   }

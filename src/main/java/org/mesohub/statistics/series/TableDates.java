@@ -1,9 +1,10 @@
 package org.mesohub.statistics.series;
 
 import java.time.LocalDate;
-import java.time.format.DateTimeParseException;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
@@ -18,9 +19,6 @@ import org.mesohub.statistics.time.Periods;
  */
 final class TableDates {
   private static final long NONE = Long.MIN_VALUE / 2;
-
-  /** Offsets from UTC are multiples of this. */
-  private static final long OFFSET_STEP = 15 * Micros.MINUTE;
 
   private final int position;
   private long[] times = {};
@@ -40,19 +38,20 @@ final class TableDates {
       return;
     }
     var dates = (ColumnVector.Texts) batch.columns().get(position);
-    long[] midnights = Arrays.stream(dates.dictionary()).mapToLong(TableDates::midnight).toArray();
+    @Nullable LocalDate[] known =
+        Arrays.stream(dates.dictionary()).map(Assignment::tableDate).toArray(LocalDate[]::new);
     times = times.clone();
     states = dates.states();
     for (int row = 0; row < batch.rows(); row++) {
-      long midnight = dates.isPresent(row) ? midnights[dates.codes()[row]] : NONE;
-      boolean isSummary = isLastMinute(times[row]);
-      long end = isSummary ? midnight + Micros.DAY : midnight;
-      if (Math.abs(end - times[row]) < Micros.DAY) {
+      LocalDate date = dates.isPresent(row) ? known[dates.codes()[row]] : null;
+      if (date != null && Assignment.isOfDate(times[row], date)) {
         if (summarized.length == 0) {
           summarized = new long[batch.rows()];
           Arrays.fill(summarized, NONE);
         }
-        summarized[row] = end - Micros.DAY;
+        long midnight = date.toEpochDay() * Micros.DAY;
+        boolean isSummary = Assignment.isLastMinute(times[row]);
+        summarized[row] = isSummary ? midnight : midnight - Micros.DAY;
         times[row] = isSummary ? times[row] : midnight;
       }
     }
@@ -72,20 +71,8 @@ final class TableDates {
   long summaryTime(int row, long own, Periods periods) {
     return summarized.length == 0 || summarized[row] == NONE
         ? own
-        : periods.dayOfDate(summarized[row]).toMicros() - (isLastMinute(own) ? Micros.MINUTE : 0);
-  }
-
-  static boolean isLastMinute(long time) {
-    return (time + Micros.MINUTE) % OFFSET_STEP == 0;
-  }
-
-  /** A user may have put any text; it is far from all times. */
-  private static long midnight(String date) {
-    try {
-      return LocalDate.parse(date).toEpochDay() * Micros.DAY;
-    } catch (DateTimeParseException e) {
-      return NONE;
-    }
+        : periods.dayOfDate(summarized[row]).toMicros()
+            - (Assignment.isLastMinute(own) ? Micros.MINUTE : 0);
   }
 
   /** Not ascending where a daily table and other reports overlap. */

@@ -19,6 +19,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.DayBlock;
+import org.mesohub.query.DaySummaries.Skipped;
 import org.mesohub.query.VariableNames;
 import org.mesohub.query.derived.Derivation;
 import org.mesohub.query.derived.Derived;
@@ -303,9 +304,9 @@ final class ValueInput implements StorableInput {
 
   @Override
   public @Nullable Series skip(
-      @Nullable Series series, DayBlock block, TimeRange days, Periods periods, PeriodStore store) {
+      @Nullable Series series, DayBlock block, Skipped rows, Periods periods, PeriodStore store) {
     long[][] runs = block.unpack().integers();
-    if (Arrays.stream(runs[SampleRuns.FIRST]).noneMatch(days::contains)) {
+    if (Arrays.stream(runs[SampleRuns.FIRST]).noneMatch(rows.days()::contains)) {
       return series;
     }
     Series timed = series instanceof DatedSeries dated ? dated.byTime : series;
@@ -313,7 +314,7 @@ final class ValueInput implements StorableInput {
         timed == null
             ? new ValueSeries(this, block.texts().get(0), periods, store.new Log(), false)
             : (ValueSeries) timed;
-    own.addRuns(runs, days);
+    own.addRuns(runs, rows.days());
     return own;
   }
 }

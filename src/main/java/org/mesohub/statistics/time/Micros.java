@@ -4,6 +4,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZonedDateTime;
+import org.mesohub.observation.Assignment;
 import org.mesohub.observation.TimeRange;
 
 /** Durations in microseconds, and conversions to and from {@code java.time}. */
@@ -35,12 +36,8 @@ public final class Micros {
     return range.toMicros() - range.fromMicros();
   }
 
-  /**
-   * The instant that decides to which period a value over {@code (start, end]} belongs: the last of
-   * up to an hour, else just after the middle, so that reports around noon do not split between two
-   * days. A daily summary at 23:59 standard time thus keeps its date in summer.
-   */
+  /** See {@link Assignment#ofInterval}. */
   public static long anchor(long start, long end) {
-    return end - start > HOUR ? start + (end - start) / 48 * 25 : Math.max(start, end - 1);
+    return Assignment.ofInterval(start, end);
   }
 }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.station.GaugeRecord;
 
 /** Divides time into periods and days in one zone. Not thread-safe. */
 public final class Periods {
@@ -31,8 +32,10 @@ public final class Periods {
   private final LocalDate firstDate;
   private boolean zoneStated;
   private boolean hasClockHours;
+  private boolean isAligning;
   private long now = Long.MAX_VALUE;
   private @Nullable ZoneId stationZone;
+  private GaugeRecord gauges = GaugeRecord.NONE;
   private NavigableMap<Long, Long> intervals = Collections.emptyNavigableMap();
 
   /**
@@ -77,6 +80,18 @@ public final class Periods {
     return this;
   }
 
+  /** Completes the construction with what the station's record says about its rain gauges. */
+  @Internal(shared = true)
+  public Periods withGauges(GaugeRecord recorded) {
+    gauges = recorded;
+    return this;
+  }
+
+  @Internal(shared = true)
+  public GaugeRecord gauges() {
+    return gauges;
+  }
+
   /** The reporting interval that the station's record states for a time; 0 for none. */
   @Internal
   public long recordedInterval(long time) {
@@ -93,10 +108,14 @@ public final class Periods {
 
   /**
    * The zone of the station's own midnight; null if unknown. A stated zone within an hour of the
-   * recorded one prevails, since a logger may keep standard time.
+   * recorded one, in both January and July, prevails, since a logger may keep standard time. A
+   * fallback, as in {@code station,UTC}, does not count as the station's zone.
    */
   @Internal
   public @Nullable ZoneId stationZone() {
+    if (stationZone != null && isAligning) {
+      return stationZone;
+    }
     if (stationZone == null || !isZoneStated()) {
       return isZoneStated() ? zone : stationZone;
     }
@@ -110,6 +129,13 @@ public final class Periods {
       }
     }
     return zone;
+  }
+
+  /** As {@link #withStationZone}, for periods whose own zone only aligns them. */
+  @Internal
+  public Periods aligningOnly(@Nullable ZoneId recorded) {
+    isAligning = true;
+    return withStationZone(recorded);
   }
 
   /** Whether the zone is the station's, and not merely the default. */
@@ -151,6 +177,10 @@ public final class Periods {
 
   /** The day that starts on a date, given in days since 1970. */
   public TimeRange dayStartingOn(long epochDay) {
+    long usual = epochDay * Micros.DAY + dayOffset;
+    if (steady.contains(usual)) {
+      return new TimeRange(usual, usual + Micros.DAY);
+    }
     LocalDate date = LocalDate.ofEpochDay(epochDay);
     return new TimeRange(start(date), start(date.plusDays(1)));
   }
@@ -163,7 +193,11 @@ public final class Periods {
     var hours =
         new Periods(new Every(Every.Unit.SECONDS, 3_600), zone, LocalTime.MIDNIGHT, range, false);
     hours.hasClockHours = true;
-    return hours.asRequested(zoneStated, now).withStationZone(stationZone).withIntervals(intervals);
+    return hours
+        .asRequested(zoneStated, now)
+        .withStationZone(stationZone)
+        .withIntervals(intervals)
+        .withGauges(gauges);
   }
 
   /** The {@link #label} of a period that recurs each year: {@code 03-16}, {@code DJF}. */
@@ -202,6 +236,22 @@ public final class Periods {
 
   public boolean hasEnd() {
     return range.toMicros() < TimeRange.TIME_END_MICROS;
+  }
+
+  /** Whether periods count from the start of the range. */
+  @Internal
+  public boolean isFromStart() {
+    return fromStart;
+  }
+
+  /** The periods from the range's first day to its last whole day; an open end stays open. */
+  @Internal
+  public TimeRange whole() {
+    long from = range.fromMicros();
+    long to = range.toMicros();
+    return new TimeRange(
+        hasStart() ? at(from).fromMicros() : from,
+        hasEnd() ? at(Math.max(from, day(to).fromMicros() - 1)).toMicros() : to);
   }
 
   /** The period that contains a time. */
@@ -281,6 +331,14 @@ public final class Periods {
     return clock.toLocalTime().isBefore(dayStart) && time < start(date) ? date.minusDays(1) : date;
   }
 
+  /** The {@link #date} in days since 1970. */
+  @Internal
+  public long epochDay(long time) {
+    return steady.contains(time)
+        ? Math.floorDiv(time - dayOffset, Micros.DAY)
+        : date(time).toEpochDay();
+  }
+
   private long start(LocalDate date) {
     long usual = date.toEpochDay() * Micros.DAY + dayOffset;
     return steady.contains(usual) ? usual : Micros.of(date.atTime(dayStart), zone);
@@ -329,23 +387,18 @@ public final class Periods {
   }
 
   private String dateLabel(long time) {
-    return steady.contains(time) && TimeRange.ALL.contains(time)
-        ? iso(time - dayOffset, "yyyy-mm-dd".length())
-        : date(time).toString();
+    return DateLabels.of(epochDay(time));
   }
 
   private String timeLabel(long time) {
     long local = time + steadyOffset.getTotalSeconds() * Micros.SECOND;
     if (steady.contains(time) && TimeRange.ALL.contains(time) && local % Micros.MINUTE == 0) {
-      return iso(local, "yyyy-mm-ddThh:mm".length()).concat(steadyOffset.getId());
+      Timestamps.writeIso(text, 0, local);
+      return new String(text, 0, "yyyy-mm-ddThh:mm".length(), StandardCharsets.ISO_8859_1)
+          .concat(steadyOffset.getId());
     }
     ZonedDateTime clock = Micros.local(time, zone);
     findSteady(clock);
     return clock.toOffsetDateTime().toString();
-  }
-
-  private String iso(long localMicros, int length) {
-    Timestamps.writeIso(text, 0, localMicros);
-    return new String(text, 0, length, StandardCharsets.ISO_8859_1);
   }
 }

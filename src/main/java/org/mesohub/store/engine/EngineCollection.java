@@ -33,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * document that no index names: it takes space and nothing else. But a commit takes one map after
  * the other, documents first, amid such a change as well, so a crash may also leave an id in the
  * index whose document is not there, and whose position another one would get later. Such ids go
- * when the collection is opened: others count on what is named here. Whether an id is taken is
+ * when the collection is opened: repair would count them as replicas. Whether an id is taken is
  * asked of the document all the same, and no id removes another's.
  */
 public final class EngineCollection extends AbstractMongoCollection<Object> {

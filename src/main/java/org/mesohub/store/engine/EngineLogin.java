@@ -26,6 +26,10 @@ import org.slf4j.LoggerFactory;
  *
  * <p>No byte of an unauthenticated client reaches the engine's decoder, which buffers messages of
  * 48 MB and allocates whatever a length field claims.
+ *
+ * <p>A Unix socket would not do instead: its path is limited to 108 bytes, and the asynchronous
+ * driver cannot use one. SCRAM would add key stretching to every start, although only root can read
+ * loopback traffic.
  */
 final class EngineLogin extends ByteToMessageDecoder {
   /** MongoDB's error codes. */

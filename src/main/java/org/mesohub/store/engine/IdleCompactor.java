@@ -13,6 +13,9 @@ import org.slf4j.LoggerFactory;
 /**
  * A thread that compacts a sparse store file while no client writes to it. It is never interrupted,
  * as that would close the file.
+ *
+ * <p>Garbage collection is not the only source of dead space: every checkpoint replaces an older
+ * one, and MVStore's own housekeeping frees nothing without further commits.
  */
 public final class IdleCompactor implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(IdleCompactor.class);

@@ -17,6 +17,9 @@ import org.mesohub.store.StoreException;
  * <p>A majority read proves presence but not absence: the majority snapshot of a new primary can
  * lack acknowledged writes until its first own commit. An id is therefore absent only if a local
  * read misses it too. While the two disagree, the look-up waits.
+ *
+ * <p>A standalone server treats majority reads as local ones, so there a lookup can see a
+ * concurrent put just before its journal flush.
  */
 public record MajorityLookup(Vertx vertx, MongoClient client, long timeoutMs) {
   private static final long PAUSE_MS = 50;

@@ -30,6 +30,10 @@ import org.mesohub.store.StoreException.Reason;
  *
  * <p>Storing a chunk again leaves an intact document as it is and replaces a corrupt one; {@link
  * #replace} always writes it.
+ *
+ * <p>The id is hexadecimal text, because that sorts alike on every server and is readable in
+ * shells. Reads and listings use local read concern on the primary: the hash verifies the content,
+ * and a lagging majority snapshot would report an acknowledged chunk as lost.
  */
 public final class MongoChunkStore implements ChunkStore {
   public static final String COLLECTION = "chunks";
@@ -187,6 +191,7 @@ public final class MongoChunkStore implements ChunkStore {
             });
   }
 
+  /** MongoDB's estimate, which can be too low after a crash of the server. */
   @Override
   public Future<Long> count() {
     return database.size(COLLECTION);

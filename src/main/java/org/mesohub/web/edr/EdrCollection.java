@@ -62,6 +62,10 @@ public record EdrCollection(
         .map(Site::key);
   }
 
+  /**
+   * The parameters of the whole collection. A location lists all parameters of the variables that
+   * it has, even if only other stations have some level or interval.
+   */
   List<Parameter> parameters() {
     return Parameter.of(columns);
   }

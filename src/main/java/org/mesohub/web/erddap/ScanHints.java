@@ -12,7 +12,12 @@ import org.mesohub.web.table.RowFunctions;
 import org.mesohub.web.table.TableColumn;
 import org.mesohub.web.table.TableColumn.Source;
 
-/** Derives from a request's constraints and first functions how much freedom the scan has. */
+/**
+ * Derives from a request's constraints and first functions how much freedom the scan has.
+ *
+ * <p>The hints {@code Best}, {@code Distinct} and {@code Sums} apply only if the scan can test
+ * every constraint.
+ */
 final class ScanHints {
   private static final Set<String> AGGREGATES = Set.of("orderByMean", "orderBySum", "orderByCount");
 

@@ -101,7 +101,7 @@ record CalendarStatistics(
 
   /** A value over a day belongs to the period that has its middle. */
   @Override
-  public long marginMicros(boolean counters) {
+  public long marginMicros() {
     return Times.DAY / 2;
   }
 

@@ -13,6 +13,7 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Channels;
 import org.mesohub.query.Quality;
 import org.mesohub.query.ValueMark;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.web.mesonet.Checks.Check;
 
 /**
@@ -74,37 +75,36 @@ final class FailedValues {
   void mark(StationColumns series, int shift, ObservationBatch batch, int from, int to) {
     for (int position : new int[] {column, adjustedColumn}) {
       if (position >= 0 && batch.columns().get(position) instanceof ColumnVector.Texts marks) {
-        for (int row = from; row < to; row++) {
+        for (int row = from, end; row < to; row = end) {
+          end = RunBounds.end(marks, row, to);
           if (marks.isPresent(row)) {
-            mark(series, shift, batch, row, position, marks.dictionary()[marks.codes()[row]]);
+            for (Mark mark : parsed(position, marks.dictionary()[marks.codes()[row]])) {
+              apply(mark, series, shift, batch, row, end);
+            }
           }
         }
       }
     }
   }
 
-  private void mark(
-      StationColumns series,
-      int shift,
-      ObservationBatch batch,
-      int row,
-      int position,
-      String cell) {
+  private List<Mark> parsed(int position, String cell) {
     if (known.size() > KNOWN_MAX) {
       known.clear();
     }
-    for (Mark mark :
-        known.computeIfAbsent(cell, position == column ? this::parse : this::parseAdjusted)) {
-      if (mark.checks == StationColumns.UNADJUSTABLE) {
-        series.fail(mark.sensor, row + shift, mark.checks, false);
-      } else if (!channels.isMixed(mark.sensor)
-          || channels.source(mark.sensor, batch, row) == mark.source) {
-        series.fail(
-            mark.sensor,
-            row + shift,
-            mark.checks,
-            checks.failed() == Checks.Failed.MISSING
-                && Check.fails(mark.checks & ~StationColumns.ADJUSTED));
+    return known.computeIfAbsent(cell, position == column ? this::parse : this::parseAdjusted);
+  }
+
+  private void apply(
+      Mark mark, StationColumns series, int shift, ObservationBatch batch, int from, int to) {
+    boolean isUnadjustable = mark.checks == StationColumns.UNADJUSTABLE;
+    boolean coversAll = isUnadjustable || !channels.isMixed(mark.sensor);
+    boolean removes =
+        !isUnadjustable
+            && checks.failed() == Checks.Failed.MISSING
+            && Check.fails(mark.checks & ~StationColumns.ADJUSTED);
+    for (int row = from; row < to; row++) {
+      if (coversAll || channels.source(mark.sensor, batch, row) == mark.source) {
+        series.fail(mark.sensor, row + shift, mark.checks, removes);
       }
     }
   }

@@ -19,6 +19,7 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.GaugeRules;
 import org.mesohub.query.ScanHint;
+import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.segment.Origin;
 import org.mesohub.statistics.Subject;
 import org.mesohub.statistics.precipitation.Reports;
@@ -204,8 +205,11 @@ final class Inputs {
 
   /** Gives the rows that were added to a series the rules of their gauge. */
   void addRules(StationColumns series, ObservationBatch read, int from, int to) {
-    for (int row = from; rulesPosition >= 0 && row < to; row++) {
-      var cells = (ColumnVector.Texts) read.columns().get(rulesPosition);
+    if (rulesPosition < 0) {
+      return;
+    }
+    var cells = (ColumnVector.Texts) read.columns().get(rulesPosition);
+    for (int row = from; row < to; row = RunBounds.end(cells, row, to)) {
       series.setGaugeRules(
           read.timeMicros()[row],
           cells.isPresent(row) ? cells.dictionary()[cells.codes()[row]] : "");

@@ -20,7 +20,6 @@ import org.mesohub.query.Query;
 import org.mesohub.query.ScanHint;
 import org.mesohub.query.Selection;
 import org.mesohub.query.derived.Derived;
-import org.mesohub.statistics.precipitation.Reports;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.StationFilter.Found;
 
@@ -93,15 +92,6 @@ public final class MesonetPlan {
       return new Step(streams ? part.hinting(ScanHint.NONE) : part, latest, completes);
     }
 
-    /** This step as several, whose queries have separate stations. */
-    @Internal(shared = true)
-    public List<Step> dividedInto(List<Query> parts) {
-      Query last = parts.get(parts.size() - 1);
-      return parts.stream()
-          .map(part -> new Step(part, latest, part.equals(last) ? completes : null))
-          .toList();
-    }
-
     /** Whether each station's rows are consecutive. */
     public boolean isTogether() {
       return latest || isOneDay(query.selection().range());
@@ -118,11 +108,6 @@ public final class MesonetPlan {
     List<StationSelector> selectors(Predicate<Site> wanted) {
       var listed = stations.stream().filter(one -> wanted.test(one.site()));
       return Stream.concat(unlisted.stream(), listed.map(MesonetPlan::selector)).toList();
-    }
-
-    boolean mayHaveCounter() {
-      return !unlisted.isEmpty()
-          || stations.stream().anyMatch(one -> Reports.hasCounter(one.site().variables()));
     }
   }
 
@@ -196,7 +181,7 @@ public final class MesonetPlan {
     if (each.isEmpty()) {
       List<StationSelector> stations = group.selectors(airport.negate());
       if (!stations.isEmpty()) {
-        steps.add(step(request, stations, null).within(request.readRange(group.mayHaveCounter())));
+        steps.add(step(request, stations, null).within(request.readRange()));
       }
     }
     for (Sensor.Wanted one : each) {
@@ -245,7 +230,11 @@ public final class MesonetPlan {
     return stations;
   }
 
-  /** Reads a variable from the latest row that has all the required ones. */
+  /**
+   * Reads a variable from the latest row that has all the required ones. Removal by {@code
+   * source_check} uses {@link Quality#REMOVE}, so it includes the range check, even of a value that
+   * is flagged as good.
+   */
   private static Step latestValue(
       MesonetRequest request,
       List<StationSelector> stations,
@@ -271,15 +260,23 @@ public final class MesonetPlan {
 
   /**
    * Where the order is free the largest come first, so that what is too large is refused before
-   * anything is sent.
+   * anything is sent. Counting the rows first would add half the cost of reading them.
    */
-  private static List<Group> groups(MesonetRequest request, List<Found> found) {
+  private static List<Group> groups(MesonetRequest request, List<Found> selected) {
     StationFilter filter = request.filter();
     boolean ordered = request.isOrdered();
     long rowsMax = ordered ? ORDERED_ROWS_HELD : ROWS_HELD;
     long sizeMax = ordered ? ORDERED_STATIONS_MAX : STATIONS_MAX;
     long size = filter.limit() > 0 ? Math.min(filter.limit(), sizeMax) : sizeMax;
     boolean streams = !ordered && isTogether(request);
+    boolean isFree = !ordered && filter.radius() == null;
+    // Tiles are ordered by id, so a group of neighbouring ids opens few of them.
+    List<Found> found =
+        isFree && !streams
+            ? selected.stream()
+                .sorted(Comparator.comparing(one -> one.site().key().station()))
+                .toList()
+            : selected;
     MinMax minMax = request.options().minMax();
     var groups = new ArrayList<Group>();
     int from = 0;
@@ -299,7 +296,7 @@ public final class MesonetPlan {
     }
     List<StationSelector> unlisted = filter.isPlain() ? filter.missing(found) : List.of();
     groups.add(new Group(found.subList(from, found.size()), unlisted, rows));
-    if (!ordered && filter.radius() == null) {
+    if (isFree) {
       groups.sort(Comparator.comparingLong(Group::rows).reversed());
     }
     return groups;
@@ -330,7 +327,7 @@ public final class MesonetPlan {
     if (request.isAnyAge() && !(looksBack(request) && HighFrequencyReports.mayOccurAt(site))) {
       return 1;
     }
-    TimeRange range = request.readRange(Reports.hasCounter(site.variables()));
+    TimeRange range = request.readRange();
     long span =
         request.isAnyAge()
             ? HighFrequencyReports.LOOKBACK_MICROS

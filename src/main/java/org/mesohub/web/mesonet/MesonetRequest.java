@@ -15,7 +15,7 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
-import org.mesohub.statistics.precipitation.OutageSearch;
+import org.mesohub.statistics.precipitation.EarlierReadings;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.StationFilter.Found;
@@ -304,18 +304,19 @@ public record MesonetRequest(
 
   /** The requested times with the context that the product needs. */
   TimeRange inputRange() {
-    return Times.widen(range, product().marginMicros(true));
+    return widened(0);
   }
 
   /** The times to read: five-minute reports are recognised by their neighbours. */
   public TimeRange readRange() {
-    return readRange(true);
+    long neighbours = options.highFrequency() ? 0 : HighFrequencyReports.NEIGHBOUR_MICROS;
+    return widened(neighbours);
   }
 
-  /** The same for stations with or without counters of rain. */
-  TimeRange readRange(boolean counters) {
-    long neighbours = options.highFrequency() ? 0 : HighFrequencyReports.NEIGHBOUR_MICROS;
-    return Times.widen(range, product().marginMicros(counters) + neighbours);
+  private TimeRange widened(long more) {
+    return new TimeRange(
+        Times.widen(range, product().marginMicros() + more).fromMicros(),
+        Times.widen(range, product().marginAfterMicros() + more).toMicros());
   }
 
   /** All times that the response depends on. */
@@ -333,7 +334,7 @@ public record MesonetRequest(
   @Internal(shared = true)
   public boolean readsGauge(List<Found> stations) {
     return product().inputs() == Inputs.Kind.PRECIPITATION
-        && stations.stream().anyMatch(one -> OutageSearch.appliesTo(one.site().variables()));
+        && stations.stream().anyMatch(one -> EarlierReadings.appliesTo(one.site().variables()));
   }
 
   /** What the response takes from the clock beside its range, for cache keys and entity tags. */
@@ -426,12 +427,20 @@ public record MesonetRequest(
             .rules(options.raw() ? RuleMode.RAW : RuleMode.APPLY)
             .build();
     // Only statistics and totals have inputs of their own.
-    return product().inputs() == Inputs.Kind.NONE ? query : withoutBad(query);
+    return switch (product().inputs()) {
+      case NONE -> query;
+      case PRECIPITATION -> with(RuleMode.FOR_TOTALS, query);
+      default -> withoutBad(query);
+    };
   }
 
   /** A query of this request in which the values that are flagged as bad are missing. */
   Query withoutBad(Query query) {
-    return options.raw() ? query : query.toBuilder().rules(RuleMode.WITHOUT_BAD).build();
+    return with(RuleMode.WITHOUT_BAD, query);
+  }
+
+  private Query with(RuleMode mode, Query query) {
+    return options.raw() ? query : query.toBuilder().rules(mode).build();
   }
 
   static TimeRange series(Params params, long nowMicros) {

@@ -105,6 +105,7 @@ public final class ObservedSites {
         Math.max(span.lastMicros(), seen.lastMicros()),
         rows,
         List.copyOf(variables),
-        known.timeline());
+        known.timeline(),
+        known.gauges());
   }
 }

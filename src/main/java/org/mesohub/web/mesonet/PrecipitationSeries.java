@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
@@ -19,11 +20,10 @@ import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.statistics.AmountNotices;
 import org.mesohub.statistics.precipitation.Amount;
 import org.mesohub.statistics.precipitation.Amounts;
+import org.mesohub.statistics.precipitation.Doubt;
 import org.mesohub.statistics.precipitation.Gauge;
 import org.mesohub.statistics.precipitation.Reconciliation;
 import org.mesohub.statistics.precipitation.Reports;
-import org.mesohub.statistics.precipitation.RollingDays;
-import org.mesohub.statistics.time.Micros;
 import org.mesohub.web.Site;
 
 /** {@code precip=1}: amounts without overlap, and their running sum, replace the reports. */
@@ -32,8 +32,13 @@ record PrecipitationSeries(TimeRange range) implements Product {
   private static final String ACCUMULATED = "precip_accumulated";
 
   @Override
-  public long marginMicros(boolean counters) {
-    return Reports.margin(range, counters);
+  public long marginMicros() {
+    return Reports.MARGIN;
+  }
+
+  @Override
+  public long marginAfterMicros() {
+    return Reports.MARGIN_AFTER;
   }
 
   @Override
@@ -127,46 +132,80 @@ record PrecipitationSeries(TimeRange range) implements Product {
       int kind,
       Map<Amount, Integer> ownRows,
       AmountNotices notices) {
-    var amounts = new ArrayList<Amount>();
-    boolean increments =
-        reports.column().intervalSeconds() == 0 && !Reports.isCounter(reports.column());
-    var lastRow = new int[1]; // an increment is emitted when the next report is added
-    var gauge =
-        new Gauge(
-            reports.column(),
-            Times.zone(site),
-            (start, end, depth) -> {
-              var amount = new Amount(start, end, depth, kind, null);
-              amounts.add(amount);
-              if (increments) {
-                ownRows.put(amount, lastRow[0]);
-              }
-            });
+    var decoded =
+        new Decoded(
+            kind,
+            reports.column().intervalSeconds() == 0 && !Reports.isCounter(reports.column())
+                ? ownRows
+                : null);
+    var gauge = new Gauge(reports.column(), Times.zone(site), site.gauges(), decoded);
     StationColumns inputs = series.inputs();
-    var rolling = new RollingDays(reports.column().intervalSeconds() * Micros.SECOND);
     for (int row = 0; row < series.rows; row++) {
       if (reports.isPresent(row)) {
         double depth = Decimal.toDouble(reports.unscaled()[row], reports.states()[row]);
         long time = series.time[row];
         depth = Trace.is(reports.column(), depth) ? Amounts.TRACE : depth;
         if (gauge.add(time, time, depth, inputs.gaugeRulesAt(time))) {
-          rolling.add(time);
-          lastRow[0] = row;
+          decoded.lastRow = row;
         }
       }
     }
     gauge.finish();
-    if (gauge.needsEarlierRows(range)) {
-      notices.add(AmountNotices.Kind.JUMP_FROM_ZERO, site.key());
-    }
-    var byClass = new HashMap<Integer, ArrayDeque<Amount>>();
-    for (Amount one : amounts) {
-      int lengthClass = Reconciliation.lengthClass(one.length());
-      byClass.computeIfAbsent(lengthClass, absent -> new ArrayDeque<>()).add(one);
+    notices.add(
+        site.key(), decoded.doubts.stream().filter(doubt -> range.contains(doubt.end())).toList());
+    return decoded.layers.entrySet().stream()
+        .map(
+            one ->
+                new Reconciliation.Layer(
+                    one.getValue()::poll,
+                    one.getKey() / 2,
+                    one.getKey() % 2 == 1,
+                    kind,
+                    gauge.rules()))
+        .toList();
+  }
+
+  /** The amounts of one kind of report. */
+  private static final class Decoded implements Amounts {
+    /** Two for each class of length: the second is for rolling totals. */
+    final Map<Integer, ArrayDeque<Amount>> layers = new TreeMap<>();
+
+    final List<Doubt> doubts = new ArrayList<>();
+
+    /** An increment is emitted when the next report is added. */
+    int lastRow;
+
+    private final int kind;
+    private final @Nullable Map<Amount, Integer> ownRows;
+
+    Decoded(int kind, @Nullable Map<Amount, Integer> ownRows) {
+      this.kind = kind;
+      this.ownRows = ownRows;
     }
 
-    return byClass.entrySet().stream()
-        .map(one -> new Reconciliation.Layer(one.getValue()::poll, one.getKey(), rolling, kind))
-        .toList();
+    @Override
+    public void add(long start, long end, double millimetres) {
+      add(new Amount(start, end, millimetres, kind, null), 0);
+    }
+
+    @Override
+    public void addRolling(long start, long end, double millimetres) {
+      add(new Amount(start, end, millimetres, kind, null), 1);
+    }
+
+    private void add(Amount amount, int rolls) {
+      layers
+          .computeIfAbsent(
+              2 * Reconciliation.lengthClass(amount.length()) + rolls, absent -> new ArrayDeque<>())
+          .add(amount);
+      if (ownRows != null) {
+        ownRows.put(amount, lastRow);
+      }
+    }
+
+    @Override
+    public void doubt(Doubt doubt) {
+      doubts.add(doubt);
+    }
   }
 }

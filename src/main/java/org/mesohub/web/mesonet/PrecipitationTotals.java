@@ -102,8 +102,13 @@ record PrecipitationTotals(
   }
 
   @Override
-  public long marginMicros(boolean counters) {
-    return Reports.margin(range, counters);
+  public long marginMicros() {
+    return Reports.MARGIN;
+  }
+
+  @Override
+  public long marginAfterMicros() {
+    return Reports.MARGIN_AFTER;
   }
 
   @Override
@@ -210,12 +215,15 @@ record PrecipitationTotals(
     json.text("report_type" + suffix, reportType(basis(total, kinds).column()));
     json.json("count" + suffix, (long) total.get("count"));
     json.number("coverage" + suffix, total.row().coverage());
+    if (!Double.isNaN(total.get("doubt"))) {
+      json.number("doubt" + suffix, total.get("doubt"));
+    }
   }
 
   /** The kind of report that a total is made of. */
   private static ColumnVector basis(SeriesStatistics.Period total, List<ColumnVector> kinds) {
     return kinds.stream()
-        .filter(kind -> Reports.name(kind.column()).equals(total.row().basis()))
+        .filter(kind -> Reports.name(kind.column()).equals(total.row().basis().split(" ", 2)[0]))
         .findFirst()
         .orElseThrow();
   }

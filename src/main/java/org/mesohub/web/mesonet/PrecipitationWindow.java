@@ -18,7 +18,8 @@ import org.mesohub.web.Site;
  * @param months the same in calendar months; without either there is one total
  */
 record PrecipitationWindow(long start, long end, int hours, int months) {
-  private static final List<String> STATISTICS = List.of("sum", "count", "first_time", "last_time");
+  private static final List<String> STATISTICS =
+      List.of("sum", "count", "first_time", "last_time", "doubt");
 
   static String unit(MesonetUnits units) {
     return units.of(VariableDictionary.variable(PlainNames.PRECIPITATION).orElseThrow());
@@ -40,7 +41,7 @@ record PrecipitationWindow(long start, long end, int hours, int months) {
     options.fromStart = true;
     options.dayStarts =
         Times.at(start, zone).toLocalTime().truncatedTo(ChronoUnit.MINUTES).toString();
-    return engine.run(options, reports, nowMicros);
+    return engine.run(options, reports, site.timeZone(), site.gauges(), nowMicros);
   }
 
   /**

@@ -14,11 +14,14 @@ interface Product {
   /** The requested times. */
   TimeRange range();
 
-  /**
-   * How far to each side of the range rows are needed as context, with or without counters of rain.
-   */
-  default long marginMicros(boolean counters) {
+  /** How far to each side of the range rows are needed as context. */
+  default long marginMicros() {
     return 0;
+  }
+
+  /** The same after the range, where that takes less. */
+  default long marginAfterMicros() {
+    return marginMicros();
   }
 
   /**

@@ -81,7 +81,7 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
 
   /** Longer than any value may stay unchanged. */
   @Override
-  public long marginMicros(boolean counters) {
+  public long marginMicros() {
     return 3 * Times.DAY;
   }
 

@@ -94,6 +94,10 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
     return name + "_value_" + number + (derived ? "d" : "");
   }
 
+  /** The API has names for the periods of these, so their mix is shown only on request. */
+  private static final Set<String> ON_REQUEST =
+      Set.of(PlainNames.PRECIPITATION, "air_temperature_maximum", "air_temperature_minimum");
+
   /** Name of a quantity: that of the same interval where there is one, else the dictionary's id. */
   static String name(Column quantity) {
     Map<Integer, String> names = NAMES.getOrDefault(quantity.variable(), Map.of());
@@ -118,9 +122,10 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
     Map<String, List<Column>> byName = new LinkedHashMap<>();
     var all = new ArrayList<>(answer);
     for (Column plain : PlainNames.offered(answer)) {
-      // The API has names for the periods of precipitation, so their mix is shown only on request.
-      if (!plain.variable().equals(PlainNames.PRECIPITATION)
-          || wanted.variables().contains(PlainNames.PRECIPITATION)) {
+      boolean isUsual =
+          !ON_REQUEST.contains(plain.variable())
+              && answer.stream().map(PlainNames::listed).anyMatch(plain::equals);
+      if (isUsual || wanted.variables().contains(plain.variable())) {
         all.add(plain);
       }
     }

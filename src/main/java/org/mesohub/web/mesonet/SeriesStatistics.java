@@ -18,6 +18,7 @@ import org.mesohub.observation.Trace;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.Selection;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.statistics.AmountNotices;
 import org.mesohub.statistics.PeriodAnchor;
 import org.mesohub.statistics.StationStatistics;
@@ -183,7 +184,16 @@ final class SeriesStatistics {
         vector.column(), rows.length, picked.states(), picked.unscaled());
   }
 
-  List<Period> run(StatisticsOptions options, ObservationBatch rows, long nowMicros) {
+  private List<Period> run(StatisticsOptions options, ObservationBatch rows, long nowMicros) {
+    return run(options, rows, "", GaugeRecord.NONE, nowMicros);
+  }
+
+  List<Period> run(
+      StatisticsOptions options,
+      ObservationBatch rows,
+      String zone,
+      GaugeRecord gauges,
+      long nowMicros) {
     if (rows.rows() == 0 || options.selection.range().intersect(TimeRange.ALL).isEmpty()) {
       return List.of();
     }
@@ -212,7 +222,7 @@ final class SeriesStatistics {
       engines.clear();
       cells = 0;
     }
-    return engine.statistics.of(rows, notices).stream()
+    return engine.statistics.of(rows, zone, gauges, notices).stream()
         .map(row -> new Period(options.statistics, row))
         .toList();
   }

@@ -206,9 +206,22 @@ final class StationColumns {
       all.add(texts(Day.TABLE_DATE, micros -> own.dates.getOrDefault(micros, "")));
     }
     if (!own.gaugeRules.isEmpty()) {
-      all.add(texts(GaugeRules.COLUMN, own::gaugeRulesAt));
+      all.add(rulesColumn(own.gaugeRules));
     }
     return batch(site, all);
+  }
+
+  private ColumnVector rulesColumn(NavigableMap<Long, String> changes) {
+    var cells = new ColumnBuilder(GaugeRules.COLUMN, rows);
+    int to = rows;
+    for (Map.Entry<Long, String> change : changes.descendingMap().entrySet()) {
+      int from = RunBounds.after(time, 0, to, change.getKey() - 1);
+      if (from < to && !change.getValue().isEmpty()) {
+        cells.text(from, to, change.getValue());
+      }
+      to = from;
+    }
+    return cells.vector(rows);
   }
 
   private ColumnVector texts(Column column, LongFunction<String> byTime) {

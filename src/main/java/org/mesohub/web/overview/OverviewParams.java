@@ -41,7 +41,8 @@ public final class OverviewParams {
         count(params, "limit", -1),
         1_000 * count(params, "wait", -1),
         params.get("scope").equalsIgnoreCase("all"),
-        false);
+        false,
+        Set.of());
   }
 
   private static long count(Params params, String name, long byDefault) {

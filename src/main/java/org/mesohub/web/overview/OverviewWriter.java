@@ -17,11 +17,12 @@ import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.Wording;
+import org.mesohub.overview.Faults;
 import org.mesohub.overview.OpenFindings;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.Overview.Heading;
 import org.mesohub.overview.Overview.Kind;
-import org.mesohub.quality.check.Dismissal;
 import org.mesohub.quality.check.Event;
 import org.mesohub.quality.check.Reviews;
 import org.mesohub.station.Change;
@@ -163,7 +164,9 @@ public final class OverviewWriter {
         out.append(json(page.get(row).get(at)));
       }
       Object findings = page.get(row).get(overview.indexOf("findings"));
-      out.append(",\"events\":" + json(OpenFindings.eventsOf(findings)) + "}");
+      out.append(",\"events\":" + json(OpenFindings.eventsOf(findings)));
+      List<Faults.OfSensor> faults = Faults.sensorsOf(findings);
+      out.append(faults.isEmpty() ? "}" : ",\"faults\":" + json(faults) + "}");
     }
     out.append(last ? "\n]}\n" : "");
   }
@@ -214,8 +217,13 @@ public final class OverviewWriter {
     if (cell instanceof Long time) {
       return '"' + Timestamps.format(time) + '"';
     }
+    if (cell instanceof Faults.OfSensor fault) {
+      return "{\"sensor\":%s,\"cause\":%s,\"is_flagged\":%s,\"finding\":%s}"
+          .formatted(
+              json(fault.sensor()), json(fault.cause()), fault.isFlagged(), json(fault.phrase()));
+    }
     if (cell instanceof Event event) {
-      return "{\"from\":%s,\"to\":%s,\"ongoing\":%s,\"check\":%s,\"variables\":%s,\"text\":%s,\"dismissal\":%s,\"checks\":%s,\"notice\":%s,\"flags\":%s}"
+      return "{\"from\":%s,\"to\":%s,\"ongoing\":%s,\"check\":%s,\"variables\":%s,\"text\":%s,\"dismissal\":%s,\"checks\":%s,\"notice\":%s,\"sensor\":%s,\"flags\":%s}"
           .formatted(
               json(event.fromMicros()),
               json(event.toMicros()),
@@ -224,8 +232,9 @@ public final class OverviewWriter {
               json(event.variables()),
               json(event.text()),
               json(Reviews.dismissal(event).text()),
-              json(Dismissal.of(event).checks()),
+              json(Reviews.dismissalOf(event).checks()),
               json(event.notice()),
+              json(Wording.label(event.cause().column())),
               json(
                   event.findings().stream()
                       .map(one -> one.flag(Grade.BAD))

@@ -34,7 +34,7 @@ public record FieldRequest(
     long timeMicros,
     int withinMinutes,
     UnitSystem units,
-    @Internal String speedUnit) {
+    @Internal(shared = true) DisplayUnits displayUnits) {
   private static final Set<String> NAMES =
       Set.of("variable", "network", "time", "within", "units", "scope", "partial", "token");
 
@@ -49,11 +49,7 @@ public record FieldRequest(
   public FieldRequest {}
 
   public FieldRequest(String variable, long timeMicros, int withinMinutes, UnitSystem units) {
-    this(variable, timeMicros, withinMinutes, units, DisplayUnits.of(units).speedUnit());
-  }
-
-  DisplayUnits displayUnits() {
-    return new DisplayUnits(units, speedUnit);
+    this(variable, timeMicros, withinMinutes, units, DisplayUnits.of(units));
   }
 
   /**
@@ -73,7 +69,7 @@ public record FieldRequest(
             : newest(shown(inNetwork(sites, params.get("network")), variable), nowMicros),
         within(params),
         units.system(),
-        units.speedUnit());
+        units);
   }
 
   /**

@@ -11,7 +11,9 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.derived.Derived;
@@ -56,6 +58,31 @@ public final class FieldVariables {
         .flatMap(site -> site.variables().stream())
         .filter(numeric(stored))
         .toList();
+  }
+
+  /** The numeric variables that can be derived for a station, and that it does not report. */
+  public static List<String> derivable(Site site) {
+    return new FieldVariables()
+        .of(site).stream()
+            .filter(
+                id ->
+                    Derived.named(id).isPresent() && isMapped(id) && !site.variables().contains(id))
+            .sorted()
+            .toList();
+  }
+
+  /** By the name of each numeric column outside the dictionary, the unit in which it is shown. */
+  public static SortedMap<String, String> ownUnits(Collection<Column> stored, DisplayUnits units) {
+    var own = new TreeMap<String, String>();
+    stored.stream()
+        .filter(one -> !isText(one) && VariableDictionary.variable(one.variable()).isEmpty())
+        .forEach(
+            one ->
+                own.merge(
+                    one.variable(),
+                    Units.code(one.unit()).isPresent() ? units.unit(one) : "",
+                    (a, b) -> a.isEmpty() ? b : a));
+    return own;
   }
 
   private static Predicate<String> numeric(Collection<Column> stored) {

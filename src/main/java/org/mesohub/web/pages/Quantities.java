@@ -7,6 +7,8 @@ import java.util.Map;
 import java.util.Set;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.DisplayUnits;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Wording;
 import org.mesohub.query.Channels;
 
@@ -25,9 +27,11 @@ final class Quantities {
     for (Map.Entry<Column, List<Column>> stored : Channels.byQuantity(answer).entrySet()) {
       Column quantity = stored.getKey();
       if (!POSITION.contains(quantity.variable())) {
-        targets.addAll(
-            Channels.inUnits(
-                quantity, stored.getValue(), variable -> Wording.unit(variable, system)));
+        boolean isOwn =
+            quantity.kind() != ValueKind.TEXT
+                && VariableDictionary.variable(quantity.variable()).isEmpty();
+        Channels.inUnits(quantity, stored.getValue(), variable -> Wording.unit(variable, system))
+            .forEach(column -> targets.add(isOwn ? column.withUnit(system.unit(column)) : column));
       }
     }
     return new ArrayList<>(targets);

@@ -17,6 +17,7 @@ import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
+import org.mesohub.query.derived.Derived;
 import org.mesohub.statistics.RequestZone;
 import org.mesohub.web.Params;
 
@@ -28,17 +29,23 @@ import org.mesohub.web.Params;
  * @param asOfCommit 0 for the latest
  * @param quality {@link Quality#MARK} or {@link Quality#REMOVE}
  * @param raw whether flags and adjustments are ignored
+ * @param derived those of the variables that are computed where a row lacks them
  */
 public record SeriesRequest(
     StationKey station,
     TimeRange range,
     UnitSystem units,
-    @Internal String speedUnit,
+    @Internal(shared = true) DisplayUnits displayUnits,
     @Internal ZoneId zone,
     @Internal List<String> variables,
     @Internal long asOfCommit,
     @Internal Quality quality,
-    @Internal boolean raw) {
+    @Internal boolean raw,
+    @Internal(shared = true) List<Derived> derived) {
+  /** The parameter with which the pages read derived variables, and no others. */
+  @Internal(shared = true)
+  public static final String DERIVED = "derived";
+
   private static final long HOUR = 3_600_000_000L;
   private static final int HOURS_DEFAULT = 24;
   private static final int HOURS_MAX = 24 * 366;
@@ -64,17 +71,13 @@ public record SeriesRequest(
         station,
         range,
         units,
-        DisplayUnits.of(units).speedUnit(),
+        DisplayUnits.of(units),
         ZoneOffset.UTC,
         List.of(),
         0,
         Quality.MARK,
-        false);
-  }
-
-  @Internal(shared = true)
-  public DisplayUnits displayUnits() {
-    return new DisplayUnits(units, speedUnit);
+        false,
+        List.of());
   }
 
   /**
@@ -102,16 +105,22 @@ public record SeriesRequest(
     names.addAll(more);
     params.allow(names);
     DisplayUnits units = FieldRequest.units(params);
+    List<Derived> derived = params.has(DERIVED) ? Derived.among(params.list(DERIVED)) : List.of();
     return new SeriesRequest(
         key(params, station),
         range(params, zone, nowMicros),
         units.system(),
-        units.speedUnit(),
+        units,
         zone,
-        PlotVariables.of(params.list("var")),
+        derived.isEmpty()
+            ? PlotVariables.of(params.list("var"))
+            : derived.stream().map(Derived::variable).toList(),
         params.commit("as-of"),
-        params.choice("qc", "mark", "remove").equals("mark") ? Quality.MARK : Quality.REMOVE,
-        params.isSet("raw"));
+        params.choice("qc", "mark", "remove").equals("mark") && derived.isEmpty()
+            ? Quality.MARK
+            : Quality.REMOVE,
+        params.isSet("raw"),
+        derived);
   }
 
   /** Throws {@link InvalidQueryException} unless a selector names one station. */

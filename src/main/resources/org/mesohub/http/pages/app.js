@@ -1,10 +1,11 @@
 /** Shows the page that the URL's fragment names: #/map?variable=..., #/stations, #/station?station=..., and so on. */
 
-import { updateBanner } from "./ask.js";
-import { address } from "./begin.js";
-import { denial } from "./header.js";
-import { showMap, hideMap } from "./stations.js";
-import { UNIT_CHOICES } from "./units.js";
+import { address, adoptUnits, preload, previewed } from "./begin.js";
+import { updateBanner } from "./common/ask.js";
+import { denial } from "./common/header.js";
+import { offlinePage } from "./common/offline.js";
+import { chooseUnits, siteName } from "./common/site.js";
+import { UNIT_CHOICES } from "./common/units.js";
 
 /**
  * @typedef {object} Page
@@ -12,20 +13,27 @@ import { UNIT_CHOICES } from "./units.js";
  * @property {() => void} [hide] stops its timers and requests
  */
 
-/** @type {Record<string, () => Page | Promise<Page>>} Loaders by name; the element of a page has the id NAME-page, and its section in the guide the id NAME. */
+/** @type {Record<string, () => Promise<Page>>} Loaders by name; the element of a page has the id NAME-page, and its section in the guide the id NAME. */
 const PAGES = {
-  map: () => ({ show: (element, shown) => showMap(shown), hide: hideMap }),
-  attention: () => import("./attention.js"),
-  stations: () => import("./overview.js"),
-  station: () => import("./station-page.js"),
-  report: () => import("./report.js"),
-  charts: () => import("./charts.js"),
-  upload: () => import("./upload.js"),
-  history: () => import("./history.js"),
-  alerts: () => import("./alerts.js"),
-  data: () => import("./data.js").then(({ showData }) => ({ show: (element, { units }) => showData(element, units) })),
-  people: () => import("./people.js"),
-  cluster: () => import("./cluster.js").then(({ showCluster, hideCluster }) => ({ show: showCluster, hide: hideCluster })),
+  map: () =>
+    import("./map/page.js").then(({ showMap, hideMap }) => ({
+      show: (element, shown) => showMap(shown),
+      hide: hideMap,
+    })),
+  attention: () => import("./attention/page.js"),
+  stations: () => import("./stations/page.js"),
+  station: () => import("./station/page.js"),
+  report: () => import("./report/page.js"),
+  charts: () => import("./charts/page.js"),
+  upload: () => import("./upload/page.js"),
+  history: () => import("./history/page.js"),
+  alerts: () => import("./alerts/page.js"),
+  data: () =>
+    import("./data/page.js").then(({ showData }) => ({ show: (element, { units }) => showData(element, units) })),
+  people: () => import("./people/page.js"),
+  site: () => import("./site/page.js"),
+  cluster: () =>
+    import("./cluster/page.js").then(({ showCluster, hideCluster }) => ({ show: showCluster, hide: hideCluster })),
 };
 
 const units = /** @type {HTMLSelectElement} */ (document.getElementById("units"));
@@ -39,11 +47,24 @@ let visits = 0;
 /** @param {string} name */
 const elementOf = (name) => /** @type {HTMLElement} */ (document.getElementById(`${name}-page`));
 
+/** @type {(name: string) => Promise<Page>} */
+async function load(name) {
+  if (name === "station") await previewed;
+  preload(`${name}/page.js`);
+  return PAGES[name]().catch((failure) => {
+    if (!(failure instanceof TypeError)) throw failure;
+    return offlinePage();
+  });
+}
+
 async function show() {
+  const linked = location.hash;
+  adoptUnits();
   const { page: name, shown } = address();
+  if (location.hash !== linked) units.value = shown.units;
   const visit = ++visits;
   for (const id of Object.keys(PAGES)) elementOf(id).hidden ||= id !== name;
-  /** @type {HTMLElement} */ (units.parentElement).hidden = ["data", "upload", "history"].includes(name);
+  /** @type {HTMLElement} */ (units.parentElement).hidden = ["data", "upload", "history", "site"].includes(name);
   /** @type {HTMLAnchorElement} */ (document.getElementById("help")).href = `help/guides/browser#${name}`;
   for (const link of document.querySelectorAll("nav a")) {
     if (link.getAttribute("href") === `#/${name}`) link.setAttribute("aria-current", "page");
@@ -52,8 +73,8 @@ async function show() {
   if (current?.name !== name) {
     current?.page.hide?.();
     current = null;
-    document.title = "Mesohub";
-    const page = await denial(name) ?? await PAGES[name]();
+    document.title = siteName;
+    const page = (await denial(name)) ?? (await load(name));
     if (visit !== visits) return;
     current = { name, page };
   }
@@ -63,7 +84,7 @@ async function show() {
 }
 
 units.addEventListener("change", () => {
-  localStorage.setItem("mesohub-units", units.value);
+  chooseUnits(units.value);
   show();
 });
 addEventListener("hashchange", show);

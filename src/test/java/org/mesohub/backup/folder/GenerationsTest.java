@@ -247,7 +247,7 @@ class GenerationsTest {
         files.enableGenerations();
       }
       byte[] catalogue = ("catalogue " + commit).getBytes(StandardCharsets.UTF_8);
-      files.writeCatalogue(catalogue);
+      files.writeCatalogue(catalogue, false);
       Map<ChunkId, Long> sizes = new HashMap<>();
       for (var chunk : chunks(commit).entrySet()) {
         if (!Files.exists(BackupFolder.chunk(folder, chunk.getKey()))) {

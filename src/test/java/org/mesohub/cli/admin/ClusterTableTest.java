@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import org.junit.jupiter.api.Test;
 import org.mesohub.cli.terminal.Numbers;
+import org.mesohub.cli.terminal.TerminalWidth;
 import org.mesohub.proto.v1.ClusterStatusResponse;
 import org.mesohub.proto.v1.MemberStatus;
 
@@ -25,7 +26,8 @@ class ClusterTableTest {
             .addMembers(member("n1", 0, 1 << 30))
             .addMembers(member("n2", 5 << 20, -1))
             .setUnderReplicatedChunks(underReplicated)
-            .build());
+            .build(),
+        TerminalWidth.UNLIMITED);
   }
 
   @Test

@@ -71,7 +71,7 @@ class ReadOptionsIT {
             false,
             terminal,
             false,
-            Map.of("MESOHUB_NODE", "127.0.0.1:" + node.port()));
+            Map.of("MESOHUB_NODE", "127.0.0.1:" + node.port(), "COLUMNS", "200"));
     String full = line.replace("DIR", folder.toString()).replace("FIRST", "" + firstCommit);
     int exit = Cli.run(full.split(" ", -1), console);
     return new Run(exit, out.toString(UTF_8), err.toString(UTF_8));
@@ -181,7 +181,7 @@ class ReadOptionsIT {
 
   @Test
   void people_get_readable_headings_and_programs_the_released_ones() {
-    assertThat(run(true, "latest").out).contains("air temperature (°F)  relative humidity (%)");
+    assertThat(run(true, "latest").out).contains("  temperature (°F)  relative humidity (%)");
     assertThat(ok("latest").out).startsWith(HEADING);
     assertThat(ok("latest --headings dictionary").out)
         .startsWith("network,station,time,air_temperature[[degF]],relative_humidity[%]\n");
@@ -244,7 +244,7 @@ class ReadOptionsIT {
       delimiter = '|',
       value = {
         "get --zone station | has no time zone",
-        "delete -s UM01 --dry-run --zone station | depends on the station",
+        "delete -s UM01 --dry-run --zone station | has no time zone",
         "days --zone UTC | --zone does not apply",
         "latest --zone Denver | America/Denver",
         "get -f mesowest --zone -07:00 | UTC times",

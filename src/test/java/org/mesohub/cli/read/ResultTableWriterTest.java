@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.mesohub.cli.terminal.TerminalWidth;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.RowStyle;
 import org.mesohub.observation.CellState;
@@ -20,7 +21,8 @@ class ResultTableWriterTest {
 
   private final ByteBuilder out = new ByteBuilder(64);
   private final ResultTableWriter table =
-      new ResultTableWriter(List.of(GUST, HUMIDITY, TEMPERATURE), RowStyle.DEFAULT);
+      new ResultTableWriter(
+          List.of(GUST, HUMIDITY, TEMPERATURE), RowStyle.DEFAULT, TerminalWidth.UNLIMITED);
 
   /** Rows of one station, a microsecond apart, all with the same value or without any. */
   private static ObservationBatch batch(int rows, Column column, int state) {

@@ -282,13 +282,15 @@ class RuleCoverageIT {
     "b, America/Denver, UTC",
     "a, Pacific/Auckland, UTC",
     "a, Europe/Berlin, Europe/Berlin",
-    "a, Asia/Tokyo, Asia/Tokyo"
+    "a, Asia/Tokyo, Asia/Tokyo",
+    "a, Pacific/Kiritimati, UTC",
+    "a, UTC, Europe/Berlin"
   })
   void a_flag_covers_its_date_of_a_daily_table(String at, String table, String zone) {
     daily(table);
     Run flag = rule(at, "flag -v temperature,precipitation --as bad --zone " + zone + TENTH);
 
-    assertThat(flag.out).contains("covers the daily values of 2024-06-10\n");
+    assertThat(flag.out).contains("changes the day 2024-06-10 (");
     assertThat(flag.err).isEmpty();
     assertThat(index(at, "TX", "UTC")).containsExactly(20.0, Double.NaN, 22.0);
     assertThat(index("b", "RR", table)).containsExactly(1.0, Double.NaN, 4.0);
@@ -310,21 +312,12 @@ class RuleCoverageIT {
   }
 
   @Test
-  void the_command_warns_where_other_dates_are_covered() {
-    daily("Pacific/Kiritimati");
-    assertThat(rule("a", "flag -v temperature --as bad" + TENTH).err)
-        .contains("2024-06-11", "--zone");
-    nextStation();
-    dailyLogger("America/Denver");
-    assertThat(rule("a", "flag -v precipitation --as bad" + TENTH).err)
-        .contains("adjacent day", "--zone");
-    nextStation();
+  void a_put_without_adjustments_names_none() {
     put(
         "a",
         " --zone Europe/Berlin",
         "network,station,time,air_temperature_maximum[Cel]\n7,$,2024-06-10,45\n7,$,2024-06-11,22\n");
-    assertThat(rule("a", "flag -v temperature --as bad" + TENTH).err)
-        .contains("2024-06-11", "--zone");
+    assertThat(hourly("b", "relative_humidity[%]", "50").err).doesNotContain("adjust");
   }
 
   @ParameterizedTest
@@ -446,18 +439,14 @@ class RuleCoverageIT {
   }
 
   @Test
-  void the_command_warns_where_a_flag_and_a_table_have_different_midnights() {
-    daily("UTC");
-    assertThat(rule("a", "flag -v temperature --as bad --zone Europe/Berlin" + TENTH).err)
-        .contains("2024-06-09 through 2024-06-10", "--zone");
-    nextStation();
+  void bounds_at_00_utc_mean_the_dates_between_them() {
     daily("America/Denver");
     assertThat(
             rule(
                     "a",
                     "flag -v temperature --as bad --zone America/Denver --from 2024-06-10T18:00 --to 2024-06-11T18:00")
-                .err)
-        .contains("daily values of 2024-06-11;");
+                .out)
+        .contains("changes the day 2024-06-11");
   }
 
   @ParameterizedTest

@@ -176,7 +176,7 @@ class StationCommandsIT {
 
     assertThat(ok(adjust).out).startsWith("nothing changed");
     assertThat(ok(get).out).endsWith("50.0,\n7,ADJ,2024-02-01T00:00:00Z,47.3,TMPF\n");
-    assertThat(ok(get + " -f table").out).endsWith("47.3  air temperature (°F)\n");
+    assertThat(ok(get + " -f table").out).endsWith("47.3  temperature (°F)\n");
     assertThat(ok(get + " --raw").out).isEqualTo(original);
     assertThat(ok("latest -s ADJ -v TMPF --raw").out).endsWith(",50.0\n");
     assertThat(ok(get + " -f mesowest").err).contains("some values are adjusted");
@@ -184,7 +184,7 @@ class StationCommandsIT {
       ok(get + " -o " + file);
       assertThat(run("put " + file.split(" ", -1)[0]).err).contains("be adjusted again");
     }
-    assertThat(ok("commits -f table").out).contains("7/ADJ: air_temperature adjusted: offset -1.5");
+    assertThat(ok("commits -f table").out).contains("7/ADJ: temperature adjusted: offset -1.5");
     assertThat(ok("revert --yes --commit " + done.find("commit (\\d+)")).out).contains("1 edit");
     assertThat(ok(get).out).isEqualTo(original);
   }

@@ -62,14 +62,14 @@ class PutQuestionsIT {
     write("b.csv", UNCLEAR.replace("01/02", "03/02"));
 
     Run put =
-        terminal(
-            "A\nn\n1\nMars\n+01:00\nCel\nparsec\nwind_sped[m/s]\nkm/h\nn\nB\nn\n",
-            "put @ --network once");
+        terminal("A\nn\n1\nMars\n+01:00\nparsec\nkm/h\n2 Cel\n\nB\nn\n", "put @ --network once");
 
     assertThat(put.code).as(put.err).isZero();
     assertThat(put.err)
         .contains(
-            "'Mars' is not a zone", "incompatible unit", "'parsec'", "nearest name is wind_speed")
+            "'Mars' is not a zone",
+            "'parsec' is no known unit",
+            "'Cel' is no unit of Wind speed, km/h")
         .containsOnlyOnce("Wind: 5 | 7");
     assertThat(rows("once"))
         .contains("wind_speed[km/h]", "A,2024-02-01T09:00:00Z,5", "B,2024-02-03T10:00:00Z,7");
@@ -81,7 +81,7 @@ class PutQuestionsIT {
 
     Run put =
         terminal(
-            "rain[mm]\nair_temperature[Cel]\nn\n",
+            "rain[mm]\nair_temperature[Cel]\n\n",
             "put @a.csv --network bare --station A --zone UTC");
 
     assertThat(put.err).contains("precipitation_amount (rain per row)");
@@ -100,12 +100,12 @@ class PutQuestionsIT {
   }
 
   @Test
-  void theProposalIsTheDefaultForAWholeSeries() throws IOException {
+  void oneLookServesAWholeSeries() throws IOException {
     for (int i = 0; i < 33; i++) {
       write(i + ".csv", LIKELY.replace("A,", "S" + i + ","));
     }
 
-    Run put = terminal("\nn\n", "put @ --network series");
+    Run put = terminal("4 humidity\n\n", "put @ --network series");
 
     assertThat(put.code).as(put.err).isZero();
     assertThat(rows("series")).contains("RELH").doesNotContain("rh_xyz").hasLineCount(67);
@@ -317,6 +317,43 @@ class PutQuestionsIT {
   }
 
   @Test
+  void aTerminalAsksBeforeReplacingInOtherNetworks() throws IOException {
+    write("both.csv", RAIN);
+    String put = "put @both.csv --zone UTC --station A --network ";
+    script(put + "far");
+    script(put + "near");
+    write("both.csv", RAIN.replace("-02-", "-03-"));
+    String replace = put + "near --replace";
+
+    for (String typed : List.of("", "n\nn\n")) {
+      Run declined = terminal(typed, replace);
+      assertThat(declined.code).isNotZero();
+      assertThat(declined.err).contains("not in this one: far", "nothing was stored or removed");
+      assertThat(rows("near")).contains("2024-02").doesNotContain("2024-03");
+    }
+
+    Run limited = terminal("y\n", replace);
+    assertThat(limited.code).as(limited.err).isZero();
+    assertThat(rows("near")).contains("2024-03").doesNotContain("2024-02");
+    assertThat(rows("far")).hasLineCount(3);
+
+    assertThat(terminal("n\ny\n", replace).code).isZero();
+    assertThat(rows("far")).doesNotContain("2024");
+  }
+
+  @Test
+  void aTerminalReplacesWithinTheNetworksOfTheFileUnasked() throws IOException {
+    write("alone.csv", RAIN);
+    String put = "put @alone.csv --zone UTC --network alone --station ";
+    script(put + "A");
+
+    Run replaced = terminal("\n", put + "B --replace");
+
+    assertThat(replaced.code).as(replaced.err).isZero();
+    assertThat(rows("alone")).contains("alone,B").doesNotContain("alone,A");
+  }
+
+  @Test
   void aReadingIsReplacedAfterItsNetworkWasRenamed() throws IOException {
     write("a.csv", RAIN);
     script("put @a.csv --network before --station A --zone +05:30");
@@ -329,7 +366,7 @@ class PutQuestionsIT {
   }
 
   @Test
-  void aChangedReadingOfAFollowedFileOrAFolderIsReported() throws IOException {
+  void aFileWhoseValuesRuleOutAnAssumedUnitIsRefused() throws IOException {
     String heading = "station,time,Temp\n";
     String cold = "A,2024-02-01T10:00Z,21\nA,2024-02-01T11:00Z,25\n";
     var warm = new StringBuilder();
@@ -338,8 +375,10 @@ class PutQuestionsIT {
     }
     write("a.csv", heading + cold);
     write("b.csv", heading + warm);
-    String changed = "air_temperature[[degF]] here, but stays air_temperature[Cel] in ";
-    assertThat(script("put @ --network seasons --accept").err).contains(changed + folder);
+    Run put = script("put @ --network seasons --accept");
+    assertThat(put.err)
+        .contains("the record of earlier files does not fit", "air_temperature[?] = Temp");
+    assertThat(rows("seasons")).contains("2024-02-01").doesNotContain("2024-07");
   }
 
   @Test

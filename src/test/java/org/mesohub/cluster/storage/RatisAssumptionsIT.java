@@ -52,9 +52,7 @@ import org.mesohub.cluster.ReplicatedLog;
 import org.mesohub.cluster.Trio;
 import org.mesohub.cluster.ratis.RatisSettings;
 
-/**
- * Ratis behaviour that the log relies on: docs/development/design/016-dependency-assumptions.md.
- */
+/** Ratis behaviour that the log relies on: docs/development/dependencies.md. */
 class RatisAssumptionsIT {
   private static final List<String> VOTERS = List.of("n1", "n2", "n3");
 
@@ -72,7 +70,7 @@ class RatisAssumptionsIT {
       pom.load(in);
     }
 
-    assertThat(Files.readAllLines(Path.of("docs/development/design/016-dependency-assumptions.md")))
+    assertThat(Files.readAllLines(Path.of("docs/development/dependencies.md")))
         .as("review the assumptions without a test, then update the note's heading")
         .contains("## Ratis " + pom.getProperty("version"));
   }

@@ -224,11 +224,11 @@ class EarlierReadingsTest {
     Recall recall =
         new Recall() {
           @Override
-          public List<String> related(String heading, String reference) {
+          public List<String> related(String heading, String reference, boolean isOpen) {
             return heading.equals("Temp") ? List.of("air_temperature[[degF]] = Temp") : List.of();
           }
         };
-    var answers = input.answers().withRecall(headings -> recall);
+    var answers = input.answers().withRecords(headings -> recall);
     assertThat(doubted(new TextInput(input.text(), input.hints(), answers)).get(0))
         .endsWith(TEMPERATURE + "=9");
   }

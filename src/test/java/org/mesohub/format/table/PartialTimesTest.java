@@ -127,7 +127,7 @@ class PartialTimesTest {
           }
         };
     assertThat(
-            new TextInput(input.text(), input.hints(), input.answers().withRecall(any -> recall))
+            new TextInput(input.text(), input.hints(), input.answers().withRecords(any -> recall))
                 .refusal())
         .contains("no year");
   }

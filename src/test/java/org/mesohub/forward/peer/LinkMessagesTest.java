@@ -32,7 +32,8 @@ class LinkMessagesTest {
           "QueryRequest.explain",
           "StatsRequest.explain",
           "RelayedStatistics.request",
-          "PeersResponse.peers");
+          "PeersResponse.peers",
+          "PeersResponse.readers");
 
   private static LinkNames names(Set<String> joint) {
     return new LinkNames(
@@ -42,7 +43,8 @@ class LinkMessagesTest {
         Set.of("lab"),
         Set.of("me", "farm"),
         Set.of("lab", "far"),
-        Set.of("own@lab")::contains);
+        Set.of("own@lab")::contains,
+        Map.of("farm", Set.of("9")));
   }
 
   private static PeerTracker partner() {
@@ -84,7 +86,9 @@ class LinkMessagesTest {
         "parts { networks: 'own' }"
       })
   void a_request_for_own_networks_does_not_become_one_for_all(String text) throws Exception {
-    assertThat(LinkMessages.toRemote(partner(), TextFormat.parse(text, RelayedQuery.class)))
+    assertThat(
+            LinkMessages.toRemote(
+                partner(), partner().names(), TextFormat.parse(text, RelayedQuery.class)))
         .isNull();
   }
 

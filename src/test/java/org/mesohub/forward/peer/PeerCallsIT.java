@@ -115,6 +115,7 @@ class PeerCallsIT {
         turn ->
             peers.request(
                 book,
+                book.names(),
                 FederationServiceGrpcClient.Stations,
                 FederationCodec.write(new RelayedList(TICKET, TWO_DAYS, 0)),
                 new WaitBudget(vertx, Duration.ofSeconds(PATIENCE_S), deadline),
@@ -227,7 +228,8 @@ class PeerCallsIT {
             new AnswerCheck(Order.KEYS, TimeRange.ALL, (day, station) -> true),
             new Workers(),
             new AnswerSources(),
-            new WaitBudget(vertx, Duration.ofSeconds(PATIENCE_S), Long.MAX_VALUE));
+            new WaitBudget(vertx, Duration.ofSeconds(PATIENCE_S), Long.MAX_VALUE),
+            0);
     var query = new RelayedQuery(TICKET, Query.of(TWO_DAYS), false, List.of(), 0, true);
     var begun = new CompletableFuture<Void>();
     vertx.runOnContext(
@@ -303,7 +305,8 @@ class PeerCallsIT {
             patience,
             false,
             new AnswerSources(),
-            null);
+            null,
+            0);
     var ask =
         new PeerSubquery(
             book,

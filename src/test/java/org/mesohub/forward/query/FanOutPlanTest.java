@@ -43,6 +43,7 @@ class FanOutPlanTest {
         olderRules,
         false,
         EditUnion.of(Ledger.EMPTY, null, () -> station -> false),
-        Set.of());
+        Set.of(),
+        0);
   }
 }

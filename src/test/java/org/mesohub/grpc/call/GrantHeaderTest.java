@@ -19,7 +19,10 @@ class GrantHeaderTest {
             Set.of(Right.READ, Right.PUT),
             NetworkScope.of(Set.of("a,admin", "b;c=ü +")),
             "12ab");
-    for (Principal principal : List.of(scoped, Principal.PUBLIC, Principal.ANONYMOUS)) {
+    var visitor =
+        new Principal(
+            "anonymous", Set.of(Right.READ), new NetworkScope(Set.of(), true, Set.of("a;b")), "3c");
+    for (Principal principal : List.of(scoped, visitor, Principal.PUBLIC, Principal.ANONYMOUS)) {
       String header = GrantHeader.write(principal);
       assertThat(GrantHeader.read(principal.name(), header)).isEqualTo(principal);
       assertThat(header.split(","))

@@ -20,6 +20,7 @@ import org.mesohub.proto.v1.ObjectServiceGrpcService;
 import org.mesohub.proto.v1.ObservationServiceGrpcService;
 import org.mesohub.proto.v1.OverviewServiceGrpcService;
 import org.mesohub.proto.v1.ReportServiceGrpcService;
+import org.mesohub.proto.v1.SensorServiceGrpcService;
 import org.mesohub.proto.v1.SettingsServiceGrpcService;
 import org.mesohub.proto.v1.StationServiceGrpcService;
 
@@ -37,6 +38,7 @@ class LeaderMethodTest {
             CheckServiceGrpcService.SERVICE_DESCRIPTOR,
             AlertServiceGrpcService.SERVICE_DESCRIPTOR,
             AnswerServiceGrpcService.SERVICE_DESCRIPTOR,
+            SensorServiceGrpcService.SERVICE_DESCRIPTOR,
             ConsoleServiceGrpcService.SERVICE_DESCRIPTOR,
             ClusterServiceGrpcService.SERVICE_DESCRIPTOR,
             BackupServiceGrpcService.SERVICE_DESCRIPTOR,

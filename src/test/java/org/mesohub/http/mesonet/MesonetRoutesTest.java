@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import java.lang.reflect.Proxy;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi;
@@ -48,7 +49,8 @@ class MesonetRoutesTest {
   private static List<PreparedRead> readsOfAllVariables(boolean latest) {
     var step = new Step(Query.of(Selection.ALL), latest, null);
     List<Step> steps = Collections.nCopies(VariableDictionary.variables().size(), step);
-    return MesonetRoutes.prepare(ReadContext.of(NODE, Notices.acceptingFailures()), steps, false)
+    return MesonetRoutes.prepare(
+            ReadContext.of(NODE, Notices.acceptingFailures()), steps, Map.of(), false)
         .result()
         .list();
   }

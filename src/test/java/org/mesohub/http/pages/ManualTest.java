@@ -46,6 +46,13 @@ class ManualTest {
     assertThat(pages).contains("map").isSubsetOf(sections(Manual.html(Manual.FIRST)));
   }
 
+  @Test
+  void aGeneratedPageHasItsHeadingAsTitle() {
+    assertThat(Manual.html("reference/heap"))
+        .contains("<title>Shares of the heap")
+        .doesNotContain("<!-- generated");
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"", "guides", "guides/none", "../manual/README", "guides/../README"})
   void otherNamesAreNotServed(String name) {

@@ -6,8 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -124,6 +126,35 @@ class ReverterTest {
     at.meanwhile = () -> put(3);
     assertThat(at.revert(commit(2)).counts()).isEqualTo(new RevertDiff.Counts(0, 0, 0, 1));
     assertThat(at.rows(0)).isEqualTo(row("1", 0, 3));
+  }
+
+  @Test
+  void a_value_that_a_concurrent_put_repeats_stays() {
+    put(1);
+    put(2);
+    at.meanwhile =
+        () -> {
+          at.meanwhile = () -> {};
+          at.put("other", List.of(row("1", 0, 2)));
+        };
+    assertThat(at.revert(commit(2)).repeated().keptRows()).isEqualTo(1);
+    assertThat(at.rows(0)).isEqualTo(row("1", 0, 2));
+  }
+
+  @Test
+  @Tag("slow")
+  void a_dry_run_refuses_a_revert_that_is_too_large_for_one_commit() {
+    for (int part = 0; part < 6; part++) {
+      var rows = new TreeMap<RowKey, Map<Column, String>>();
+      for (int day = 0; day < 15_000; day++) {
+        rows.putAll(row("1", -part * 15_000 - day, 1));
+      }
+      at.put("s", List.of(rows));
+    }
+    for (boolean isDryRun : List.of(true, false)) {
+      assertThatThrownBy(() -> at.revert(new Commits.Revert(0, "", "s", 0, isDryRun, "ops")))
+          .hasMessageContaining("too many days");
+    }
   }
 
   @Test

@@ -29,7 +29,7 @@ class RememberedAnswersIT {
   static void start() {
     node = new NodeFixture(folder.resolve("data"));
     ops = new Client(node.port(), "");
-    ops = token("ops --rights read,put,delete,admin");
+    ops = token("ops --rights read,put,delete,curate,admin");
   }
 
   @AfterAll
@@ -73,14 +73,15 @@ class RememberedAnswersIT {
     assertThat(put("a", "station,time,RELH,x1\nB,2024-01-01T00:00Z,40,125\n")).contains(USED);
     assertThat(get("a --var air_temperature")).contains(",12.5");
     assertThat(put("a2 --dry-run", TABLE)).doesNotContain("air_temperature");
-    assertThat(put("a --dry-run", TABLE.replace("RELH", "DRCT"))).contains("own names: x1[]");
+    assertThat(put("a --dry-run", TABLE.replace("RELH", "DRCT")))
+        .contains("'x1' as Temperature, °C, times 0.1");
 
     assertThat(put("a --remember" + mapping("wind_speed[m/s] = $3"), TABLE))
         .doesNotContain(USED)
         .contains("'scale x1 : 0.1' was not applied");
     assertThat(list("a")).contains("wind_speed").doesNotContain("scale", "air_temperature");
     assertThat(put("a --dry-run", TABLE.replace("x1,RELH", "RELH,x1")))
-        .contains("own names: x1[]", "not applied: 'wind_speed[m/s] = x1'");
+        .contains("'x1' is wind_speed[m/s]", "'RELH' is relative_humidity");
     assertThat(put("a --dry-run", TABLE)).contains("wind_speed");
     ops.ok("answers forget " + id("a"));
     assertThat(put("a --dry-run", TABLE)).doesNotContain("wind_speed");
@@ -195,7 +196,8 @@ class RememberedAnswersIT {
                 "dew_point_temperature[degF] = Dew"),
         "station,time,Temp (C),Rain (mm),Dew\nA,2023-01-01T00:00Z,3,1,30\n");
     String wider = "station,time,Temp (°C),Rain (mm),Dew,Batt\nA,2024-01-01T00:00Z,3,21,2,12\n";
-    assertThat(put("near --dry-run", wider)).contains("other headings", "scale Rain (mm) : 0.2");
+    assertThat(put("near --dry-run", wider))
+        .contains("in another table", "soil_temperature[Cel] = Temp (°C)", "times 0.2");
     put("near --accept", wider);
     assertThat(get("near")).contains("soil_temperature", ",4.2", "DWPF").doesNotContain("air_temp");
   }
@@ -242,7 +244,7 @@ class RememberedAnswersIT {
         "2024-01-03 00:00:00Z",3,5
         """;
     String own = mapping("own AirT_Max[Cel]/86400s = $3");
-    String kept = "already has it";
+    String kept = "own names: AirT_Max";
     assertThat(put("g --dry-run", table)).doesNotContain(kept);
     String first = put("g" + own, table).replaceAll("(?s).*\"put_?[iI]d\": ?\"(\\w+).*", "$1");
     put("g --remember" + mapping("wind_speed[m/s] = x1"), TABLE.replace("A,", "B,"));
@@ -267,7 +269,7 @@ class RememberedAnswersIT {
     Path file = Files.writeString(folder.resolve("j.csv"), table);
     ops.ok("put " + file + " --network j" + own);
     assertThat(put("j --dry-run", table)).contains(kept);
-    ops.ok("put " + file + " --network j --replace --accept");
+    ops.ok("sensors set j/A AirT_Max=air_temperature_maximum[Cel] --apply");
     assertThat(put("j --dry-run", table)).doesNotContain(kept);
 
     Path backup = folder.resolve("backup");

@@ -134,7 +134,7 @@ class UntrustedRowsIT {
               true,
               true,
               true,
-              Map.of());
+              Map.of("COLUMNS", "200"));
       Cli.run((get + format + " --node=127.0.0.1:" + own.port()).split(" "), console);
       assertThat(out.toString(UTF_8)).containsIgnoringCase(escaped);
     }

@@ -50,6 +50,35 @@ class AlertConditionsIT {
     client.ok("put -", file.toString());
   }
 
+  /** Moves the clock to some steps after the last row, and puts a row of that time. */
+  private void next(Client client, String station, int steps, String heading, String cell) {
+    long time = start + STEP * steps;
+    now.accumulateAndGet(time, Math::max);
+    client.ok(
+        "put -",
+        "network,station,time,%s\nuni,%s,%s,%s\n"
+            .formatted(heading, station, Timestamps.format(time), cell));
+  }
+
+  /** The next lines of messages, each as its alert, state, station and value. */
+  private List<String> messages(Hook hook, int count) throws Exception {
+    var seen = new ArrayList<String>();
+    while (seen.size() < count) {
+      JsonObject message = hook.next(() -> now.addAndGet(2_000_000));
+      for (Object entry : message.getJsonArray("stations")) {
+        var one = (JsonObject) entry;
+        seen.add(
+            String.join(
+                " ",
+                message.getString("alert"),
+                message.getString("state"),
+                one.getString("station"),
+                "" + one.getDouble("value")));
+      }
+    }
+    return seen;
+  }
+
   @Test
   @Tag("long")
   void rules_test_the_valid_values_of_every_new_row(@TempDir Path folder) throws Exception {
@@ -114,25 +143,9 @@ class AlertConditionsIT {
           "air_temperature[Cel],duration_of_sunshine[s]",
           age -> age == 4 ? "-2,300" : "6,300");
 
-      var seen = new ArrayList<String>();
-      while (seen.size() < 13) {
-        JsonObject message = hook.next(() -> now.addAndGet(2_000_000));
-        for (Object entry : message.getJsonArray("stations")) {
-          var one = (JsonObject) entry;
-          seen.add(
-              String.join(
-                  " ",
-                  message.getString("alert"),
-                  message.getString("state"),
-                  one.getString("station"),
-                  "" + one.getDouble("value")));
-        }
-      }
-      assertThat(seen)
+      assertThat(messages(hook, 11))
           .containsExactlyInAnyOrder(
               "storm firing GAIN 48.0",
-              "storm firing EMPTIED 35.0",
-              "storm firing WET 38.1",
               "storm firing TIPS 63.6",
               "storm firing METAR 50.8",
               "sun firing COLD 3600.0",
@@ -148,6 +161,12 @@ class AlertConditionsIT {
               "uni/SYNOP): they have no current amounts, or their reports are longer",
               "is read as °C",
               "without a window");
+
+      // The counters' steps looked like spikes, until the next reading keeps their level.
+      next(client, "WET", 1, counter, "1.5");
+      assertThat(messages(hook, 1)).containsExactly("storm firing WET 38.1");
+      next(client, "EMPTIED", 12, "precipitation_gauge_total[mm]", "35");
+      assertThat(messages(hook, 1)).containsExactly("storm firing EMPTIED 35.0");
     }
   }
 }

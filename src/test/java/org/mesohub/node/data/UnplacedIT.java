@@ -49,7 +49,7 @@ class UnplacedIT {
           .contains("2 stations (3 rows)");
       run(node, "get", "--station", "YARD", "-f", "table");
       assertThat(out.toString(StandardCharsets.UTF_8))
-          .startsWith("NETWORK  STATION  TIME                  air temperature (°F)\n");
+          .startsWith("NETWORK  STATION  TIME                  temperature (°F)\n");
 
       run(node, "stations", "--unplaced", "-f", "csv");
       assertThat(out.toString()).contains("8,ROOF,,,,").hasLineCount(3);

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
 import org.mesohub.placement.Member;
@@ -151,6 +152,12 @@ class LostQuorumIT {
     var status = RecoveryRig.run(running.get(1), "status");
     assertThat(status.out()).contains("no leader");
     assertThat(status.code()).isEqualTo(3);
+    var removal = RecoveryRig.run(running.get(1), "node", "remove", "node2", "--timeout", "4s");
+    assertThat(removal.err())
+        .startsWith(status.err().strip())
+        .contains("mesohub recover")
+        .hasLineCount(1);
+    assertThat(removal.code()).isIn(ExitCode.UNAVAILABLE, ExitCode.INDETERMINATE);
     stop(1);
 
     assertThat(RecoveryRig.recover(config(1), "--yes").succeeded().out())

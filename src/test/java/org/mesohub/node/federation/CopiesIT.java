@@ -9,6 +9,8 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -34,11 +36,12 @@ class CopiesIT {
   private static final String STATS = " --every day -v air_temperature --stat mean";
 
   private final CapturedLog log = new CapturedLog();
+  @TempDir Path folder;
   private int logged;
   private Organisations all;
 
   @BeforeEach
-  void create(@TempDir Path folder) {
+  void create() {
     all = new Organisations(folder);
   }
 
@@ -377,6 +380,8 @@ class CopiesIT {
         "the copy is frozen",
         () -> assertThat(hub("peer status").out()).contains("no longer updated"));
 
+    assertThat(hub("export " + folder.resolve("export")).err())
+        .containsOnlyOnce("warning: the copy of network valley@lab");
     assertThat(get("/v2/networks?id=valley").body()).contains("valley@lab");
     all.run("lab", "revert --commit 2 --yes");
     all.run("lab", "station set valley/V1 --name Current");
@@ -436,11 +441,15 @@ class CopiesIT {
       hub("restore " + other.resolve("backup") + there);
       hub("peer join " + hub("peer invite lab").out().strip() + share + there);
       assertThat(hub("get --network valley -v air_temperature").out()).contains(",5.5", ",6.5");
+      eventually("the notice", () -> assertThat(hub("peer status").out()).contains("valley.old"));
+      Matcher archive = Pattern.compile("valley\\.old\\d+@lab").matcher(hub("peer status").out());
+      assertThat(archive.find()).isTrue();
+      assertThat(hub("get --scope local").out()).doesNotContain("valley");
       eventually(
           "the archive",
           () ->
-              assertThat(hub("get --scope local").toString())
-                  .contains("valley.old", "34.5", "no longer updated"));
+              assertThat(hub("get --scope local --network " + archive.group()).toString())
+                  .contains("34.5", "read only by name"));
       hub("peer copy lab valley");
       eventually(
           "the new copy",
@@ -451,10 +460,11 @@ class CopiesIT {
       hub("peer share hub valley" + there);
       hub("network rename valley dale" + there);
       eventually(
-          "the warning",
+          "the adjustment under the new name",
           () ->
-              assertThat(hub("get --network dale@lab").err())
-                  .contains("do not apply to dale@lab/V1"));
+              assertThat(hub("get --network valley@lab -v air_temperature").out())
+                  .contains("dale@lab", ",5.5", ",6.5")
+                  .doesNotContain("valley"));
     }
   }
 }

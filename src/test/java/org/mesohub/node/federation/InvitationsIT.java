@@ -100,7 +100,7 @@ class InvitationsIT {
     assertThat(run(hub, "peer status --json"))
         .containsPattern("\"endpoint\" ?: ?\"127\\.0\\.0\\.1:\\d+\"");
     assertThat(refused(lab, "peer join " + invitation)).contains("already used");
-    assertThat(refused(hub, "peer invite lab")).contains("taken", "peer remove lab");
+    assertThat(refused(hub, "peer invite lab")).contains("taken", "can read uni", "--replace");
     assertThat(refused(lab, "peer join " + run(hub, "peer invite farm")))
         .contains("peer invite lab");
     assertThatThrownBy(() -> client(invitation).redeem(PinnedKey.create(), false))

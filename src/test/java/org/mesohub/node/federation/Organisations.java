@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -48,6 +49,19 @@ public final class Organisations implements AutoCloseable {
         "data: %s\nlisten: 127.0.0.1:%d\ncluster: {id: %s}\n%s\n"
             .formatted(folder.resolve(name), FreePorts.one(), name, String.join("\n", yaml));
     var node = starter.apply(ConfigFile.parse(name, text, folder));
+    nodes.put(name, node);
+    return node;
+  }
+
+  /** Replaces a cluster by an empty one without a name, at the same address. */
+  public NodeFixture lose(String name) throws Exception {
+    int port = node(name).port();
+    node(name).close();
+    Path data = Files.createTempDirectory(folder, name);
+    var node =
+        starter.apply(
+            ConfigFile.parse(
+                name, "data: %s\nlisten: 127.0.0.1:%d\n".formatted(data, port), folder));
     nodes.put(name, node);
     return node;
   }

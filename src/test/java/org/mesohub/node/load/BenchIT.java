@@ -69,7 +69,9 @@ class BenchIT {
   @Test
   void rowsArePutAndRead() {
     String mix = "put=1,station=1,hour=1,day=1,range=1,latest=1,ping=1";
-    assertThat(bench(0, "--mix", mix)).contains("100 done", "0 failed", "station", "latest");
+    assertThat(bench(0, "--mix", mix))
+        .contains("100 done", "0 failed", "station", "latest")
+        .doesNotContain("no rows");
     long stored = node.status().getRows() - STATIONS;
     assertThat(stored).isPositive().isEqualTo(stored / 10 * 10);
     String log = folder.resolve("hot.hlog").toString();

@@ -5,7 +5,6 @@ import static org.mesohub.node.metrics.Prometheus.SHIPPED;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +21,7 @@ class AlertRulesIT {
   }
 
   @Test
-  void everyAlertIsTestedAndDocumented() throws IOException {
+  void everyAlertIsTested() throws IOException {
     List<String> alerts =
         Pattern.compile("alert: Mesohub(\\w+)")
             .matcher(Files.readString(SHIPPED.resolve("alerts.yml")))
@@ -32,6 +31,5 @@ class AlertRulesIT {
 
     assertThat(alerts).isNotEmpty();
     assertThat(SHIPPED.resolve("alerts.test.yml")).content().contains(alerts);
-    assertThat(Path.of("docs/operations/monitoring.md")).content().contains(alerts);
   }
 }

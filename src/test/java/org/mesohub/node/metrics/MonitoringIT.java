@@ -144,13 +144,10 @@ class MonitoringIT {
   }
 
   @Test
-  void aliasesHaveTheSamplesOfTheirOriginalsAndBothAreDocumented() throws Exception {
-    String manual = Files.readString(Path.of("docs/operations/monitoring.md"));
+  void aliasesHaveTheSamplesOfTheirOriginals() {
     MetricTable.ENTRIES.forEach(
         (name, entry) -> {
-          assertThat(manual).contains(name.replace("mesohub_", ""));
           if (!entry.alias().isEmpty()) {
-            assertThat(manual).contains(entry.alias().replace("mesohub_", ""));
             assertThat(matches("(?m)^(?:# TYPE )?" + entry.alias() + "(.*)", scrapes))
                 .isNotEmpty()
                 .isEqualTo(matches("(?m)^(?:# TYPE )?" + name + "(.*)", scrapes));

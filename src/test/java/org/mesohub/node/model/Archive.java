@@ -37,6 +37,8 @@ final class Archive implements AutoCloseable {
   private static final int STATIONS = 14;
   private static final String SAMPLE = "air_temperature[Cel]";
   private static final String RAIN = "lwe_thickness_of_precipitation_amount[mm]/3600s";
+  private static final String INCREMENTS = "lwe_thickness_of_precipitation_amount[mm]";
+  private static final String COUNTER = "precipitation_gauge_total[mm]";
   private static final List<String> COLUMNS =
       List.of(
           SAMPLE + "," + RAIN + ",wind_speed[m/s],wind_speed_of_gust[m/s]",
@@ -127,6 +129,52 @@ final class Archive implements AutoCloseable {
     verifyRestore(QUESTIONS.get(0));
     verifyShare(QUESTIONS.get(0));
     verifyLimitedToken(QUESTIONS.get(0));
+  }
+
+  /** Each kind of gauge and of rule, before and after the summaries of its station are rebuilt. */
+  void verifyRules() throws Exception {
+    start();
+    put(STATIONS, SAMPLE + "," + INCREMENTS, 0, DAYS);
+    put(STATIONS + 2, SAMPLE + "," + COUNTER, 0, DAYS);
+    List<String> stations = List.of("n0/S0", "n1/S0", "n0/S7", "n0/S8");
+    String all = String.join(",", stations);
+    for (String station : stations) {
+      run("station set " + station + " --time-zone America/Denver");
+    }
+    compareRuled(stations);
+
+    LocalDate day = START.plusDays(20 + random.nextInt(60));
+    String days = " --zone station --from " + day + " --to " + day.plusDays(2);
+    for (String rule :
+        List.of(
+            "adjust -v air_temperature --offset=-0.4Cel",
+            "flag -v all --as bad" + period(),
+            "flag -v precipitation --as bad" + days,
+            "adjust -v precipitation --gain 1.1 --from " + START.plusDays(random.nextInt(DAYS)),
+            "flag -v all --as good" + period())) {
+      String before = get(plain, QUESTIONS.get(0)).text();
+      run(rule + " --reason test -s " + all);
+      assertThat(rule.contains("good") || !get(plain, QUESTIONS.get(0)).text().equals(before))
+          .as(rule)
+          .isTrue();
+      compare(QUESTIONS.get(0));
+      compareRuled(stations);
+    }
+    put(STATIONS, INCREMENTS, 30 + random.nextInt(40), 1);
+    compareRuled(stations);
+    QUESTIONS.forEach(this::compare);
+  }
+
+  private void compareRuled(List<String> stations) throws InterruptedException {
+    for (String station : stations) {
+      for (String question : List.of(QUESTIONS.get(2), TOTALS + "&every=month&zone=station")) {
+        awaitSummaries(question + "&station=" + station);
+      }
+    }
+    for (String question : List.of(QUESTIONS.get(0), QUESTIONS.get(3), TOTALS + "&every=week")) {
+      compare(question);
+      compare(question + selection());
+    }
   }
 
   /** Adds daily tables and METAR, and reverts changes that the summaries already include. */
@@ -231,6 +279,7 @@ final class Archive implements AutoCloseable {
   private void put(int station, String columns, int firstDay, int days) {
     var csv = new StringBuilder("network,station,time," + columns + "\n");
     String[] labels = columns.split(",", -1);
+    int level = 0;
     for (int hour = 0;
         hour < 24 * days;
         hour += random.nextInt(400) == 0 ? 1 + random.nextInt(60) : 1) {
@@ -238,7 +287,12 @@ final class Archive implements AutoCloseable {
       csv.append(START.plusDays(firstDay).atStartOfDay(ZoneOffset.UTC).plusHours(hour).toInstant());
       for (String label : labels) {
         int every = label.endsWith("/86400s") ? 24 : label.endsWith("/21600s") ? 6 : 1;
-        int tenths = label.equals(RAIN) && random.nextInt(12) > 0 ? 0 : random.nextInt(300);
+        boolean isRain = List.of(RAIN, INCREMENTS, COUNTER).contains(label);
+        int tenths = isRain && random.nextInt(12) > 0 ? 0 : random.nextInt(300);
+        if (label.equals(COUNTER)) {
+          level += tenths / 10;
+          tenths = level;
+        }
         boolean isAbsent = (hour + 18) % every != 0 || random.nextInt(60) == 0;
         String value = isAbsent ? "" : random.nextInt(500) == 0 ? "777" : "" + tenths / 10.0;
         csv.append(',').append(SITE.getOrDefault(label, value));

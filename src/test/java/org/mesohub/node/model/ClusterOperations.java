@@ -20,8 +20,8 @@ final class ClusterOperations {
   }
 
   /**
-   * A backup has no link, so the organisations connect again, which ends an outage. That archives
-   * their copies, which the oracle does not model.
+   * A backup without secrets leaves the owner with a new key, which the partner accepts. That ends
+   * an outage, and archives their copies, which the oracle does not model.
    */
   static Operation.@Nullable Action restore(Step step, World world) {
     if (!step.organisation().equals(World.OWNER)
@@ -35,9 +35,7 @@ final class ClusterOperations {
         start.run(clusters);
       }
       clusters.restore();
-      clusters.run(World.PARTNER, "peer remove " + World.OWNER).succeeded();
-      clusters.run(World.OWNER, "peer remove " + World.PARTNER).succeeded();
-      ShareOperations.connect(world, clusters);
+      ShareOperations.acceptNewKey(clusters);
     };
   }
 

@@ -33,7 +33,10 @@ final class Clusters implements AutoCloseable {
 
   private static final Pattern EDIT_ID = Pattern.compile("\\bid (\\w+), commit");
 
+  private static final String READ_IN_BACKGROUND = System.getProperty("model.readers", "");
+
   private final Path folder;
+  private final Map<String, BackgroundReader> readers = new HashMap<>();
   private final Tally tally;
   private final Federation federation;
   private final Hook hook = new Hook();
@@ -102,7 +105,15 @@ final class Clusters implements AutoCloseable {
   }
 
   void stop(String cluster) {
+    stopReading(cluster);
     federation.stop(cluster);
+  }
+
+  private void stopReading(String cluster) {
+    BackgroundReader reader = readers.remove(cluster);
+    if (reader != null) {
+      reader.close();
+    }
   }
 
   /** Starts or restarts a cluster. Only the partner lets a copy stand in for its source. */
@@ -124,7 +135,11 @@ final class Clusters implements AutoCloseable {
         """
             .formatted(
                 OWNER, cluster.equals(PARTNER) ? "1h" : "0s", FrostAlert.CONDITION, hook.url());
+    stopReading(cluster);
     NodeFixture node = federation.start(cluster, yaml, peers.toArray(String[]::new));
+    if (cluster.matches(READ_IN_BACKGROUND)) {
+      readers.put(cluster, new BackgroundReader(node.port()));
+    }
     probes.put(cluster, new HttpProbe(node.port()));
   }
 
@@ -141,7 +156,7 @@ final class Clusters implements AutoCloseable {
   /** Replaces the owner by a new node that is restored from its backup. */
   void restore() throws ConfigException {
     run(OWNER, "backup " + folder.resolve("backup")).succeeded();
-    federation.stop(OWNER);
+    stop(OWNER);
     RecoveryRig.remove(folder.resolve(OWNER));
     restart(OWNER);
     run(OWNER, "restore " + folder.resolve("backup")).succeeded();
@@ -209,6 +224,7 @@ final class Clusters implements AutoCloseable {
 
   @Override
   public void close() {
+    readers.values().forEach(BackgroundReader::close);
     try (hook) {
       federation.close();
     }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,6 +25,7 @@ import org.mesohub.node.model.oracle.World;
  *   <li>{@code model.seed}, {@code model.seeds}: the first seed, and the number of seeds
  *   <li>{@code model.steps}: a sequence to replay instead, as a failure prints it
  *   <li>{@code model.operations}, {@code model.questions}: patterns of the names to use
+ *   <li>{@code model.readers}: a pattern of the clusters that get a {@link BackgroundReader}
  *   <li>{@code model.shorten}: the seconds to spend on shortening a failed sequence
  * </ul>
  */
@@ -39,22 +41,23 @@ class ModelIT {
       4 flag id=11/A of=speed as=bad from=20 in=partner;
       5 rename id=11/A as=11/B in=partner;
       6 delete id=11/B from=17 to=20 in=partner;
-      7 stop at=owner;
-      8 restart-survivor;
-      9 ask id=11/A from=3 to=22 copy=auto at=partner|peer;
-      10 start;
-      11 unshare network=11 of=owner;
-      12 ask id=11/A from=3 to=22 copy=auto at=partner;
-      13 share network=11 of=owner;
-      14 copy network=11 of=owner;
-      15 adjust id=11/A of=temperature;
-      16 stop at=partner;
-      17 ask id=11/A from=3 to=22 copy=auto at=owner;
-      18 start;
-      19 stop-copy network=11 of=owner;
-      20 delete id=11/A from=5 to=9;
-      21 ask id=11/A from=3 to=22 copy=auto at=partner;
-      22 await-alerts""";
+      7 rename-network network=11;
+      8 stop at=owner;
+      9 restart-survivor;
+      10 ask id=11/A from=3 to=22 copy=auto at=partner|peer;
+      11 start;
+      12 unshare network=11 of=owner;
+      13 ask id=11/A from=3 to=22 copy=auto at=partner;
+      14 share network=11 of=owner;
+      15 copy network=11 of=owner;
+      16 adjust id=11/A of=temperature;
+      17 stop at=partner;
+      18 ask id=11/A from=3 to=22 copy=auto at=owner;
+      19 start;
+      20 stop-copy network=11 of=owner;
+      21 delete id=11/A from=5 to=9;
+      22 ask id=11/A from=3 to=22 copy=auto at=partner;
+      23 await-alerts""";
 
   @TempDir Path folder;
 
@@ -77,8 +80,20 @@ class ModelIT {
   @Tag("long")
   @Timeout(1_200)
   @Test
-  void a_hub_gives_the_owners_answers() {
-    long seed = 1;
+  void a_hub_gives_the_owners_answers_beside_a_direct_link() {
+    verifyAtFarm(1, step -> step.with("direct", "none"));
+  }
+
+  @Tag("slow")
+  @Timeout(1_200)
+  @ParameterizedTest
+  @ValueSource(longs = {1, 2})
+  void a_network_is_read_once_by_one_route_or_two(long seed) {
+    verifyAtFarm(seed, step -> step);
+    verifyAtFarm(seed, step -> step.with("direct", Draw.NETWORK));
+  }
+
+  private void verifyAtFarm(long seed, UnaryOperator<Step> routes) {
     var trial = new Trial(folder);
     List<Step> steps = Draw.sequence(seed, ROUNDS, Operations.INTERNAL);
     List<Step> asks = steps.stream().filter(step -> step.operation().equals("ask")).toList();
@@ -87,7 +102,7 @@ class ModelIT {
         "seed " + seed,
         steps.stream()
             .filter(step -> step.equals(last) || !step.operation().matches("ask|await-alerts"))
-            .map(step -> step.equals(last) ? step.with("at", World.FARM) : step)
+            .map(step -> step.equals(last) ? routes.apply(step.with("at", World.FARM)) : step)
             .toList());
     assertThat(trial.tally().toString()).contains("report at the farm");
     assertThat(trial.tally().unexercised()).noneMatch(name -> name.endsWith("at the farm"));
@@ -140,6 +155,25 @@ class ModelIT {
                 12 ask id=11/A from=1 to=32 copy=auto only=overview.*|grpc-rows|edr"""));
   }
 
+  /** Both sites have one latitude, so the last put stores only longitudes and elevations. */
+  @Tag("long")
+  @Test
+  void a_move_follows_a_correction_of_the_rows_of_merged_stations() {
+    new Trial(folder)
+        .verify(
+            "corrected overlap",
+            Step.parseAll(
+                """
+                1 put id=11/A from=1 to=32 coordinates=yes;
+                2 put id=11/C from=10 to=32 coordinates=yes;
+                3 join id=11/C as=11/A;
+                4 move id=11/A from=5;
+                5 compact at=owner;
+                6 ask id=11/A from=1 to=32 copy=auto at=owner|copy only=grpc-rows;
+                7 put id=11/A from=10 to=14 coordinates=yes;
+                8 ask id=11/A from=1 to=32 copy=auto at=owner|copy only=grpc-rows"""));
+  }
+
   @Tag("long")
   @Timeout(1_200)
   @Test
@@ -147,6 +181,17 @@ class ModelIT {
     for (long seed = 0; seed < Seeds.count(1, 10); seed++) {
       try (var archive = new Archive(Files.createDirectory(folder.resolve("seed-" + seed)), seed)) {
         archive.verify();
+      }
+    }
+  }
+
+  @Tag("long")
+  @Timeout(1_200)
+  @Test
+  void stored_daily_summaries_serve_stations_with_flags_and_adjustments() throws Exception {
+    for (long seed = 0; seed < Seeds.count(1, 10); seed++) {
+      try (var archive = new Archive(Files.createDirectory(folder.resolve("seed-" + seed)), seed)) {
+        archive.verifyRules();
       }
     }
   }

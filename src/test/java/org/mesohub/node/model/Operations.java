@@ -84,6 +84,11 @@ final class Operations {
           new Operation("copy", 8, Draw::share, ShareOperations::copy),
           new Operation("stop-copy", 8, Draw::share, ShareOperations::stopCopy),
           new Operation(
+              "rename-network",
+              4,
+              draw -> draw.oneOf("network", "11", "11", "12"),
+              ShareOperations::renameNetwork),
+          new Operation(
               "stop", 3, draw -> draw.oneOf("at", "owner", "partner"), ClusterOperations::stop),
           new Operation("restart-survivor", 0, draw -> "", ClusterOperations::restartSurvivor),
           new Operation("start", 0, draw -> "", ClusterOperations::start));

@@ -82,6 +82,9 @@ final class Questions {
     ShareOperations.settle(world, clusters);
     if (isForFarm(step)) {
       ShareOperations.passOn(clusters);
+      if (step.arguments().containsKey("direct")) {
+        ShareOperations.linkFarm(step.text("direct"), clusters);
+      }
       clusters.settle();
     }
     String only = step.arguments().getOrDefault("only", ".*");

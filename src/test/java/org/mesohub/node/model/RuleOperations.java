@@ -110,7 +110,7 @@ final class RuleOperations {
         : Edits.command(
             step,
             oracle,
-            command + " --reason test -s " + step.id() + step.period(),
+            command + " --reason test -s " + step.id() + step.periodOfRows(),
             register -> register.add(rule, station));
   }
 

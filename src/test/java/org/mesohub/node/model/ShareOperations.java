@@ -10,6 +10,7 @@ import org.mesohub.node.model.oracle.Share;
 import org.mesohub.node.model.oracle.View;
 import org.mesohub.node.model.oracle.World;
 import org.mesohub.proto.v1.NetworkShare;
+import org.mesohub.proto.v1.PeerStatus;
 
 /** The invitation, shares and copies. Every share allows a copy. */
 final class ShareOperations {
@@ -30,6 +31,18 @@ final class ShareOperations {
             World.PARTNER,
             "peer join " + invitation + " --proxy none" + options(world, World.PARTNER))
         .succeeded();
+  }
+
+  /** Reconnects a restored owner. No share is named, so both sides must have kept theirs. */
+  static void acceptNewKey(Clusters clusters) {
+    clusters.run(World.OWNER, "access resume").succeeded();
+    String invitation =
+        clusters
+            .run(World.OWNER, "peer invite " + World.PARTNER + " --replace")
+            .succeeded()
+            .out()
+            .strip();
+    clusters.run(World.PARTNER, "peer join " + invitation + " --replace --proxy none").succeeded();
   }
 
   static Operation.@Nullable Action share(Step step, World world) {
@@ -92,6 +105,40 @@ final class ShareOperations {
                     .contains("the copy of network " + share.qualifiedName()));
       }
     };
+  }
+
+  /**
+   * Renames a network of the partner and gives it its name back, which must change nothing at the
+   * owner. The owner's own networks keep their names, because a configured peer pulls them.
+   */
+  static Operation.@Nullable Action renameNetwork(Step step, World world) {
+    Share share = world.share(World.PARTNER, step.text("network"));
+    if (world.down() != null) {
+      return null;
+    }
+    return clusters -> {
+      settle(world, clusters);
+      String other = share.network() + "-" + step.number();
+      clusters.run(World.PARTNER, "network rename " + share.network() + " " + other).succeeded();
+      clusters.run(World.PARTNER, "network rename " + other + " " + share.network()).succeeded();
+      settle(world, clusters);
+    };
+  }
+
+  /**
+   * Makes the farm a partner of the owner, beside its route through the hub.
+   *
+   * @param network the one that the owner shares with it, or {@code none}
+   */
+  static void linkFarm(String network, Clusters clusters) throws InterruptedException {
+    String options = network.equals("none") ? "" : " --share " + network;
+    String invitation =
+        clusters.run(World.OWNER, "peer invite " + World.FARM + options).succeeded().out().strip();
+    clusters.run(World.FARM, "peer join " + invitation + " --proxy none").succeeded();
+    NodeFixture.eventually(
+        "the direct link",
+        PATIENCE_S,
+        () -> assertThat(clusters.peers(World.FARM)).hasSize(2).allMatch(PeerStatus::getCurrent));
   }
 
   /** Lets the farm read the owner's network through the partner. Needs that share to be granted. */

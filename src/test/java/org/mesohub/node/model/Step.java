@@ -59,6 +59,23 @@ record Step(int number, String operation, Map<String, String> arguments) {
         arguments.containsKey("to") ? integer("to") : Span.ALWAYS.to());
   }
 
+  /**
+   * The same rows as {@link #period}, with bounds that are no midnights: the oracle's rules go by
+   * rows.
+   */
+  String periodOfRows() {
+    return Stream.of("from", "to")
+        .filter(arguments::containsKey)
+        .map(
+            end ->
+                " --"
+                    + end
+                    + " "
+                    + Span.time(integer(end))
+                        .minusSeconds(integer(end) % Span.SLOTS_PER_DAY == 0 ? 1 : 0))
+        .collect(Collectors.joining());
+  }
+
   /** The span as options of a command, each after a space. */
   String period() {
     return Stream.of("from", "to")

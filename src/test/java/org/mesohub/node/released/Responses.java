@@ -14,12 +14,17 @@ import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
 /** What release 0.4.0 responded, kept whole so that a failure can show the difference. */
 final class Responses {
   private static final Path FILE = Corrections.FOLDER.resolve("requests-0.4.0.json.gz");
+
+  /** A command dates a report by the clock of its own process, which the tests do not stop. */
+  private static final Pattern TODAY =
+      Pattern.compile("(?<=\"text\":\")\\d{1,2} \\p{Alpha}+ \\d{4}(?=,)");
 
   private Responses() {}
 
@@ -44,13 +49,13 @@ final class Responses {
 
   /**
    * Returns a response as a program reads it that was written for the released one: JSON without
-   * the members that have been added since. Other content is unchanged.
+   * the members that have been added since. Other content is unchanged, except today's date.
    */
   static String asReleased(String response, String released) {
     String[] parts = response.split("\n", 2);
     String[] releasedParts = released.split("\n", 2);
     if (!parts[0].equals(releasedParts[0]) || !parts[0].matches(".*[/+]json(;.*)?")) {
-      return response;
+      return response.startsWith("exit") ? TODAY.matcher(response).replaceAll("TODAY") : response;
     }
     JsonElement known =
         known(JsonParser.parseString(parts[1]), JsonParser.parseString(releasedParts[1]));

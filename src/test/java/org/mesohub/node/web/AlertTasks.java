@@ -91,7 +91,7 @@ record AlertTasks(ManagedNode node) {
       user.in("A611").sees("41 mm at 2022-12-30");
       user.in("A624").sees("55.2 mm at 2022-12-11");
       user.choose("Send to", "Same as chat").look("alert-form").press("Save");
-      user.sees("Precipitation above 30 mm in 1 hour in gauges, inmet");
+      user.sees("Precipitation above 30 mm within 1 hour in gauges, inmet");
 
       Instant reported = node.now();
       put("gauges", amount, "WET", "63.6");

@@ -162,7 +162,7 @@ class ArchivePagesIT {
         .as("a calm has no direction")
         .contains("2019-01-10 12:00 20 5.14 180", "2019-01-10 11:00 0 0 –");
     assertThat(view(browser, "climate", "Normal high"))
-        .contains("Highest 20 °C", "Departure +4.5 °C", "Coverage 50%", "means of 10 years");
+        .contains("Highest 20 °C", "Departure +5 °C", "Coverage 50%", "means of 2010–2018");
     assertThat(view(browser, "precipitation", "Accumulated"))
         .contains("Total 25.4 mm incomplete", "10 of 10");
     assertThat(view(browser, "wind", "Prevailing"))

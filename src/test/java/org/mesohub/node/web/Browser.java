@@ -147,6 +147,15 @@ final class Browser implements AutoCloseable {
     until("document.readyState === 'complete' && location.protocol !== 'about:'");
   }
 
+  /** Cuts or restores the connection. */
+  void setOffline(boolean offline) throws Exception {
+    call("Network.enable", new JsonObject());
+    call(
+        "Network.emulateNetworkConditions",
+        JsonObject.of(
+            "offline", offline, "latency", 0, "downloadThroughput", -1, "uploadThroughput", -1));
+  }
+
   /** Emulates a phone of 390 by 844 pixels: from now on, clicks are taps and drags are touches. */
   void emulatePhone() throws Exception {
     emulateScreen(390, 844);

@@ -34,7 +34,7 @@ final class ChartTasks {
       user.choose("Variable", "Solar radiation");
       row.sees("538.5 MJ/m²");
       user.choose("Variable", "Evapotranspiration");
-      row.sees("118.1 mm 0 of 30", "fewer than 3 earlier years");
+      row.sees("118.1 mm 0 of 30", "fewer than 3 whole years");
       user.choose("Variable", "Accumulated precipitation");
       row.sees("207.8 mm 0 of 30");
       user.choose("Variable", "Cooling degree days").sees("base 18 °C", "165.2 °C·d");

@@ -90,6 +90,7 @@ class ChartsPageIT {
   @Test
   void theNormalNamesItsYearsAndAMissingDayIsShown() throws Exception {
     var file = new StringBuilder("station,time,lwe_thickness_of_precipitation_amount[mm]/86400s\n");
+    file.append("OLD,2019-01-02T00:00:00Z,0\n");
     for (int year = 2019; year <= 2022; year++) {
       for (int day = 1; day <= 10; day++) {
         if (year < 2022 || day != 4) {
@@ -122,9 +123,9 @@ class ChartsPageIT {
     putYears("CLOSED", "2016-01-01", "2016-02-01");
     String page = "charts?stations=farm/BLIND,farm/CLOSED,farm/LONG&variable=total:gdd";
 
-    // 31 * 4 + 60 * 5, against 62 * 2 + (29 * 1 + 28 * 2 + 28 * 3) / 3.
+    // 31 * 4 + 60 * 5, against 62 * 2.5 + (29 * 1 + 28 * 2 + 28 * 3 + 28 * 4) / 4.
     open(page + "&from=2019-12-01&to=2020-02-29");
-    user.in("farm/LONG").sees("424 °C·d 0 of 91 180.3 °C·d 2016–2018");
+    user.in("farm/LONG").sees("424 °C·d 0 of 91 225.3 °C·d 2016–2019");
     user.in("farm/CLOSED").sees("No day has enough data");
     user.in("farm/BLIND").sees("needs", "temperature");
     user.look("charts-winter");

@@ -20,10 +20,10 @@ record ConsoleTasks(ManagedNode node) {
       user.fill("Station id", "SHED").fill("Latitude", "51.05").fill("Longitude", "3.72");
       user.fill("Time zone", ZONE).press("Add station");
 
-      user.press("Connect a console").sees("No key is stored", "the server's own computer");
+      user.manage("Connect a console").sees("No key is stored", "the server's own computer");
       user.choose("Console", "Other").press("Create key");
       String other = user.valueOf("Path") + "ID=1&PASSWORD=" + user.valueOf("Station key");
-      user.press("Done").press("Connect a console").sees("No recent report").press("Create key");
+      user.press("Done").manage("Connect a console").sees("No recent report").press("Create key");
       assertThat(user.valueOf("Server")).isEqualTo("127.0.0.1");
       assertThat(user.valueOf("Port")).isEqualTo(String.valueOf(node.node.port()));
       String path = user.sees("Waiting for the first report").valueOf("Path");
@@ -36,7 +36,7 @@ record ConsoleTasks(ManagedNode node) {
       user.sees("Connected", local.format(node.now()), "12.5 °C", "71 %", "12.7 mm", "1000 hPa");
       user.seesNo("30 °C").seesNo("clock").look("console");
 
-      user.press("Done").press("Connect a console").sees("Last report", "by manager");
+      user.press("Done").manage("Connect a console").sees("Last report", "by manager");
       user.look("console-keys");
       for (String key : KEY.matcher(user.text()).results().map(MatchResult::group).toList()) {
         user.in(key).press("Revoke");
@@ -59,7 +59,7 @@ record ConsoleTasks(ManagedNode node) {
   private static String target(User user, String ports, String page) throws Exception {
     String script =
         """
-        import(new URL('console-settings.js', document.querySelector('script[src]').src))
+        import(new URL('station/console-settings.js', document.querySelector('script[src]').src))
           .then((module) => module.targetOf({%s}, new URL('%s')))
           .then((to) => to ? `${to.host}:${to.port} ${to.warning}` : 'none')
         """;

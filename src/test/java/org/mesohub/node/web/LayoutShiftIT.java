@@ -128,13 +128,15 @@ class LayoutShiftIT {
   }
 
   private void station() throws Exception {
-    open("/#/station?station=farm/SHED", "End maintenance");
+    open("/#/station?station=farm/SHED", "In maintenance until");
     open("/#/station?station=farm/PEAR", "Hill Farm");
     press("Table", "2022-12-31 12:34");
+    user.press("Manage");
     press("Calibrate", "Later reports are included");
     user.fill("From", "2022-12-30T07:00");
     responses.releaseUntil("Later reports are included");
     user.press("Cancel");
+    user.press("Manage");
     press("Connect a console", "No recent report");
     user.press("Cancel");
   }
@@ -178,6 +180,9 @@ class LayoutShiftIT {
     user.press("Give access").fill("Name", "no/such name").press("farm");
     press("Create token", "Name:");
     user.press("Cancel");
+    open("/#/site", "Default units");
+    user.fill("Time zone", "Ghent");
+    press("Save", "expected the name of a time zone");
     open("/#/cluster", "farm");
     open("/#/report?station=farm/PEAR&month=2022-12", "December 2022");
   }

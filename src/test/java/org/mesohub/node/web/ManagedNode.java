@@ -98,13 +98,21 @@ final class ManagedNode implements AutoCloseable {
    * @param device {@code desktop} or {@code phone}
    */
   User signIn(String token, String device) throws Exception {
+    User user = visit("/", device);
+    if (http.get("/pages/session").status() == 200) { // a network is public
+      user.press("Sign in");
+    }
+    return user.fill("Token", token).press("Continue");
+  }
+
+  /** Opens a path in a new browser, without a token. */
+  User visit(String path, String device) throws Exception {
     Browser browser = chromium.newBrowser();
     if (device.equals("phone")) {
       browser.emulatePhone();
     }
-    browser.open(http.url("/"));
-    var user = new User(browser, device, List.of());
-    return user.fill("Token", token).press("Continue");
+    browser.open(http.url(path));
+    return new User(browser, device, List.of());
   }
 
   String get(String path) {

@@ -412,21 +412,24 @@ class MapIT {
   @Test
   void theAddressesBelowTheCurvesGiveTheirRows() throws Exception {
     try (Browser browser = open("#/map?station=1%2FKSLC")) {
-      browser.until("document.querySelectorAll('#station .elsewhere button').length === 5");
+      browser.until("document.querySelectorAll('#station .elsewhere details button').length === 5");
       browser.click("#station .elsewhere summary");
       for (int i = 1; i <= 3; i++) {
-        browser.click("#station .elsewhere button:nth-of-type(" + i + ")");
+        browser.click("#station .elsewhere details button:nth-of-type(" + i + ")");
         assertIsTheDay(new String(shown(browser).body(), StandardCharsets.UTF_8));
       }
-      browser.click("#station .elsewhere button:nth-of-type(4)");
+      browser.click("#station .elsewhere details button:nth-of-type(4)");
       assertThat(shown(browser).headers().firstValue("content-type")).contains("image/png");
 
       Path saved = Files.createDirectory(folder.resolve("saved"));
       browser.saveTo(saved);
-      browser.click("#station .elsewhere a");
+      browser.click("#station .elsewhere .download button");
       Path file = saved.resolve("1-KSLC.csv");
       NodeFixture.eventually("the file", () -> assertThat(file).isNotEmptyFile());
-      assertIsTheDay(Files.readString(file));
+      List<String> lines = Files.readAllLines(file);
+      assertThat(lines).hasSize(1 + HOURS);
+      assertThat(lines.get(0)).contains("Time (UTC−7 (solar))", "Temperature (°C)");
+      assertThat(lines.get(HOURS)).startsWith("2018-03-16 15:10,15,");
       assertThat(browser.complaints()).isEmpty();
     }
   }

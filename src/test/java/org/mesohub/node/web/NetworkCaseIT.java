@@ -1,10 +1,12 @@
 package org.mesohub.node.web;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.mesohub.node.NodeFixture.eventually;
 
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.AfterAll;
@@ -165,6 +167,24 @@ class NetworkCaseIT {
     assertThat(client.mesohub("flag", "--list", "-s", "Peña")).contains("Pen\u0303a");
     client.mesohub("station", "set", "forms/Peña", "--name", "Cliff");
     assertThat(stations("forms")).singleElement().asString().contains("Cliff");
+  }
+
+  @Test
+  void an_alert_rule_takes_either_form_of_an_id() throws InterruptedException {
+    String row = "network,station,time,air_temperature[Cel]\nrules,Logron\u0303o,%s,18.5\n";
+    node.put(row.formatted(Instant.now().minusSeconds(600)).getBytes(StandardCharsets.UTF_8));
+
+    for (String id : List.of("rules/Logroño", "Logroño")) {
+      client.mesohub(
+          "alerts", "warm", "--set", "temperature > 10 Cel", "--station", id, "--no-messages");
+      eventually(
+          "the alert",
+          () ->
+              assertThat(client.mesohub("alerts", "warm", "--json"))
+                  .contains("\"state\":\"firing\"", "Logron\u0303o")
+                  .doesNotContain("no station with rows matches"));
+      client.mesohub("alerts", "warm", "--remove");
+    }
   }
 
   @Test

@@ -343,10 +343,10 @@ class OverviewIT {
   @Test
   void everyShortReadFindsTheLevelOfAGaugeBeforeItsOutage() {
     String head = "network,station,time,precipitation_gauge_total[mm]\n";
-    put(head + rows("outage/A", 0, HOUR, 120, i -> i < 3 ? 22 : 0));
-    assertThat(column("network=outage", "today_rain")).containsExactly("22");
+    put(head + rows("outage/A", 0, HOUR, 120, i -> i < 3 ? 122 : 0));
+    assertThat(column("network=outage", "today_rain")).containsExactly("122");
 
-    put(head + rows("outage/A", 120 * HOUR, HOUR, 24, i -> 20));
+    put(head + rows("outage/A", 120 * HOUR, HOUR, 24, i -> 120));
 
     assertThat(column("network=outage", "today_rain")).containsExactly("2");
     String stats =
@@ -359,20 +359,20 @@ class OverviewIT {
   }
 
   @Test
-  void aJumpFromZeroIsMarkedUntilTheLevelBeforeTheOutageIsStored() {
+  void aSteepJumpFromZeroCountsUntilTheLevelBeforeTheOutageIsStored() {
     String head = "network,station,time,precipitation_gauge_total[mm]\n";
-    put(head + rows("longoutage/A", 0, HOUR, 1_200, i -> i < 27 ? 22 : 0));
+    put(head + rows("longoutage/A", 0, HOUR, 1_200, i -> i < 27 ? 122 : 0));
     put(head + rows("longoutage/B", 0, HOUR, 1_200, i -> i < 27 ? 57 : 50));
     String stats = "/stats.csv?network=longoutage&var=precipitation&stat=sum&to=2024-03-11&from=";
     String indices = "/indices.csv?network=longoutage&index=RR&every=day&to=2024-03-11&from=";
     String totals = "/v2/stations/precip?network=longoutage&end=202403101200&start=";
-    String notice = "station longoutage/A may be wrong: its running gauge jumps";
+    String notice = "a very steep rise, 122.0 mm";
     UnaryOperator<String> get = url -> http.get(url, "authorization", OPS).expect(200).text();
 
     for (String url : List.of(stats, indices)) {
       assertThat(get.apply(url + "2024-03-08").lines())
           .as(url)
-          .filteredOn(line -> line.contains("possible_outage"))
+          .filteredOn(line -> line.contains("doubtful"))
           .singleElement()
           .asString()
           .startsWith("longoutage,A,2024-03-09,");
@@ -382,7 +382,7 @@ class OverviewIT {
     var before = http.get(totals + "202403090000", "authorization", OPS).expect(200);
     assertThat(before.text()).contains(notice);
 
-    put(head + rows("longoutage/A", 1_200 * HOUR, HOUR, 40, i -> 20));
+    put(head + rows("longoutage/A", 1_200 * HOUR, HOUR, 40, i -> 120));
 
     http.get(totals + "202403090000", "authorization", OPS, "if-none-match", before.header("etag"))
         .expect(200);
@@ -390,7 +390,7 @@ class OverviewIT {
       for (String url : List.of(stats, indices)) {
         assertThat(get.apply(url + from))
             .as(url + from)
-            .doesNotContain("possible_outage")
+            .contains("possible_outage doubtful")
             .containsPattern("A,2024-03-09.*,2\\.0,")
             .containsPattern("B,2024-03-09.*,7\\.0,");
       }
@@ -400,7 +400,7 @@ class OverviewIT {
             .doesNotContain(notice)
             .containsSubsequence("\"total_precip_value_1\":2.0", "\"total_precip_value_1\":7.0");
         assertThat(get.apply(series + start))
-            .doesNotContain(notice, "22.0")
+            .doesNotContain(notice, "122.0")
             .containsSubsequence("2.0,2.0]", "7.0,7.0]");
       }
     }
@@ -409,11 +409,11 @@ class OverviewIT {
   @Test
   void todaysRainFollowsTheLevelBeforeALongOutage() {
     String head = "network,station,time,precipitation_gauge_total[mm]\n";
-    put(head + rows("winter/A", 0, HOUR, 3_000, i -> i < 3 ? 22 : 0));
+    put(head + rows("winter/A", 0, HOUR, 3_000, i -> i < 3 ? 122 : 0));
     put(head + rows("winter/B", 0, HOUR, 300, i -> i < 3 ? 57 : 50));
-    assertThat(column("network=winter", "today_rain")).containsExactly("22", "7");
+    assertThat(column("network=winter", "today_rain")).containsExactly("122", "7");
 
-    put(head + rows("winter/A", 3_000 * HOUR, HOUR, 40, i -> 20));
+    put(head + rows("winter/A", 3_000 * HOUR, HOUR, 40, i -> 120));
 
     assertThat(column("network=winter", "today_rain")).containsExactly("2", "7");
   }

@@ -199,11 +199,11 @@ class PagesIT {
   @Test
   void browsersKeepFilesOfThisReleaseAndAskAgainForThoseOfOthers() throws Exception {
     Matcher link =
-        Pattern.compile("pages/[0-9a-f]+/page.css").matcher(get("/", "accept", "text/html").body());
+        Pattern.compile("pages/[0-9a-f]+/all.css").matcher(get("/", "accept", "text/html").body());
     assertThat(link.find()).isTrue();
     HttpResponse<String> own = get("/" + link.group());
     assertThat(own.headers().firstValue("cache-control").orElse("")).contains("immutable");
-    HttpResponse<String> other = get("/pages/0/page.css");
+    HttpResponse<String> other = get("/pages/0/all.css");
     assertThat(other.headers().firstValue("cache-control")).contains("no-cache");
     assertThat(other.body()).isEqualTo(own.body()).contains("#map");
   }
@@ -290,7 +290,7 @@ class PagesIT {
               history.pushState(null, '', '#/' + page);
               dispatchEvent(new Event('hashchange'));
             }
-            const script = new URL('cluster.js', document.querySelector('script[src$="app.js"]').src);
+            const script = new URL('cluster/page.js', document.querySelector('script[src$="app.js"]').src);
             import(script).then(() => setTimeout(() => { window.come = true; }));
           })()
           """);
@@ -313,21 +313,21 @@ class PagesIT {
       browser.open("http://127.0.0.1:" + own.port() + "/help");
       browser.value("localStorage.setItem('mesohub-token:/', 'x')");
       browser.open("http://127.0.0.1:" + own.port() + "/#/map?station=" + encode("9/O'NEIL#2&3+"));
-      String link = "document.querySelector('#station .elsewhere a')";
-      browser.until(link + " !== null");
-      assertThat(browser.value(link + ".href")).contains("station=%22O%27NEIL%232%263%2b%22&");
+      String button = "document.querySelector('#station .elsewhere .download button')";
+      browser.until(button + " !== null");
       browser.value(
           """
           (() => {
             window.fetch = (url, options) => {
-              window.sent = options.headers.authorization;
+              if (url.toString().includes("partial=deny")) window.sent = `${options.headers.authorization} ${url}`;
               return Promise.reject(new Error('gone'));
             };
             %s.click();
           })()
           """
-              .formatted(link));
-      browser.until("window.sent === 'Bearer x'");
+              .formatted(button));
+      browser.until("window.sent?.startsWith('Bearer x ')");
+      assertThat(browser.value("window.sent")).contains("O%27NEIL%232%263%2B&");
     }
   }
 

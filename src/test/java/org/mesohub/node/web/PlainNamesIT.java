@@ -112,6 +112,8 @@ class PlainNamesIT {
   void tables_have_plain_and_specific_columns() {
     assertThat(client.table("log", "air_temperature,air_temperature_1d,AirTC_Max," + PRECIPITATION))
         .containsExactly("8.4,NaN,9.0,0.2", "7.9,15.3,8.5,0.4", "99.0,16.0,NaN,NaN");
+    assertThat(client.table("log", "air_temperature_maximum,air_temperature_maximum_1h"))
+        .startsWith("9.0,9.0", "8.5,8.5");
     assertThat(client.table("log", "air_temperature&air_temperature>8&air_temperature<20"))
         .containsExactly("8.4");
     assertThat(client.table("log", "air_temperature&air_temperature_1d=15.3"))
@@ -205,11 +207,9 @@ class PlainNamesIT {
   }
 
   @Test
-  void amounts_in_inches_alone_get_no_plain_column_and_match_by_any_period() {
-    assertThat(client.get("/erddap/tabledap/network_air.csv").lines().findFirst().orElseThrow())
-        .contains(PRECIPITATION + "_1h")
-        .doesNotContain(PRECIPITATION + ",")
-        .doesNotEndWith(PRECIPITATION);
+  void amounts_in_inches_have_a_plain_column_of_the_shortest_period() {
+    assertThat(client.table("air", "%s,%1$s_1h,%1$s_1d".formatted(PRECIPITATION)))
+        .containsExactly("0.254,0.254,25.4");
     assertThat(count("air", PRECIPITATION + ">20")).isEqualTo("1");
   }
 

@@ -55,7 +55,11 @@ final class PublishingTasks {
       openStation(user).sees("Drag across a chart to zoom", "Flags and adjustments");
       user.press("Make it public under People");
       user.in("inmet", "Make public").press("Make public");
-      user.press("Make public").sees("inmet Everyone, without signing in").look("public-network");
+      user.sees("with an exact position", "Temperature")
+          .look("publish")
+          .press("Make public")
+          .press("Done");
+      user.sees("inmet Everyone, without signing in").look("public-network");
       assertThat(node.http.get("/overview.csv").expect(200).text())
           .contains("A601")
           .doesNotContain("vlinder");

@@ -104,11 +104,12 @@ class ReverseProxyIT {
             cli(
                     "http://127.0.0.1:" + node.port(),
                     "",
-                    "token create ops --rights read,admin --ca none")
+                    "token create ops --rights read,put,admin --ca none")
                 .lines()
                 .findFirst()
                 .orElseThrow();
         assertThat(cli(url, token, "get --count")).isEqualTo("3000\n");
+        assertTokenIsNotLogged(url + "/weather", token);
       }
     }
   }
@@ -222,7 +223,26 @@ class ReverseProxyIT {
           "the refusals",
           () -> assertThat(log.text()).contains("127.0.0.7", "127.0.0.8", "127.0.0.9"));
     }
-    assertThat(folder.resolve("nginx.log")).content().doesNotContain("k3Jq8sVw2pLx");
+    assertTokenIsNotLogged(url, TOKEN);
+    assertThat(logs()).doesNotContain("k3Jq8sVw2pLx");
+  }
+
+  private void assertTokenIsNotLogged(String url, String token) throws Exception {
+    String line = "m,station=LOGGED temp_c=1.5 1700000000000000000";
+    assertThat(curl("-w", "%{http_code}", "-d", line, url + "/write?db=unlogged&p=" + token))
+        .endsWith("204");
+    assertThat(curl(url + "/v2/stations/metadata?network=unlogged&token=" + token))
+        .contains("LOGGED");
+    curl(url + "/health/live?last");
+    NodeFixture.eventually(
+        "the last request",
+        () -> assertThat(folder.resolve("access.log")).content().contains("live?last"));
+    assertThat(logs()).doesNotContain(token);
+  }
+
+  private String logs() throws IOException {
+    return Files.readString(folder.resolve("nginx.log"))
+        + Files.readString(folder.resolve("access.log"));
   }
 
   private static void feed(Path inbox, String station) throws Exception {
@@ -272,7 +292,7 @@ class ReverseProxyIT {
         security:
           anonymous: [read]
           trustedProxies: [127.0.0.1]
-          tokens: [{principal: ops, token: %s, rights: [put]}]
+          tokens: [{principal: ops, token: %s, rights: [put, read]}]
         """
             .formatted(
                 folder.resolve(self.id()),

@@ -37,16 +37,16 @@ class StationFormsIT {
       user.fill("Station id", "BARN").fill("Name", "Pond <east>");
       user.fill("Time zone", "Europe/Brussels").press("Add station").sees("has or had the id");
       user.look("add-station").fill("Station id", "POND").press("Add station");
-      user.sees("Pond <east>", "farm/POND", "No report is known", "Rename").look("new-station");
+      user.sees("Pond <east>", "farm/POND", "No report is known", "Manage").look("new-station");
 
-      user.press("Rename").fill("New id", "BARN").press("Rename").sees("This joins two stations");
+      user.manage("Rename").fill("New id", "BARN").press("Rename").sees("This joins two stations");
       user.fill("New id", "LAKE").press("Rename").sees("farm/LAKE", "Formerly POND");
-      user.press("Note").fill("Note", "Mown").fill("Date", "2022-07-01").press("Save");
+      user.manage("Note").fill("Note", "Mown").fill("Date", "2022-07-01").press("Save");
       user.sees("Note by manager 2022-07-01 00:00 Mown");
 
-      user.press("Retire").fill("Retired from", "2022-12-01").press("Retire");
+      user.manage("Retire").fill("Retired from", "2022-12-01").press("Retire");
       user.sees("Retired since 2022-12-01").press("Stations").fill("Name or id", "lake");
-      user.sees("No station matches").press("Pond <east>").press("Reopen");
+      user.sees("No station matches").press("Pond <east>").manage("Reopen");
       user.fill("Active from", "2022-12-20").press("Reopen").sees("Reopened 2022-12-20 00:00");
       assertThat(node.get("/overview.csv")).contains("farm,LAKE");
     }
@@ -62,12 +62,12 @@ class StationFormsIT {
         TOP,2022-06-01T03:00Z,-22,-45,300,UTC-3
         """);
     try (User user = node.signIn(ManagedNode.MANAGER, "desktop")) {
-      user.press("Stations").press("TOP").press("Move").sees("From 00:00, UTC−03:00");
+      user.press("Stations").press("TOP").manage("Move").sees("From 00:00, UTC−03:00");
       user.fill("First day at the new site", "2021-01-01").fill("Latitude", "-21");
       user.fill("Longitude", "-45").fill("Elevation (m)", "200").press("Move");
       user.sees("until the next recorded move, on 2022-06-01").press("Move anyway");
       user.sees("The move is recorded").choose("Units", "°F").sees("Elevation 984 ft");
-      user.press("Edit").press("Save").sees("Nothing would change");
+      user.manage("Edit").press("Save").sees("Nothing would change");
       user.fill("Elevation (ft)", "1000").press("Save");
       user.sees(
           "Moved 2022-06-01 00:00 Latitude: -22 (was -21) Elevation (ft): 1000 (was 656)",
@@ -94,14 +94,14 @@ class StationFormsIT {
       assertThat(overview("PIER").getString("zone")).isEqualTo("Europe/Brussels");
       assertThat(overview("CLIFF").getString("zone")).isEqualTo("Europe/London");
 
-      user.press("PIER").press("Edit").fill("Latitude", "52").press("Save");
+      user.press("PIER").manage("Edit").fill("Latitude", "52").press("Save");
       user.sees("own coordinates, which take precedence").press("Cancel");
 
-      user.press("Flag").press("Until further notice").fill("Reason", "Loose shield");
+      user.manage("Flag").press("Until further notice").fill("Reason", "Loose shield");
       user.sees("3 values").press("Save flag").press("End").fill("End", "2022-12-31T19:00");
       user.press("End flag").sees("to 2022-12-31 18:59", "4.2 °C / 4.3 °C");
 
-      user.press("Calibrate").fill("From", "2022-12-31T18:00").fill("Amount", "-1");
+      user.manage("Calibrate").fill("From", "2022-12-31T18:00").fill("Amount", "-1");
       user.fill("Reason", "Old sensor").sees("3 values").press("Save adjustment");
       user.sees("3.2 °C / 3.3 °C").press("End").fill("End", "2022-12-31T20:00");
       user.press("End adjustment").sees("to 2022-12-31 19:59", "3.2 °C / 4.3 °C");

@@ -98,7 +98,7 @@ class StationPageIT {
 
       browser.drag(RAIN + " .u-over", 0.25, 0.5);
       browser.awaitText(
-          ".extent", "2021-06-11 01:00 to 2021-06-21 00:00, America/Denver: 240 values");
+          ".extent", "2021-06-11 00:00 to 2021-06-20 23:59, America/Denver: whole days");
       browser.click(".period [value=flag]");
       browser.assertAccessible();
       save(browser, "spider");
@@ -135,7 +135,7 @@ class StationPageIT {
       browser.open(url("/#/station?station=uni/DAYS&from=2020-06-01&to=2020-07-10"));
       browser.awaitText(RAIN, "total 820 mm");
       browser.drag(RAIN + " .u-over", 0.25, 0.5);
-      browser.awaitText(".extent", "10 values");
+      browser.awaitText(".extent", "2020-06-11 00:00 to 2020-06-20 23:59", "whole days");
       browser.click(".period [value=flag]");
       save(browser, "days 11 to 20");
       browser.awaitText(RAIN, "total 665 mm");

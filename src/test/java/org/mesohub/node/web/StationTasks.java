@@ -10,7 +10,7 @@ record StationTasks(ManagedNode node) {
   /** The file has 29.6, 30.1, 31.0 and 30.5 °C from 16:00 UTC on, and a maximum of 31.3 °C. */
   void calibrate() throws Exception {
     try (User user = node.withInmet().signIn(ManagedNode.MANAGER, "desktop")) {
-      user.press("Stations").press("CAMBUCI").sees("30.5 °C", "31.3 °C").press("Calibrate");
+      user.press("Stations").press("CAMBUCI").sees("30.5 °C", "31.3 °C").manage("Calibrate");
       user.choose("Variable", "Temperature").fill("From", "2022-12-31T14:00");
       user.fill("Amount", "-0.8").fill("Reason", "Reference thermometer");
       user.sees("9 values", "Later reports are included").look("calibrate");
@@ -25,14 +25,14 @@ record StationTasks(ManagedNode node) {
 
   void silenceForMaintenance(String device) throws Exception {
     try (User user = node.withInmet().signIn(ManagedNode.MANAGER, device)) {
-      user.press("Stations").press("SILVA JARDIM").sees("Silent").press("Maintenance");
+      user.press("Stations").press("SILVA JARDIM").sees("Silent").manage("Maintenance");
       user.fill("From", "2022-12-31T07:00").fill("Until", "2022-12-30T12:00").press("Save");
       user.sees("Until: enter a time after the start").fill("Until", "2023-01-02T12:00");
       user.fill("Reason (optional)", "New logger").press("Save");
-      user.sees("In maintenance until 2023-01-02 12:00", "End maintenance").look("maintenance");
+      user.sees("In maintenance until 2023-01-02 12:00").look("maintenance");
       assertThat(overview("A659").getString("maintenance_until")).isEqualTo("2023-01-02T15:00:00Z");
 
-      user.press("End maintenance").sees("raises alerts again", "New logger");
+      user.manage("End maintenance").sees("raises alerts again", "New logger");
       user.press("End maintenance").sees("The maintenance has ended", "Silent");
       assertThat(overview("A659").getString("state")).isEqualTo("silent");
     }
@@ -41,7 +41,7 @@ record StationTasks(ManagedNode node) {
   /** Every row of A601 has the old site: 22.758° S, 43.685° W, 35 m. */
   void move() throws Exception {
     try (User user = node.withInmet().signIn(ManagedNode.MANAGER, "desktop")) {
-      user.press("Stations").press("SEROPEDICA-ECOLOGIA AGRICOLA").press("Move");
+      user.press("Stations").press("SEROPEDICA-ECOLOGIA AGRICOLA").manage("Move");
       user.fill("First day at the new site", "2022-12-01");
       if (user.text().contains("Time zone")) {
         user.fill("Time zone", "America/Sao_Paulo");

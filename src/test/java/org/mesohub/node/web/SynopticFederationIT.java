@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.Federation;
 import org.mesohub.node.HttpProbe;
+import org.mesohub.node.access.Client;
 import org.mesohub.proto.v1.ValueAdjustment;
 import org.mesohub.proto.v1.ValueFlag.Grade;
 
@@ -103,6 +104,33 @@ class SynopticFederationIT {
   }
 
   @Test
+  void aFlaggedDayAndADeclaredGaugeOfAPeerHold() throws Exception {
+    start();
+    var csv = new StringBuilder("network,station,time,precipitation_gauge_total[mm]\n");
+    Instant first = Instant.parse("2018-03-10T00:00:00Z");
+    for (int hour = 0; hour <= 72; hour++) {
+      csv.append("1,FAR,%s,%d\n".formatted(first.plusSeconds(3_600L * hour), (40 + hour) % 100));
+    }
+    clusters.at("b").put(csv.toString().getBytes(UTF_8));
+    var owner = new Client(clusters.at("b").port(), "", List.of());
+    owner.ok("sensors gauge FAR tipping --wrap=100mm");
+    owner.ok("flag FAR -v precipitation --from=2018-03-11 --to=2018-03-12 --as=bad --reason=test");
+    clusters.settle();
+
+    assertThat(
+            clusters
+                .at("a")
+                .page("/stats.csv?station=FAR&var=precipitation&stat=sum")
+                .lines()
+                .skip(1))
+        .map(line -> line.split(",", -1))
+        .map(cells -> cells[2] + " " + cells[5] + " " + cells[6])
+        .containsExactly("2018-03-10 24.0 1.0", "2018-03-12 24.0 1.0");
+    assertThat(get("precip?stid=far&start=201803100000&end=201803130000").body())
+        .contains("\"total_precip_value_1\":48.0");
+  }
+
+  @Test
   void theLevelBeforeALongOutageMayBeAtAnotherCluster() throws Exception {
     start();
     String head = "network,station,time,precipitation_gauge_total[mm]\n";
@@ -115,14 +143,14 @@ class SynopticFederationIT {
     clusters.settle();
     String stats =
         "/stats.csv?station=FAR&var=precipitation&stat=sum&from=2017-06-10&to=2017-06-11";
-    assertThat(clusters.at("a").page(stats)).contains("mm,22.0,", "possible_outage");
+    assertThat(clusters.at("a").page(stats)).contains("mm,22.0,").doesNotContain("doubtful");
 
     clusters.at("a").put((head + "1,FAR,2017-05-03T12:00Z,20\n").getBytes(UTF_8));
     clusters.settle();
 
-    assertThat(clusters.at("a").page(stats)).contains("mm,2.0,").doesNotContain("possible_outage");
+    assertThat(clusters.at("a").page(stats)).contains("mm,22.0,", "possible_outage doubtful");
     assertThat(get("precip?stid=far&start=201706100000&end=201706110000").body())
-        .contains("\"total_precip_value_1\":2.0");
+        .contains("\"total_precip_value_1\":22.0", "\"doubt_1\":22.0");
   }
 
   @Test

@@ -63,6 +63,11 @@ record User(Browser browser, String device, List<String> region) implements Auto
     return this;
   }
 
+  /** Chooses an action from the menu of a station's page. */
+  User manage(String action) throws Exception {
+    return press("Manage").press(action);
+  }
+
   /** Opens in this tab a link that would open another. */
   User follow(String label) throws Exception {
     browser.open(await("button(%s).href", label));

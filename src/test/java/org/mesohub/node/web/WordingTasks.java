@@ -41,7 +41,7 @@ record WordingTasks(User user) {
     String reader = "{units: 'english-mph', zone: {label: 'UTC+2', offset: () => 7200}}";
     assertThat(text(FindingCode.MEASURED.of(others), reader))
         .isEqualTo(
-            "22.4 mph, 0.5 in, 3.0 mm, soil temperature (1 h, at -0.05 m, sensor 2, °F), leaf_growth, °C, 1970-01-01 03:00 UTC+2");
+            "22.4 mph, 0.5 in, 3.0 mm, soil temperature (1 h, 0.05 m deep, sensor 2, °F), leaf_growth, °C, 1970-01-01 03:00 UTC+2");
   }
 
   void remediesAreThoseOfThePages() throws Exception {
@@ -90,7 +90,7 @@ record WordingTasks(User user) {
     String before = browser.value(box);
     browser.value(
         """
-        import('/pages/ask.js').then(async ({ fetched }) => {
+        import('/pages/common/ask.js').then(async ({ fetched }) => {
           const real = window.fetch;
           window.fetch = async () => {
             window.fetch = real;
@@ -119,7 +119,7 @@ record WordingTasks(User user) {
   private String text(String message, String reader) throws Exception {
     return user.browser()
         .value(
-            "import('/pages/notices.js').then((all) => all.noticeText(%s, %s))"
+            "import('/pages/common/notices.js').then((all) => all.noticeText(%s, %s))"
                 .formatted(message, reader));
   }
 }

@@ -237,13 +237,13 @@ class WritingPagesIT {
     try (var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {
       user.browser().open(root(open) + "#/upload");
       user.chooseFile(UploadTasks.PICKER, second).sees("Names were found for 1").press("Store");
-      user.sees("Named 1 station").press("Undo…").sees("The names").press("Undo").sees("Undone");
+      user.sees("Named 1 station").press("Undo…").press("Undo").sees("Undone");
       user.chooseFile(UploadTasks.PICKER, first)
           .sees("New 1")
           .press("Store")
           .sees("Named 1 station");
       user.chooseFile(UploadTasks.PICKER, second).sees("Names were found for 1").press("Store");
-      user.press("Undo…").sees("1 row will be removed").seesNo("The names");
+      user.press("Undo…").sees("1 row will be removed");
       assertThat(send(open, "mesohub.v1.ObservationService/Stations", "{}"))
           .contains("SÃO JOÃO, SUL");
     }
@@ -288,5 +288,49 @@ class WritingPagesIT {
       browser.awaitText(".receipt", "Stored likely.csv");
     }
     assertThat(send(open, "observations", table)).contains("\"unchanged\":1", "\"questions\":[]");
+  }
+
+  @Test
+  void aSensorIsCorrectedOnItsStationsPage() throws Exception {
+    send(
+        open,
+        "observations/mast.csv?network=mast",
+        "station,time,Wind (m/s),Temp (degC)\nMAST,2024-02-01T10:00Z,36,4\n");
+    try (var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {
+      user.browser().open(root(open) + "#/station?station=mast/MAST");
+      user.manage("Sensors").sees("Wind speed, m/s").look("sensors");
+      user.in("Wind speed, m/s").press("Change");
+      user.choose("Unit in the input", "km/h")
+          .press("Preview")
+          .sees("become Wind speed, km/h")
+          .look("sensor-change")
+          .press("Change");
+      user.sees("is now Wind speed, km/h", "The stored values are corrected");
+    }
+    assertThat(new NodeClient(open.port()).table("mast", "wind_speed")).containsExactly("10.0");
+  }
+
+  @Test
+  void aRainGaugeIsDeclaredOnItsStationsPage() throws Exception {
+    send(
+        open,
+        "observations?network=bucket",
+        """
+        station,time,precipitation_gauge_total[mm]
+        BUCKET,2024-06-01T10:00Z,90
+        BUCKET,2024-06-01T11:00Z,96
+        BUCKET,2024-06-01T12:00Z,3
+        """);
+    try (var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {
+      user.browser().open(root(open) + "#/station?station=bucket/BUCKET");
+      user.manage("Sensors").press("Rain gauge…");
+      user.choose("Kind", "Running total of a tipping bucket")
+          .fill("Starts again from zero at (mm)", "100")
+          .look("gauge")
+          .press("Save");
+      user.sees("The rain gauge is declared.");
+    }
+    assertThat(open.page("/stats.csv?station=BUCKET&var=precipitation&stat=sum&every=all"))
+        .contains(",precipitation,mm,13.0,");
   }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -27,6 +28,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.query.VersionRead;
 import org.mesohub.query.WhereParser;
 import org.mesohub.query.World;
+import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionRank;
 import org.mesohub.station.Change;
 
@@ -58,6 +60,28 @@ class ResultFingerprintTest {
       }
     }
     assertThat(same).as("answers that a commit did not touch").isGreaterThan(100);
+  }
+
+  @Test
+  void aRecentRowChangesOnlyTheNamesOfItsStation() {
+    var world = new World(1, 0, 60, HOUR);
+    long time = world.state().timeMicros() + Day.MICROS;
+    var stations = List.of(new StationKey("1", "A"), new StationKey("1", "B"));
+    stations.forEach(station -> world.put(new RowKey(station, time)));
+    Query ofA = Query.of(Selection.ALL.withStations(List.of(new StationSelector("1", "A"))));
+    Query ofAll = Query.of(Selection.ALL);
+    String own = name(world, ofA, false);
+    String all = name(world, ofAll, false);
+
+    world.put(new RowKey(stations.get(1), time + HOUR));
+    world.put(new RowKey(stations.get(1), time + Day.MICROS));
+    assertThat(name(world, ofAll, false)).isNotEqualTo(all);
+    assertThat(name(world, ofA, false)).isEqualTo(own);
+    world.compactAll();
+    assertThat(name(world, ofA, false)).isEqualTo(own);
+
+    world.put(new RowKey(stations.get(0), time));
+    assertThat(name(world, ofA, false)).isNotEqualTo(own);
   }
 
   private static String name(World world, Query query, boolean latest) {

@@ -10,7 +10,7 @@ class HourlyCyclesTest {
   @Test
   void the_unfinished_hour_of_a_rolling_total_does_not_repeat_the_one_before() {
     var amounts = new ArrayList<Double>();
-    var cycles = new HourlyCycles((start, end, millimetres) -> amounts.add(millimetres));
+    var cycles = new HourlyCycles(false, (start, end, millimetres) -> amounts.add(millimetres));
     for (int minutes = -240; minutes <= 245; minutes += 5) {
       cycles.add(minutes * Micros.MINUTE, Math.max(0, Math.min(minutes, 60)) / 5.0);
     }

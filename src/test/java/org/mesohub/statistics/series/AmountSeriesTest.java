@@ -8,6 +8,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
+import java.util.StringJoiner;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.observation.Column;
@@ -18,7 +19,10 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.DayBlock;
+import org.mesohub.query.DaySummaries;
+import org.mesohub.query.GaugeRules;
 import org.mesohub.query.aggregate.RunBounds;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.statistics.HeapWorkspace;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRequest;
@@ -84,6 +88,29 @@ class AmountSeriesTest {
         ROWS, List.of(new StationKey("n", "S")), new int[ROWS], times, vectors);
   }
 
+  /** A cell of {@link GaugeRules#COLUMN}: flags and gains, of hours and of whole days. */
+  private static String rules(Random random) {
+    var lines = new StringJoiner("\n");
+    for (int left = 1 + random.nextInt(3); left > 0; left--) {
+      boolean isOfDays = random.nextBoolean();
+      long step = isOfDays ? Micros.DAY : Micros.HOUR;
+      long from = START + 7 * Micros.HOUR + random.nextLong(50 * Micros.DAY / step) * step;
+      long to = from + (1 + random.nextInt(isOfDays ? 20 : 100)) * step;
+      String effect = List.of("BAD", "BAD", "GOOD", "SUSPECT", "1.25").get(random.nextInt(5));
+      lines.add(
+          String.join(" ", PlainNames.PRECIPITATION, "" + from, "" + to, effect, "0")
+              + (isOfDays ? " days" : ""));
+    }
+    return lines.toString();
+  }
+
+  private static ObservationBatch withRules(ObservationBatch rows, String rules) {
+    var cells = new ColumnBuilder(GaugeRules.COLUMN, ROWS);
+    cells.text(0, ROWS, rules);
+    return rows.withColumns(
+        Stream.concat(rows.columns().stream(), Stream.of(cells.vector(ROWS))).toList());
+  }
+
   private final class Read {
     final AmountInput input;
     final Periods periods;
@@ -132,9 +159,11 @@ class AmountSeriesTest {
 
   @Test
   void runsAndStoredBlocksGiveTheTotalsOfSingleRows() {
-    for (int seed = 0; seed < 60; seed++) {
+    for (int seed = 0; seed < 240; seed++) {
       var random = new Random(seed);
       ObservationBatch rows = rows(random);
+      String rules = seed < 60 ? "" : rules(random);
+      rows = rules.isEmpty() ? rows : withRules(rows, rules);
       var options = new StatisticsOptions();
       options.variables = List.of("precipitation");
       options.statistics =
@@ -158,7 +187,8 @@ class AmountSeriesTest {
           new Read(options, rows)
               .add(0, RunBounds.after(rows.timeMicros(), 0, ROWS, from - 1), ROWS);
       assertThat(read.input.accepts(read.series, block, days, read.periods)).isTrue();
-      read.series = read.input.skip(read.series, block, days, read.periods, store);
+      var skipped = new DaySummaries.Skipped(rows.stationAt(0), days, rules);
+      read.series = read.input.skip(read.series, block, skipped, read.periods, store);
       read.add(RunBounds.after(rows.timeMicros(), 0, ROWS, days.toMicros() - 1), ROWS, ROWS);
       assertThat(read.results()).as("block, seed %d", seed).isEqualTo(expected);
     }
@@ -183,7 +213,7 @@ class AmountSeriesTest {
             }
           };
       long step = Math.max(15, interval) * Micros.MINUTE;
-      var gauge = new Gauge(amount(interval), ZONE, out);
+      var gauge = new Gauge(amount(interval), ZONE, GaugeRecord.NONE, out);
       gauge.add(START, START, 0, "");
 
       gauge.addRun(new RegularRun(START + step, step, new double[ROWS], 1, ROWS));

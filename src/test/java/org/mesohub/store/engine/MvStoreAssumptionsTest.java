@@ -28,10 +28,7 @@ import org.mesohub.store.ChunkCarver;
 import org.mesohub.store.EmbeddedMongo;
 import org.mesohub.store.EngineFixture;
 
-/**
- * MVStore behaviour that the engine relies on:
- * docs/development/design/016-dependency-assumptions.md.
- */
+/** MVStore behaviour that the engine relies on: docs/development/dependencies.md. */
 class MvStoreAssumptionsTest {
   @TempDir Path folder;
 
@@ -53,7 +50,7 @@ class MvStoreAssumptionsTest {
 
   @Test
   void theDesignNoteCoversThisVersion() throws IOException {
-    assertThat(Files.readAllLines(Path.of("docs/development/design/016-dependency-assumptions.md")))
+    assertThat(Files.readAllLines(Path.of("docs/development/dependencies.md")))
         .as("review the assumptions without a test, then update the note's heading")
         .contains("## H2 MVStore " + Constants.VERSION);
   }

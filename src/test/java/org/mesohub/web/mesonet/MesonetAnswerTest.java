@@ -92,7 +92,11 @@ class MesonetAnswerTest {
 
   /** The observations of a gauge that reads zero from 6 to 11 March, and gains 3 mm on the 15th. */
   private static JsonObject afterOutage(MesonetRequest request) {
-    long[] times = hours(30 * 24).filter(request.readRange()::contains).toArray();
+    long lastAboveZero = MARCH + 5 * Times.DAY - Times.HOUR;
+    long[] times =
+        hours(30 * 24)
+            .filter(time -> request.readRange().contains(time) || time == lastAboveZero)
+            .toArray();
     var levels = new ColumnBuilder(GAUGE, times.length);
     for (int row = 0; row < times.length; row++) {
       long day = 1 + (times[row] - MARCH) / Times.DAY;

@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.sql.Statement;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -20,8 +23,8 @@ import org.sqlite.SQLiteLimits;
 import org.sqlite.SQLiteOpenMode;
 
 /**
- * Reads the archive table of weewx's SQLite database as CSV. The file is untrusted, so no
- * expression of its schema is evaluated.
+ * Reads the archive table of weewx's SQLite database as CSV, and then its daily extremes. The file
+ * is untrusted, so no expression of its schema is evaluated.
  */
 @Internal
 public final class WeewxDatabaseReader extends SpoolingReader {
@@ -36,10 +39,6 @@ public final class WeewxDatabaseReader extends SpoolingReader {
 
   /** Bounds the native memory of the schema, at about 1,400 tables and indexes. */
   private static final int SCHEMA_STEPS_MAX = 10_000;
-
-  private static final String KEYS = "(dateTime|usUnits|interval)";
-  private static final String IS_TABLE =
-      "SELECT min(sql LIKE 'CREATE TABLE %') FROM sqlite_schema WHERE name LIKE 'archive'";
 
   public WeewxDatabaseReader(Layer layer) {
     super(layer, "weewx");
@@ -76,7 +75,7 @@ public final class WeewxDatabaseReader extends SpoolingReader {
       ProgressHandler.setHandler(database, SCHEMA_STEPS_MAX, progress);
       sql.executeUpdate(
           "PRAGMA trusted_schema=OFF; PRAGMA cell_size_check=ON; PRAGMA ignore_check_constraints=ON");
-      if (!sql.executeQuery(IS_TABLE).getBoolean(1) || !hasArchiveColumns(sql)) {
+      if (!isPlainTable(sql, "archive", "dateTime", "usUnits", "interval")) {
         throw new FormatException(
             "input is an SQLite database without weewx's archive as an ordinary table; export its table as CSV");
       }
@@ -124,22 +123,30 @@ public final class WeewxDatabaseReader extends SpoolingReader {
     }
   }
 
-  /** Whether the table has weewx's three keys and no generated column. */
-  private static boolean hasArchiveColumns(Statement sql) throws SQLException {
+  /** Whether a name is that of an ordinary table with some columns, and no generated one. */
+  static boolean isPlainTable(Statement sql, String table, String... wanted) throws SQLException {
+    if (!sql.executeQuery(
+            "SELECT min(sql LIKE 'CREATE TABLE %') FROM sqlite_schema WHERE name LIKE '"
+                + table
+                + "'")
+        .getBoolean(1)) {
+      return false;
+    }
     // A view could shadow the function form of this pragma.
-    ResultSet columns = sql.executeQuery("PRAGMA table_xinfo(archive)");
-    int keys = 0;
+    ResultSet columns = sql.executeQuery("PRAGMA table_xinfo(" + table + ")");
+    Set<String> missing = new HashSet<>(List.of(wanted));
     while (columns.next()) {
       if (columns.getInt("hidden") != 0) {
         return false;
       }
-      keys += columns.getString("name").matches(KEYS) ? 1 : 0;
+      missing.remove(columns.getString("name"));
     }
-    return keys == 3;
+    return missing.isEmpty();
   }
 
   private void copy(Statement sql) throws SQLException {
-    var csv = new CsvFeed(layer, "SQLite", layer.openText(layer.options(), layer.sink()));
+    var days = new WeewxDays(layer.options(), layer.sink());
+    var csv = new CsvFeed(layer, "SQLite", layer.openText(days.options(), days));
     var columns = sql.executeQuery("SELECT * FROM archive LIMIT 0").getMetaData();
     var names = new String[columns.getColumnCount()];
     for (int i = 0; i < names.length; i++) {
@@ -176,6 +183,7 @@ public final class WeewxDatabaseReader extends SpoolingReader {
       csv.endRow();
     }
     csv.finish();
+    days.read(sql);
   }
 
   /** Interrupts the parsing of a large schema, and afterwards makes the scans' checkpoints. */

@@ -8,7 +8,11 @@ import org.mesohub.format.binary.container.InputSpool;
 import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.SpoolingReader;
 
-/** Reads an .xls {@link Workbook}. Its workbook stream is held in memory. */
+/**
+ * Reads an .xls {@link Workbook}. Its workbook stream is held in memory.
+ *
+ * <p>The format has no checksum, so damaged values go unnoticed.
+ */
 public final class XlsReader extends SpoolingReader {
   /** A compound file, or the first record of a workbook stream without one. */
   public static final Pattern SIGNATURE =

@@ -6,7 +6,12 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** The output interval of a logger table, which its header does not state. */
+/**
+ * The output interval of a logger table, which its header does not state.
+ *
+ * <p>The interval is part of a column's identity. The table's name is not, because tables are
+ * renamed between a logger's programs.
+ */
 public final class TableInterval {
   private static final long SECOND = 1_000_000L;
 
@@ -33,6 +38,13 @@ public final class TableInterval {
    * @param clockMicros the times of the first rows, in the order of the file
    */
   public static int seconds(String tableName, long[] clockMicros) {
+    return seconds(tableName, clockMicros, 0);
+  }
+
+  /**
+   * @param recorded what earlier files of the table have shown, in place of its name; or 0
+   */
+  public static int seconds(String tableName, long[] clockMicros, int recorded) {
     Map<Long, Integer> steps = new TreeMap<>();
     for (int i = 1; i < clockMicros.length; i++) {
       long step =
@@ -53,7 +65,7 @@ public final class TableInterval {
         frequency = step.getValue();
       }
     }
-    int named = byName(tableName);
+    int named = recorded > 0 ? recorded : byName(tableName);
     boolean contradicted =
         usual > 0
             && (usual < named || (frequency >= STEPS_MIN && !steps.containsKey((long) named)));

@@ -15,6 +15,11 @@ import java.util.stream.Collectors;
 /**
  * Translates a message from a 2018 cluster into lines of the contract. Nothing but separators and
  * the known phrases for "no rows" is dropped: all other text is returned or reported.
+ *
+ * <p>The dialects are CSV, with or without a last line end, blanks after commas and a trailing
+ * comma; fixed-width MesoWest records; tab-separated rows with times as Java's {@code
+ * Date.toString} writes them; JSON objects and Python 2 dicts with the contract's column names in
+ * any case; and {@code SERVERRESPONSE} followed by a MongoDB document.
  */
 public final class Dialects {
   private static final Pattern NO_ROWS =

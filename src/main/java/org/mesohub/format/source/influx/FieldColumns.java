@@ -9,10 +9,13 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.format.Answers;
 import org.mesohub.format.ColumnWriters;
+import org.mesohub.format.FieldChanges;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.SensorRecord;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
@@ -69,6 +72,7 @@ final class FieldColumns {
 
   final String network;
   final ColumnWriters writers;
+  final FieldChanges changes;
   private final Answers answers;
   private final String mapping;
   private final RowSink sink;
@@ -100,7 +104,13 @@ final class FieldColumns {
     this.network = network;
     this.writers = answers.writers().apply(network);
     this.sink = sink;
-    this.allAnswers = (mapping + answers.lines(network, List.of())).toLowerCase(Locale.ROOT);
+    this.changes = answers.records().fields(network);
+    String changed =
+        changes.changes().stream()
+            .map(one -> one.sensor().heading())
+            .collect(Collectors.joining("\n"));
+    this.allAnswers =
+        (mapping + answers.lines(network, List.of()) + changed).toLowerCase(Locale.ROOT);
   }
 
   /**
@@ -181,6 +191,33 @@ final class FieldColumns {
       destinations.put(field.key, new Destination(column, factor, field.heading.text()));
       sink.note(RejectReporter.quote(field.heading.text()) + " is " + ColumnNames.describe(column));
     }
+    return destinations;
+  }
+
+  /** The destinations under what curators have said about the fields of a row. */
+  Map<String, Destination> changed(
+      Map<String, Destination> read, FieldChanges changes, Context context) {
+    ColumnMapping own = ColumnMapping.parse(mapping + "\ncolumns : detected");
+    Map<String, Destination> destinations = new LinkedHashMap<>();
+    read.forEach(
+        (key, to) -> {
+          String name = reference(to.name);
+          String qualified =
+              context.prefixes.stream()
+                  .map(prefix -> reference(prefix + name))
+                  .filter(one -> !changes.of(one, null).isEmpty())
+                  .findFirst()
+                  .orElse(name);
+          var sensor =
+              SensorRecord.of(qualified, to.column, to.factor, SensorRecord.Basis.DETECTED);
+          if (lookUp(own.values(), name).isEmpty()) {
+            sensor = changes.resolve(sensor, true);
+          }
+          Column column = sensor.column();
+          if (column != null) {
+            destinations.put(key, new Destination(column, sensor.scale(), to.name));
+          }
+        });
     return destinations;
   }
 
@@ -437,7 +474,9 @@ final class FieldColumns {
   private boolean takes(String name, Meaning meaning) {
     Proposals proposals = proposals(reference(name));
     boolean takes = proposals.takes(reference(name), meaning, RowPeriod.INSTANT);
-    proposals.report();
+    if (!changes.settles(reference(name), meaning.former())) {
+      proposals.report();
+    }
     return takes;
   }
 

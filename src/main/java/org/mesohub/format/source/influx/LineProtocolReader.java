@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ColumnWriters.Writer;
+import org.mesohub.format.FieldChanges;
+import org.mesohub.format.HeldField;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
@@ -27,7 +29,9 @@ import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.source.influx.FieldColumns.Destination;
 import org.mesohub.format.text.LineSplitter;
 import org.mesohub.heap.HeapPlan;
+import org.mesohub.observation.ClockReading;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
 
 /**
@@ -36,6 +40,7 @@ import org.mesohub.observation.ValueKind;
  *
  * <p>A row has no place for a measurement or for other tags. So where two series have a value of
  * one quantity, station and time, the later value is rejected rather than taken for a correction.
+ * In a later request the two cases cannot be distinguished, so the value is stored with a warning.
  */
 public final class LineProtocolReader extends LineReader {
   public static final String FORMAT = "influx";
@@ -58,7 +63,12 @@ public final class LineProtocolReader extends LineReader {
   private static final int STRING_LINES_MAX = 64;
 
   /** What lines with equal names have in common. */
-  private record Shape(Series series, String station, Map<String, Destination> columns) {}
+  private record Shape(
+      Series series,
+      String station,
+      Map<String, Destination> columns,
+      FieldColumns.@Nullable Context context,
+      Map<FieldChanges, Shape> changed) {}
 
   /** What a row remembers of a shape: its measurement and other tags, and what it has values of. */
   private record Series(String name, Set<Column> quantities) {
@@ -212,7 +222,7 @@ public final class LineProtocolReader extends LineReader {
   /** Adds a row, and returns why cells of it were rejected. */
   private List<String> add(LinePoint point) throws LinePoint.Invalid {
     long micros = micros(point);
-    Shape shape = shape(point);
+    Shape shape = changed(shape(point), micros);
     if (shape.columns.isEmpty()) {
       return List.of();
     }
@@ -243,9 +253,38 @@ public final class LineProtocolReader extends LineReader {
     return reasons;
   }
 
+  /** A shape as the records of its station read it at a time. */
+  private Shape changed(Shape read, long micros) {
+    FieldColumns.Context context = read.context;
+    if (context == null) {
+      return read;
+    }
+    return read.changed.computeIfAbsent(
+        fieldColumns.changes.at(read.station, micros),
+        changes -> {
+          Map<String, Destination> columns = fieldColumns.changed(read.columns, changes, context);
+          reportHeld(context, read.station, columns);
+          return new Shape(
+              new Series(read.series.name, quantities(columns)),
+              read.station,
+              columns,
+              null,
+              Map.of());
+        });
+  }
+
+  private static Set<Column> quantities(Map<String, Destination> columns) {
+    return columns.values().stream()
+        .map(to -> FieldColumns.quantity(to.column()))
+        .collect(Collectors.toSet());
+  }
+
   private long micros(LinePoint point) throws LinePoint.Invalid {
     if (!point.time().isEmpty()) {
       return precision.micros(point.time());
+    }
+    if (!hints.isArrivalKnown()) {
+      throw new LinePoint.Invalid(ClockReading.NO_TIME);
     }
     sink.note("lines without a timestamp have the time of their arrival");
     return hints.arrivalMicros();
@@ -280,7 +319,7 @@ public final class LineProtocolReader extends LineReader {
       sink.warn(
           "lines of %s are not stored: this device of rtl_433 is no weather sensor"
               .formatted(RejectReporter.quote(SensorTags.model(point))));
-      return new Shape(new Series("", Set.of()), "", Map.of());
+      return new Shape(new Series("", Set.of()), "", Map.of(), null, Map.of());
     }
     List<String> naming = stationTags.in(point);
     String given = hints.settings().station();
@@ -309,7 +348,23 @@ public final class LineProtocolReader extends LineReader {
     String name = series.toString();
     var writer = new Writer(name, context.sensor().prefix());
     fields.columns.values().forEach(to -> warnIfShared(station, writer, to));
-    return new Shape(new Series(name, fields.quantities), station, fields.columns);
+    reportHeld(context, station, fields.columns);
+    return new Shape(
+        new Series(name, fields.quantities),
+        station,
+        fields.columns,
+        fieldColumns.changes.isEmpty() ? null : context,
+        fieldColumns.changes.isEmpty() ? Map.of() : new HashMap<>());
+  }
+
+  /** Home Assistant sends an entity only when it changes. */
+  private void reportHeld(
+      FieldColumns.Context context, String station, Map<String, Destination> columns) {
+    String entity = context.entity().name();
+    if (!entity.isEmpty()) {
+      var key = new StationKey(fieldColumns.network, station);
+      columns.values().forEach(to -> sink.held(new HeldField(key, entity, to.column())));
+    }
   }
 
   /** Warns once if several series of a station fill one column, in this put or in earlier ones. */
@@ -348,10 +403,7 @@ public final class LineProtocolReader extends LineReader {
       return fields;
     }
     Map<String, Destination> columns = fieldColumns.of(point, context, station);
-    Set<Column> quantities =
-        columns.values().stream()
-            .map(to -> FieldColumns.quantity(to.column()))
-            .collect(Collectors.toSet());
+    Set<Column> quantities = quantities(columns);
     Set<Column> known = quantitySets.putIfAbsent(quantities, quantities);
     tableBytes += known == null ? (long) ENTRY_BYTES * quantities.size() : 0;
     fields = new Fields(columns, known == null ? quantities : known);

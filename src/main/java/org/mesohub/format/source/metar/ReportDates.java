@@ -10,6 +10,7 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FormatException;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
@@ -101,6 +102,10 @@ final class ReportDates {
   }
 
   private Map<String, Long> infer(List<CodedReport> reports) {
+    if (hint.basis() == DateHint.Basis.ARRIVAL && !hints.isArrivalKnown()) {
+      throw new FormatException(
+          "the reports state no month, and the clock of the node is wrong: give --date, or set that clock");
+    }
     CodedReport middle = middleOfCluster(reports);
     long[] times;
     if (hints.settings().contextBytes() > 0 && hint.basis() == DateHint.Basis.ARRIVAL) {

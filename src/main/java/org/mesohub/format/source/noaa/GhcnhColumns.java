@@ -143,7 +143,7 @@ public final class GhcnhColumns {
         isFirstRelease && CHECKED.contains(name));
   }
 
-  /** Source 393 has been seen with a visibility in metres. */
+  /** Whether a visibility of source 393 is in metres. The rule is inferred from one real row. */
   private static boolean isInMetres(
       Column column, Decimal value, Attributes attributes, TableRow row) {
     return column.variable().equals("visibility_in_air")

@@ -18,7 +18,10 @@ import org.mesohub.format.table.TableRow;
 public enum LcdVersion {
   /** ISD's ids; °F, inches, miles and mph. */
   ENGLISH("version 1"),
-  /** GHCN's ids; °C, hPa, mm, km and m/s. */
+  /**
+   * GHCN's ids; °C, hPa, mm, km and m/s. These units are taken from a real file, not from a
+   * document.
+   */
   METRIC("version 2"),
   /** The table shows no version, or both. */
   UNKNOWN("no version");

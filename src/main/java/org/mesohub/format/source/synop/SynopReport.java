@@ -16,6 +16,8 @@ import org.mesohub.observation.Trace;
 /**
  * Decodes sections 1 and 3 of a SYNOP report, and the water temperature of section 2 (WMO No. 306,
  * volume I.1, FM 12). Numbers of code tables refer to that manual.
+ *
+ * <p>The time of a report is the hour of its bulletin, not that of the group 9GGgg.
  */
 public final class SynopReport {
   private static final int HOUR = 3_600;

@@ -27,7 +27,12 @@ public record ColumnReading(
   }
 
   Choice as(String variable, String label) {
-    return as(column.withVariable(variable), label);
+    // The number of a further pressure says nothing about the sensors of another variable.
+    return as(
+        column
+            .withVariable(variable)
+            .withSensor(variable.contains("pressure") ? 0 : column.sensor()),
+        label);
   }
 
   Choice scaled(String by, String label) {

@@ -3,7 +3,13 @@ package org.mesohub.format.table.evidence;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 
-/** Compares the number of a table's rejected rows with that of its readable ones. */
+/**
+ * Compares the number of a table's rejected rows with that of its readable ones.
+ *
+ * <p>If most rows are rejected, that contradicts a detected interpretation, because the remaining
+ * rows are probably misread too. Mappings, profiles and providers' formats guess nothing, so they
+ * store every readable row.
+ */
 @Internal
 public final class RejectedRows {
   /** Fewer may be the totals and remarks below a short table. */

@@ -65,9 +65,10 @@ public final class UnitNames {
           List.of("Cel", "degF", "K"),
           List.of("mm/h", "in/h"),
           List.of("m/s", "km/h", "mph", "kt"),
-          List.of("Pa", "hPa", "kPa", "inHg"),
+          List.of("Pa", "hPa", "kPa", "inHg", "mmHg"),
           List.of("mm", "in", "cm"),
           List.of("s", "min", "h"),
+          List.of("J/m2", "kJ/m2", "MJ/m2", "Wh/m2", "J/cm2", "Ly"),
           List.of("m", "ft", "km", "mi"));
 
   private UnitNames() {}

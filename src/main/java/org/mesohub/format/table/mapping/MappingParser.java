@@ -29,7 +29,19 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Verdict;
 
-/** Parses the lines of one mapping: {@code TARGET = column} and {@code TARGET : constant}. */
+/**
+ * Parses the lines of one mapping: {@code TARGET = column} and {@code TARGET : constant}.
+ *
+ * <p>Saved mappings have further lines:
+ *
+ * <ul>
+ *   <li>{@code layout : plain} or {@code toa5} reads the header and the cells as detection does.
+ *   <li>Before a target, {@code own} marks a literal name, {@code verbatim} a label of Mesohub's
+ *       output, and {@code foreign} flags that are not those of MADIS.
+ *   <li>{@code columnsOf : ID} begins the columns of one station.
+ *   <li>{@code stamp : date}, which {@link RuleParser} reads, also stores {@code table_date}.
+ * </ul>
+ */
 final class MappingParser {
   private static final int CHARS_MAX = 64 << 10;
   private static final int ANY_YEAR = 2000;
@@ -40,11 +52,19 @@ final class MappingParser {
   private static final String ASCII_SAMPLE = "a1,\n";
 
   private static final Set<String> SETTINGS =
-      Set.of("zone", "timeformat", "missing", "separator", "decimal", "encoding", "header");
+      Set.of(
+          "zone",
+          "timeformat",
+          "missing",
+          "separator",
+          "decimal",
+          "encoding",
+          "header",
+          GivenUnits.KEY);
 
   private static final Set<String> POSITION = Set.of("latitude", "longitude", "surface_altitude");
   private static final Pattern OF_COLUMN =
-      Pattern.compile("(?i)(missing|scale|where|require)\\s++(.+)");
+      Pattern.compile("(?i)(missing|scale|units|where|require)\\s++(.+)");
   private static final Pattern LINE_END = Pattern.compile("\\R");
   private static final Pattern PLUS = Pattern.compile(" \\+ ");
   private static final Pattern STYLED = Pattern.compile("(own|verbatim|foreign) ++(.+)");
@@ -142,7 +162,9 @@ final class MappingParser {
     Matcher verdict = VERDICT.matcher(target);
     Matcher ofList = LISTED.matcher(target);
     Role role = role(folded);
-    if (SETTINGS.contains(folded)) {
+    if (GivenUnits.isLine(written.get(written.size() - 1))) {
+      checkUnits(source);
+    } else if (SETTINGS.contains(folded)) {
       settings.put(folded, source);
     } else if (folded.equals("layout")) {
       if (!(source.equals("plain") || source.equals("toa5")) || !targets.isEmpty()) {
@@ -167,6 +189,14 @@ final class MappingParser {
       roleConstants.put(role, source);
     } else {
       roles.put(role, parts(source));
+    }
+  }
+
+  private void checkUnits(String list) {
+    try {
+      GivenUnits.parse(list);
+    } catch (IllegalArgumentException e) {
+      throw badLine("has a fault: " + e.getMessage());
     }
   }
 
@@ -205,7 +235,7 @@ final class MappingParser {
   private int cut(String line) {
     // The name of a column may contain either, as in "Ch: 1".
     int colon = line.indexOf(" : ");
-    if (colon > "missing".length()
+    if (colon > GivenUnits.KEY.length()
         && line.lastIndexOf(" = ", colon) < 0
         && OF_COLUMN.matcher(line).matches()) {
       return colon + 1;
@@ -356,6 +386,10 @@ final class MappingParser {
           ? invalid(
               "beside 'columns : detected' a mapping takes only keys, variables, 'ignore', 'missing', 'scale', 'where', 'require' and table-wide settings; remove the other lines, or remove that one and name all columns")
           : needsTimeAndVariable();
+    }
+    if (written.stream().anyMatch(GivenUnits::isLine)) {
+      throw invalid(
+          "'units' needs 'columns : detected'; in a complete mapping, write each unit in brackets");
     }
     if (roles.containsKey(Role.VARIABLE) != mapping.isLong()) {
       throw invalid(

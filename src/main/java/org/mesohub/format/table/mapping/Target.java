@@ -3,6 +3,7 @@ package org.mesohub.format.table.mapping;
 import java.util.Locale;
 import java.util.Optional;
 import org.mesohub.format.MappedVariables;
+import org.mesohub.format.SensorRecord;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.observation.Column;
 
@@ -51,5 +52,17 @@ public record Target(String reference, Column column, Style style, String statio
 
   public Target with(Column other) {
     return new Target(reference, other, style, station);
+  }
+
+  /** The lines of a {@code columns : detected} mapping that read a column as a record says. */
+  public static String lines(SensorRecord sensor, String reference) {
+    Column column = sensor.untimed();
+    if (column == null) {
+      return "ignore : " + reference;
+    }
+    String line = line(column, reference);
+    return sensor.isScaled()
+        ? line + "\nscale " + reference + " : " + sensor.scale().toPlainString()
+        : line;
   }
 }

@@ -237,4 +237,19 @@ class WeewxDatabaseReaderTest {
     assertThat(all.rowCount()).isEqualTo(3);
     assertThat(all.warnings).singleElement().asString().contains("-wal file");
   }
+
+  @Test
+  void the_extremes_of_a_covered_day_are_read_from_its_daily_table() throws Exception {
+    String days =
+        """
+   CREATE TABLE archive (dateTime, usUnits, interval, outTemp);
+   INSERT INTO archive VALUES (1714525200, 16, 60, 10.5), (1714694400, 16, 60, 11.5);
+   CREATE TABLE archive_day_outTemp (dateTime, min, max, sumtime);
+   INSERT INTO archive_day_outTemp VALUES (1714521600, -0.3, 22.1, 86400), (1714608000, 5.5, 17.5, 3600);
+   """;
+    assertThat(read(database(days)).rows())
+        .hasSize(3)
+        .contains(
+            "default/W 2024-05-01T23:59:00Z air_temperature_minimum[Cel]/86400s=-0.3 air_temperature_maximum[Cel]/86400s=22.1");
+  }
 }

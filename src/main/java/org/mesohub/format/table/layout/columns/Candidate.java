@@ -33,7 +33,7 @@ final class Candidate {
   /** A counter falls after few of its wet rows, an amount after many. */
   private static final double COUNTER_FALLS_MAX = 0.1;
 
-  private static final double AMOUNT_FALLS_MIN = 0.3;
+  static final double AMOUNT_FALLS_MIN = 0.3;
 
   private static final int DAYS_MAX = 31;
 
@@ -83,6 +83,9 @@ final class Candidate {
         && like(column).equals("%")
         && sample().high > 2) {
       column = column.withUnit("%");
+    }
+    if (lacksUnit()) {
+      UnitNames.code(field.unit(), like(column)).ifPresent(unit -> column = column.withUnit(unit));
     }
     isUnitCertain = !lacksUnit();
   }
@@ -167,6 +170,10 @@ final class Candidate {
     var stated = new StatedUnit(field.heading(), field.cells().get());
     return stated.contradicts(column)
         || (factor.compareTo(reading.factor()) != 0 && stated.confirms(column));
+  }
+
+  boolean isDoubted() {
+    return !reading.unexplained().isEmpty();
   }
 
   void doubt(String why) {

@@ -2,12 +2,14 @@ package org.mesohub.format.table.layout.columns;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,8 +29,14 @@ public final class ColumnMeanings {
    *
    * @param cells its sample, row by row; requested only if needed
    * @param former what the reader knows by the whole name; {@link Basis#EXACT} is never changed
+   * @param unit the one that the sender gives besides the heading; empty for none
    */
-  public record Field(Heading heading, Supplier<List<String>> cells, ColumnGuess former) {
+  public record Field(
+      Heading heading, Supplier<List<String>> cells, ColumnGuess former, String unit) {
+    public Field(Heading heading, Supplier<List<String>> cells, ColumnGuess former) {
+      this(heading, cells, former, "");
+    }
+
     /** A field of a message. */
     public static Field of(String name, List<String> cells) {
       LoneHeading alone = LoneHeading.of(name);
@@ -59,6 +67,14 @@ public final class ColumnMeanings {
 
   /** The meaning of each field, in the same order. */
   public static List<Meaning> of(List<Field> fields, RowPeriod period) {
+    return of(fields, period, column -> "");
+  }
+
+  /**
+   * @param units the table's unit for a column; empty if none was given
+   */
+  public static List<Meaning> of(
+      List<Field> fields, RowPeriod period, Function<Column, String> units) {
     List<Candidate> all = fields.stream().map(field -> new Candidate(field, period)).toList();
     if (all.stream().anyMatch(one -> !one.isOwn && !one.isSettled())) {
       all.stream()
@@ -70,8 +86,9 @@ public final class ColumnMeanings {
           new ArrayList<>(all.stream().filter(one -> !one.isOwn).sorted(PRECEDENCE).toList());
       compare(known);
       known.removeIf(one -> one.isOwn);
+      known.forEach(one -> one.isWeak |= isGuessed(one) && !fitsOthers(one, known));
       confirm(known);
-      MissingUnits.find(known);
+      MissingUnits.find(known, units);
       var sensors = new SensorNumbers();
       boolean hasSeaLevel =
           known.stream().anyMatch(one -> one.is("air_pressure_at_mean_sea_level"));
@@ -85,6 +102,35 @@ public final class ColumnMeanings {
     Set<Column> taken = new HashSet<>();
     all.forEach(one -> taken.add(one.column.withUnit("")));
     return all.stream().map(one -> meaning(one, period, taken)).toList();
+  }
+
+  /** The other units that some cells fit if they cannot be in their column's; else none. */
+  public static List<Column> inOtherUnits(List<String> cells, Column column) {
+    var sample = new ColumnSample(cells);
+    List<UnitScale> scales =
+        UnitScale.of(Candidate.like(column)).stream()
+            .filter(one -> one.factor().equals(BigDecimal.ONE))
+            .toList();
+    // A failed humidity sensor reads like a fraction.
+    boolean fits =
+        Candidate.like(column).equals("%")
+            || scales.stream().noneMatch(one -> one.is(column.unit()))
+            || scales.stream().anyMatch(one -> one.is(column.unit()) && sample.fits(one));
+    return fits
+        ? List.of()
+        : scales.stream()
+            .filter(sample::fits)
+            .map(one -> column.withUnit(one.unit()))
+            .distinct()
+            .toList();
+  }
+
+  /** Whether some cells have rain, and if that is asked for, fall as only amounts do. */
+  public static boolean showsRain(List<String> cells, boolean asAmounts) {
+    var sample = new ColumnSample(cells);
+    return asAmounts
+        ? sample.falls() >= Candidate.AMOUNT_FALLS_MIN
+        : Arrays.stream(sample.byRow).anyMatch(value -> value > 0);
   }
 
   /** Weighs the columns whose headings differ only in a number. */
@@ -143,6 +189,34 @@ public final class ColumnMeanings {
     }
   }
 
+  /**
+   * Whether an abbreviation, or a heading with unknown words, is all that suggests the variable.
+   */
+  private static boolean isGuessed(Candidate one) {
+    return !one.reason.isEmpty()
+        && one.field.former().basis() == Basis.NONE
+        && one.field.heading().unit().isEmpty()
+        && (one.isDoubted() || !one.reading.isNamed());
+  }
+
+  /** A vane says wind or comes with an anemometer, and a dew point is not above the temperature. */
+  private static boolean fitsOthers(Candidate one, List<Candidate> known) {
+    if (one.is("wind_from_direction")) {
+      return !one.isDoubted()
+          || one.field.heading().words().contains("wind")
+          || one.sample().isText
+          || known.stream().anyMatch(other -> other.column.variable().startsWith("wind_speed"));
+    }
+    List<Candidate> air =
+        known.stream()
+            .filter(other -> other.is("air_temperature") || other.is("air_temperature_maximum"))
+            .filter(other -> !other.isWeak)
+            .toList();
+    return !one.is("dew_point_temperature")
+        || air.isEmpty()
+        || !air.stream().allMatch(other -> one.sample().high > other.sample().high);
+  }
+
   /** Settles a column such as "Speed" beside a gust, unless another may have its quantity. */
   private static void confirm(List<Candidate> known) {
     Set<String> certain = new HashSet<>();
@@ -189,7 +263,8 @@ public final class ColumnMeanings {
         one.factor,
         one.reason + unit,
         alternatives(one, period, taken),
-        former);
+        former,
+        one.isDoubted());
   }
 
   /** Other variables and units, each on a sensor that no other column has. */

@@ -84,6 +84,24 @@ public final class ColumnUses {
     return byName.computeIfAbsent(reference, any -> new Use());
   }
 
+  /** The column that stores the values at a position; null for none. */
+  public @Nullable Column target(int index) {
+    Use use = byIndex.get(index);
+    return use == null ? null : use.target;
+  }
+
+  /** By reference, the columns of the variables of a long or wide table. */
+  public Map<String, Column> namedTargets() {
+    Map<String, Column> targets = new LinkedHashMap<>();
+    byName.forEach(
+        (name, use) -> {
+          if (use.target != null) {
+            targets.put(name, use.target);
+          }
+        });
+    return targets;
+  }
+
   public void role(String role, int... indexes) {
     for (int part = 0; part < indexes.length; part++) {
       Use use = of(indexes[part]);

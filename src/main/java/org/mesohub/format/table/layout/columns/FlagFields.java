@@ -31,6 +31,10 @@ import org.mesohub.observation.Verdict;
 /**
  * Reads the quality flags of a table. A code is stored with its {@link Verdict} where a mapping
  * declares one, or where it would be mistaken for Synoptic's. Assumed verdicts are reported.
+ *
+ * <p>In a numbered network, whose flags are taken for Synoptic's, a table's 1 is stored as {@code
+ * passed:1}. The exception is a table that may be Mesohub's own output of Synoptic's checks, in
+ * which no flag is 0.
  */
 public final class FlagFields {
   private static final int CODES_SHOWN_MAX = 12;

@@ -17,6 +17,7 @@ import org.mesohub.observation.Column;
  *     settled the unit
  * @param alternatives other targets of a likely column, all with units
  * @param former the column if the meaning is not taken, which is where earlier releases stored it
+ * @param isDoubted whether unknown words may change it, so that a person gets no default
  */
 public record Meaning(
     Certainty certainty,
@@ -24,7 +25,18 @@ public record Meaning(
     BigDecimal factor,
     String reason,
     List<Column> alternatives,
-    Column former) {
+    Column former,
+    boolean isDoubted) {
+  public Meaning(
+      Certainty certainty,
+      Column column,
+      BigDecimal factor,
+      String reason,
+      List<Column> alternatives,
+      Column former) {
+    this(certainty, column, factor, reason, alternatives, former, false);
+  }
+
   private static final Pattern MAIN =
       Pattern.compile(
           "air_temperature.*|dew_point_temperature|relative_humidity|wind_(speed(_of_gust)?|from_direction)|.*(precipitation|air_pressure).*");
@@ -65,7 +77,7 @@ public record Meaning(
   }
 
   public Meaning withFormer(Column stored) {
-    return new Meaning(certainty, column, factor, reason, alternatives, stored);
+    return new Meaning(certainty, column, factor, reason, alternatives, stored, isDoubted);
   }
 
   /** Whether a column is a temperature, humidity, wind, precipitation or pressure. */

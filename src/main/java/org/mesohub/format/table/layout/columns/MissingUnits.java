@@ -6,9 +6,11 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.mesohub.format.table.heading.UnitScale;
 import org.mesohub.format.table.heading.UnitScale.Evidence;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.UnitSymbols;
 import org.mesohub.observation.Units;
 
@@ -26,8 +28,15 @@ final class MissingUnits {
 
   /**
    * @param known the columns of known variables, the most trusted first
+   * @param units the table's unit for a column; empty if none was given
    */
-  static void find(List<Candidate> known) {
+  static void find(List<Candidate> known, Function<Column, String> units) {
+    for (Candidate one : known) {
+      String unit = one.lacksUnit() ? units.apply(one.column) : "";
+      if (!unit.isEmpty() && mayHave(one, unit)) {
+        one.setUnit(unit, true, "");
+      }
+    }
     byDewPoint(known);
     // An answer about a further sensor must not reopen the unit of the main one.
     byDewPoint(
@@ -49,6 +58,15 @@ final class MissingUnits {
     }
   }
 
+  /** Whether the values allow the table's unit, which a barometer in hPa among inches lacks. */
+  private static boolean mayHave(Candidate one, String unit) {
+    List<UnitScale> scales =
+        UnitScale.of(Candidate.like(one.column)).stream()
+            .filter(scale -> scale.is(unit) && scale.factor().equals(BigDecimal.ONE))
+            .toList();
+    return scales.isEmpty() || scales.stream().anyMatch(one.sample()::fits);
+  }
+
   /** The headings of NOAA's GSOD, whose wind is in knots beside °F and inches. */
   private static boolean isUsuallyKnots(Candidate one) {
     return one.field.heading().key().matches("wdsp|mxspd");
@@ -59,6 +77,7 @@ final class MissingUnits {
       // ALTI in inHg says nothing about the others if its values are altitudes.
       if (scale.is(one.column.unit())
           && (!scale.like().equals("Pa") || one.sample().fits(scale))
+          && !one.isWeak
           && (one.reading.isNamed() || one.reading.unexplained().isEmpty())) {
         examples.putIfAbsent(scale.like(), one);
         // Miles per hour are also used with °C and mm, and beside tenths any column may be scaled.

@@ -2,7 +2,9 @@ package org.mesohub.format.table.layout.columns;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Answers;
@@ -111,7 +113,8 @@ public final class Proposals {
         .orElse(null);
   }
 
-  private boolean isStored(Column column) {
+  /** Whether the series of the input already has values in a column. */
+  public boolean isStored(Column column) {
     return answers.isStored(network, station, column);
   }
 
@@ -149,7 +152,8 @@ public final class Proposals {
             Target.line(kept, reference), PutCode.CHOICE_TO_KEEP.of(ColumnNames.argument(kept)));
     choices.add(meaning.column().equals(meaning.former()) ? 0 : choices.size(), keep);
     boolean isProposed = !meaning.lacksUnit() && meaning.certainty() != Certainty.POSSIBLE;
-    PutCode likelihood = isProposed ? PutCode.COLUMN_IS_PROBABLY : PutCode.COLUMN_MAY_BE;
+    PutCode likelihood =
+        isProposed && !meaning.isDoubted() ? PutCode.COLUMN_IS_PROBABLY : PutCode.COLUMN_MAY_BE;
     Notice asked =
         meaning.lacksUnit()
             ? PutCode.COLUMN_LACKS_UNIT.of(
@@ -161,6 +165,28 @@ public final class Proposals {
   /** Adds a question that refuses the input only where the sender can be asked. */
   public void add(Question question) {
     open.add(question);
+  }
+
+  /** Asks a question in place of any other about its column, whose choices it gains. */
+  public void replace(Question question) {
+    Map<String, Question.Choice> choices = new LinkedHashMap<>();
+    question.choices().forEach(choice -> choices.put(choice.value(), choice));
+    open.stream()
+        .filter(one -> one.column().equals(question.column()))
+        .flatMap(one -> one.choices().stream())
+        .forEach(choice -> choices.put(choice.value(), choice));
+    open.removeIf(one -> one.column().equals(question.column()));
+    add(
+        Question.ofColumn(
+            question.column(),
+            question.notice(),
+            question.proposal(),
+            List.copyOf(choices.values())));
+  }
+
+  /** Whether a question about a column has not been reported. */
+  public boolean asksAbout(String reference) {
+    return open.stream().anyMatch(one -> one.column().equals(reference));
   }
 
   /** The questions that have not been reported. */

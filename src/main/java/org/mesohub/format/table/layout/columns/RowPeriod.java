@@ -24,6 +24,10 @@ import org.mesohub.observation.ValueKind;
 /**
  * What a row of a plain table covers. A summary is stored in the last minute of its period and with
  * its interval, as those of NOAA's archives are, so that it replaces no reading.
+ *
+ * <p>Three or more dates at 00:00 are a daily table if their heading lacks "time", or if an extreme
+ * stands beside them. Dates a week or more apart are observations at midnight, unless they all end
+ * a month.
  */
 public enum RowPeriod {
   INSTANT(0),
@@ -46,6 +50,10 @@ public enum RowPeriod {
 
   RowPeriod(int seconds) {
     this.seconds = seconds;
+  }
+
+  public int seconds() {
+    return seconds;
   }
 
   /** The pattern of a column of months, such as 2024-05, or of their first days; else empty. */
@@ -169,12 +177,14 @@ public enum RowPeriod {
   /** Spreadsheets and data frames write dates with a time of day. */
   private static boolean isAtMidnights(Table table, TimeColumns times, List<Heading> values) {
     int index = times.indexes().get(0);
+    boolean wasDaily =
+        table.context().recalled.values().stream()
+            .anyMatch(one -> one.tableSeconds() == DAY.seconds);
     return times.indexes().size() == 1
-        && table.rows().size() >= DATES_MIN
         && table.rows().stream()
             .allMatch(row -> isMidnight(row.cell(index)) || !CellKinds.isValue(row.cell(index)))
         && table.values(index).stream().filter(RowPeriod::isMidnight).distinct().count()
-            >= DATES_MIN
+            >= (wasDaily ? 1 : DATES_MIN)
         && (!table.heading(index).key().contains("time")
             || values.stream().anyMatch(Synonyms::namesExtreme));
   }

@@ -18,6 +18,15 @@ public record StatedUnit(Heading heading, List<String> cells) {
         new PlainHeadings(table, RowPeriod.INSTANT).heading(index), table.values(index));
   }
 
+  /** What follows every number, as in {@code 65.3 °F}; may be empty. */
+  public static String inCells(List<String> cells) {
+    // Most columns end in a digit, and need no closer look.
+    String first = cells.stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("0");
+    return Character.isDigit(first.charAt(first.length() - 1))
+        ? ""
+        : new ColumnSample(cells).suffix;
+  }
+
   /** Whether the input gives the unit of a column. */
   public boolean confirms(Column column) {
     return like(column).filter(unit -> isSame(unit, column)).isPresent();

@@ -44,6 +44,21 @@ public final class UnknownColumns {
     }
   }
 
+  /** Warns of unknown numbers in a table without a temperature, which is probably among them. */
+  public static void warnOfNumbers(Table table, Map<Integer, Column> own) {
+    List<String> names =
+        own.entrySet().stream()
+            .filter(one -> one.getValue().unit().isEmpty())
+            .filter(
+                one -> CellKinds.content(table.values(one.getKey())) == CellKinds.Content.NUMBERS)
+            .limit(QUESTIONS_MAX)
+            .map(one -> "'" + table.name(one.getKey()) + "'")
+            .toList();
+    if (!names.isEmpty()) {
+      table.warn(PutCode.NUMBERS_UNKNOWN.of(String.join(", ", names)));
+    }
+  }
+
   public static boolean isMeasurement(Column column) {
     return !OF_STATION.contains(column.variable())
         && VariableDictionary.variable(column.variable()).isPresent();

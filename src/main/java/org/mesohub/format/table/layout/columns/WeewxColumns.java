@@ -18,6 +18,7 @@ import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.notice.Argument;
 import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.Units;
 
 /** The columns of weewx's names, for its messages and its archive alike. */
@@ -151,9 +152,10 @@ public final class WeewxColumns {
     return takes ? known : former;
   }
 
-  /** Gives rain the interval of its archive record. A loop packet has none. */
+  /** Gives rain and extremes the interval of their archive record. A loop packet has none. */
   public static Column over(Column column, String minutes) {
-    return column.variable().equals(RAIN) && minutes.matches("[0-9]{1,4}(\\.[0-9]{1,17})?")
+    return (column.variable().equals(RAIN) || IntervalExtremes.includes(column.variable()))
+            && minutes.matches("[0-9]{1,4}(\\.[0-9]{1,17})?")
         ? column.withInterval((int) Math.round(Double.parseDouble(minutes) * 60))
         : column;
   }

@@ -1,5 +1,7 @@
 package org.mesohub.format.table.layout.mapped;
 
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +29,9 @@ public final class FoundTable {
 
   /** The sender's lines; null if these are the whole mapping. */
   public @Nullable MappingOverrides corrections;
+
+  /** The positions of the columns that a record could not read as their layout does. */
+  public final Set<Integer> defined = new HashSet<>();
 
   public FoundTable(Table table, ExportKind export) {
     this.table = table;

@@ -1,13 +1,18 @@
 package org.mesohub.format.table.layout.mapped;
 
 import java.math.BigDecimal;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.FieldChanges;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.SensorRecord;
+import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Fields;
@@ -20,6 +25,7 @@ import org.mesohub.format.table.TableEvidence;
 import org.mesohub.format.table.TableLayout;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TextField;
+import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
@@ -45,6 +51,8 @@ final class MappedFields {
   private static final List<String> OVERFLOW = List.of("7999", "6999");
 
   private static final List<String> BELOW_OVERFLOW = List.of("K", "%", "m/s", "deg", "V", "W/m2");
+
+  private static final int UNIT_CELLS_MAX = 100;
 
   final FlagFields flags;
   final TableEvidence evidence;
@@ -154,9 +162,82 @@ final class MappedFields {
 
   /** The field of a target whose kind is settled, with a name for messages. */
   FieldReader named(String name, int index, Target target) {
-    return target.column().kind() == ValueKind.TEXT
-        ? texts(name, index, target)
-        : numbers(name, index, target);
+    Column column = target.column();
+    String reference = target.reference();
+    if (column.kind() == ValueKind.TEXT) {
+      return texts(name, index, target);
+    }
+    BigDecimal scale = corrected(ColumnMapping::scales, index, reference);
+    FieldReader usual = numbers(name, index, target, scale, true);
+    MappingOverrides given = found.corrections;
+    if (given == null || found.export.isCertain()) {
+      return usual;
+    }
+    boolean isMapped =
+        given.isStated(index, reference)
+            && (!given.isAnswered(index) || context.recall().isOverruled(reference));
+    FieldChanges changes =
+        isMapped ? FieldChanges.NONE : context.recall().changes().of(reference, column);
+    Integer unitIndex = isMapped || scale != null ? null : given.unitColumns.get(index);
+    if (changes.isEmpty() && unitIndex == null) {
+      return usual;
+    }
+    var planned =
+        SensorRecord.of(
+            reference, column, scale == null ? BigDecimal.ONE : scale, SensorRecord.Basis.DETECTED);
+    boolean statesUnit = !hasLayout || statedUnit(index, reference).confirms(column);
+    Map<String, String> codes = new HashMap<>();
+    SensorRecord recalled = given.recalled(reference);
+    String inRows =
+        mapping.isLong() ? statedUnit(index, reference).heading().unit() : given.statedUnit(index);
+    String fixed =
+        recalled == null
+                || unitIndex != null
+                || recalled.isScaled()
+                || inRows.equals(Heading.of(reference).unit())
+            ? ""
+            : UnitNames.code(inRows, column.unit()).orElse("");
+    return new VariedField(
+        planned,
+        usual,
+        (row, out) -> {
+          SensorRecord read =
+              changes.at(out.station(), out.micros()).resolve(planned, statesUnit).inUnit(fixed);
+          return unitIndex == null || row.cell(unitIndex).isEmpty()
+              ? read
+              : read.inUnit(unitCode(row.cell(unitIndex), name, column, codes));
+        },
+        (other, factor) -> {
+          context.note(
+              PutCode.COLUMN_READ_AS.of(
+                  "in some or all rows, '" + name + "'", ColumnNames.argument(other)));
+          return other.kind() == ValueKind.TEXT
+              ? new TextField(context, name, index, other)
+              : numbers(
+                  name,
+                  index,
+                  target.with(other),
+                  factor.compareTo(BigDecimal.ONE) == 0 ? null : factor,
+                  false);
+        });
+  }
+
+  /** The code of a unit in a row; empty, with a warning, if it is none of the column's quantity. */
+  private String unitCode(String cell, String name, Column column, Map<String, String> known) {
+    if (known.size() > UNIT_CELLS_MAX) {
+      known.clear();
+    }
+    return known.computeIfAbsent(
+        cell,
+        text -> {
+          Optional<String> code = UnitNames.code(text, column.unit());
+          if (code.isEmpty() && !column.unit().isEmpty()) {
+            context.warn(
+                "the unit %s of '%s' is unknown, so %s is used"
+                    .formatted(RejectReporter.quote(text), name, column.unit()));
+          }
+          return code.orElse("");
+        });
   }
 
   private FieldReader texts(String name, int index, Target target) {
@@ -185,12 +266,12 @@ final class MappedFields {
         : texts;
   }
 
-  private FieldReader numbers(String name, int index, Target target) {
+  private FieldReader numbers(
+      String name, int index, Target target, @Nullable BigDecimal scale, boolean isWatched) {
     Column column = target.column();
     String reference = target.reference();
     var numbers = new NumberField(context, name, index, column);
     List<String> missing = corrected(ColumnMapping::columnMissing, index, reference);
-    BigDecimal scale = corrected(ColumnMapping::scales, index, reference);
     if (missing != null) {
       numbers.missing(missing);
     } else if (mapping.layout() == ColumnMapping.Layout.TOA5
@@ -200,7 +281,9 @@ final class MappedFields {
     if (scale != null) {
       numbers.scale(scale);
     }
-    watch(numbers, index, target);
+    if (isWatched) {
+      watch(numbers, index, target);
+    }
     List<String> traces = setting(mapping.codes().traces(), index, reference);
     if (traces != null && !Trace.occursIn(column.variable())) {
       throw new FormatException(

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
-import org.mesohub.format.StationRecord;
 import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Fields;
 import org.mesohub.format.table.KeyField;
@@ -31,8 +30,6 @@ import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.table.mapping.TimeConvention;
 import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.StationKey;
-import org.mesohub.station.Description;
 
 /**
  * Plans a table by a complete {@link ColumnMapping}: the sender's, a profile's or a detected one.
@@ -92,8 +89,12 @@ public final class MappedPlanner {
   public static TableSection open(
       String profile, ColumnMapping mapping, TableSample sample, ColumnMapping given) {
     var found = new FoundTable(new MappedHeader(mapping, true).table(sample), ExportKind.NONE);
-    found.corrections = new MappingOverrides(found.table, given);
-    return new MappedPlanner(profile, mapping, found, null).open();
+    found.corrections = new MappingOverrides(found.table, given, profile, "");
+    TableSection section = new MappedPlanner(profile, mapping, found, null).open();
+    if (!mapping.isStationList()) {
+      ReadSensors.report(found, found.corrections, found.report.uses, mapping, index -> 0);
+    }
+    return section;
   }
 
   private TableSection open() {
@@ -271,6 +272,9 @@ public final class MappedPlanner {
   private List<FieldReader> completed(List<FieldReader> values, MappedTimes clock) {
     List<FieldReader> all = new ArrayList<>(values);
     all.addAll(hasLayout ? constants() : leading);
+    if (!found.export.hasKeys() && columns.indexes(Role.NETWORK).length == 0) {
+      all.addAll(StationNames.of(table, columns.indexes(Role.STATION)));
+    }
     if (mapping.timing().isDaily() || mapping.timing().isDated()) {
       all.add(new SummaryDate(clock.field));
     }
@@ -321,10 +325,7 @@ public final class MappedPlanner {
   private void sendName(String id) {
     String name = titles.get("name");
     if (name != null && columns.indexes(Role.NETWORK).length == 0) {
-      var key =
-          new StationKey(context.settings().network().replace(' ', '_'), id.replace(' ', '_'));
-      var description = Description.from(field -> field == Description.Field.NAME ? name : "");
-      context.sink().named(new StationRecord(key, description));
+      StationNames.send(context, id, name);
     }
   }
 

@@ -12,7 +12,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.Answers;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.SensorRecord;
+import org.mesohub.format.SensorRecords;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.heading.KeyHeadings;
@@ -20,8 +23,11 @@ import org.mesohub.format.table.layout.columns.ColumnUses;
 import org.mesohub.format.table.layout.columns.Proposals;
 import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.layout.columns.SeriesOwner;
+import org.mesohub.format.table.layout.columns.StatedUnit;
+import org.mesohub.format.table.layout.columns.UnitColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
+import org.mesohub.format.table.mapping.GivenUnits;
 import org.mesohub.format.table.mapping.MappingLine;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.observation.Column;
@@ -44,21 +50,45 @@ public final class MappingOverrides {
 
   public final Proposals proposals;
 
-  /** Adds the remembered answers for the table to the sender's lines. */
-  public MappingOverrides(Table table, ColumnMapping given) {
+  final SensorRecords.TableKey key;
+
+  /** By the position of a column, that of the column with its unit. */
+  final Map<Integer, Integer> unitColumns;
+
+  public final GivenUnits units;
+
+  /**
+   * Adds the answers and the records of the table to the sender's lines.
+   *
+   * @param profile the one that reads the table; empty for none
+   * @param station the one that its header names; may be empty
+   */
+  public MappingOverrides(Table table, ColumnMapping given, String profile, String station) {
     this.table = table;
     this.given = given;
+    this.unitColumns = UnitColumns.of(table);
     TableContext context = table.context();
-    SeriesOwner owner = owner();
+    Answers answers = context.options().answers();
+    SeriesOwner owner =
+        SeriesOwner.of(
+            table,
+            key(Role.NETWORK, table.indexOfKey(KeyHeadings.NETWORK)),
+            key(Role.STATION, -1),
+            station);
+    List<String> signature = table.signature();
+    this.key = new SensorRecords.TableKey(owner.network(), owner.stations(), signature, profile);
+    context.recall(answers.records().table(key));
     this.proposals =
-        new Proposals(
-            context.options().answers(),
-            context.sink(),
-            owner.network(),
-            owner.station(),
-            table.signature());
+        new Proposals(answers, context.sink(), owner.network(), owner.station(), signature);
     String answered = proposals.answered();
-    this.mapping = answered.isBlank() ? given : merged(answered);
+    ColumnMapping stated = answered.isBlank() ? given : merged(answered);
+    GivenUnits own = GivenUnits.of(stated);
+    var recalled =
+        new RecalledLines(table, context.recall(), stated, index -> statedUnit(index, own));
+    context.recalled = recalled.sensors;
+    this.mapping =
+        recalled.text().isEmpty() ? stated : merged((recalled.text() + "\n" + answered).strip());
+    this.units = GivenUnits.of(mapping);
     applySettings(mapping, context);
     mapping
         .values()
@@ -82,10 +112,38 @@ public final class MappingOverrides {
     mapping.filters().keySet().forEach(this::index);
   }
 
-  private SeriesOwner owner() {
-    List<String> stated = given.roles().get(Role.NETWORK);
-    int index = stated == null ? table.indexOfKey(KeyHeadings.NETWORK) : index(stated.get(0));
-    return SeriesOwner.of(table, index, given.roles().containsKey(Role.STATION));
+  /** The first column that the sender names for a role. */
+  private int key(Role role, int otherwise) {
+    List<String> stated = given.roles().get(role);
+    return stated == null ? otherwise : References.findExact(table, stated.get(0));
+  }
+
+  /** The unit that the put, or the rows, give a column besides its heading; may be empty. */
+  public String statedUnit(int index) {
+    return statedUnit(index, units);
+  }
+
+  private String statedUnit(int index, GivenUnits given) {
+    for (Map.Entry<String, String> line : given.byColumn().entrySet()) {
+      if (References.findExact(table, line.getKey()) == index) {
+        return line.getValue();
+      }
+    }
+    Integer beside = unitColumns.get(index);
+    return beside == null
+        ? StatedUnit.inCells(table.values(index))
+        : table.values(beside).stream().filter(cell -> !cell.isEmpty()).findFirst().orElse("");
+  }
+
+  /** The record by which a column or name is read; null for none. */
+  public @Nullable SensorRecord recalled(String reference) {
+    return table.context().recalled.get(reference);
+  }
+
+  /** Whether a column is read as detection has settled it in an earlier file. */
+  public boolean wasDetected(String reference) {
+    SensorRecord sensor = recalled(reference);
+    return sensor != null && sensor.basis() == SensorRecord.Basis.DETECTED;
   }
 
   /** An answer yields to the sender's line, or a later answer, for the same setting or column. */
@@ -174,7 +232,7 @@ public final class MappingOverrides {
   /** The lines that a complete mapping takes over as they are. */
   public List<String> settings() {
     return mapping.written().stream()
-        .filter(line -> !line.assigns() && !UNUSED.contains(line.key()))
+        .filter(line -> !line.assigns() && !UNUSED.contains(line.key()) && !GivenUnits.isLine(line))
         .map(MappingLine::text)
         .toList();
   }
@@ -194,7 +252,7 @@ public final class MappingOverrides {
 
   /** Refuses a line for a column that the table lacks; not for long and wide tables. */
   public void requireColumns() {
-    Stream.of(mapping.values(), mapping.scales(), mapping.columnMissing())
+    Stream.of(mapping.values(), mapping.scales(), mapping.columnMissing(), units.byColumn())
         .flatMap(byColumn -> byColumn.keySet().stream())
         .forEach(this::index);
   }
@@ -237,14 +295,20 @@ public final class MappingOverrides {
             .noneMatch(name -> References.findExact(table, name) == index);
   }
 
+  /** Whether the put's own mapping or answers, rather than a record, name a column. */
+  boolean isStated(int index, String reference) {
+    return recalled(reference) == null
+        && (mapping.values().containsKey(reference) || targets.containsKey(index));
+  }
+
   /** The target of a variable of a long or wide table. */
   public @Nullable Column target(String reference) {
     return mapping.values().get(reference);
   }
 
-  /** Whether the mapping names any variable. */
+  /** Whether the sender, now or earlier, has named any variable. */
   public boolean hasTargets() {
-    return !mapping.values().isEmpty();
+    return !mapping.values().keySet().stream().allMatch(this::wasDetected);
   }
 
   public boolean isIgnored(int index) {

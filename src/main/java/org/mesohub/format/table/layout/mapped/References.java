@@ -13,7 +13,12 @@ import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
 
-/** Finds the columns that a mapping names by heading, position or pattern. */
+/**
+ * Finds the columns that a mapping names by heading, position or pattern.
+ *
+ * <p>A heading prevails over a position, so {@code $02} names the second column where a heading is
+ * literally {@code $2}. Several columns that match one pattern are successive sensors.
+ */
 public final class References {
   private static final Pattern POSITION = Pattern.compile("\\$0?([1-9][0-9]{0,3})");
 

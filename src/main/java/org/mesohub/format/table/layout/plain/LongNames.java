@@ -73,7 +73,8 @@ final class LongNames {
     draft.corrections.mapping.targets().forEach(draft::store);
     List<ColumnMeanings.Field> fields = new ArrayList<>();
     sampled.forEach((key, cells) -> fields.add(field(Heading.of(key.get(0), key.get(1)), cells)));
-    Iterator<Meaning> meanings = ColumnMeanings.of(fields, columns.period).iterator();
+    Iterator<Meaning> meanings =
+        ColumnMeanings.of(fields, columns.period, draft.corrections.units::unitOf).iterator();
     fields.forEach(field -> decide(field, meanings.next()));
     draft.found.otherNames = this::unlisted;
   }

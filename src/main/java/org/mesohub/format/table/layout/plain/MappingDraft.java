@@ -5,34 +5,44 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.ColumnText;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.Recall;
+import org.mesohub.format.SensorRecord;
 import org.mesohub.format.table.KeyField;
 import org.mesohub.format.table.NumberField;
 import org.mesohub.format.table.TableEvidence;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TimeField;
+import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.layout.columns.ColumnMeanings;
 import org.mesohub.format.table.layout.columns.ColumnUses;
 import org.mesohub.format.table.layout.columns.StatedUnit;
 import org.mesohub.format.table.layout.columns.UnknownColumns;
 import org.mesohub.format.table.layout.mapped.FoundTable;
 import org.mesohub.format.table.layout.mapped.MappedPlanner;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
+import org.mesohub.format.table.layout.mapped.ReadSensors;
 import org.mesohub.format.table.layout.mapped.References;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.notice.Argument;
+import org.mesohub.notice.Notice;
 import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.VariableDictionary;
 
 /**
  * What detection has decided about a table. Without open questions it becomes a complete mapping,
@@ -41,6 +51,9 @@ import org.mesohub.observation.Column;
  */
 public final class MappingDraft {
   private static final int REASONS_SHOWN = 3;
+
+  private static final Question REVIEW =
+      new Question(Question.COLUMNS, "the table has new headings", List.of());
 
   /** Headings of a Netatmo base station. */
   private static final List<String> INDOOR_MODULE = List.of("CO2", "Noise");
@@ -53,6 +66,9 @@ public final class MappingDraft {
 
   /** Whether even known variables are stored under their own names. */
   public boolean keepsOwnNames;
+
+  /** By position, the interval that the table gives a column; -1 stands for a name. */
+  public IntUnaryOperator tableSeconds = index -> 0;
 
   private final List<Supplier<String>> offered = new ArrayList<>();
   private final Set<String> complete = new LinkedHashSet<>();
@@ -67,7 +83,7 @@ public final class MappingDraft {
   public MappingDraft(FoundTable found, ColumnMapping given) {
     this.found = found;
     this.uses = new ColumnUses(found.table);
-    this.corrections = new MappingOverrides(found.table, given);
+    this.corrections = new MappingOverrides(found.table, given, "", found.station);
     found.corrections = corrections;
   }
 
@@ -251,12 +267,16 @@ public final class MappingDraft {
     }
     boolean isProposed =
         asked.stream().anyMatch(one -> !one.proposal().isEmpty())
-            && asked.stream().noneMatch(one -> one.proposal().isEmpty() && one.column().isEmpty())
+            && asked.stream()
+                .noneMatch(
+                    one ->
+                        one.proposal().isEmpty() && one.column().isEmpty() && !one.equals(REVIEW))
             && text.lines().noneMatch(line -> !line.startsWith("#") && line.contains("[?]"));
     String step =
         isProposed
             ? "confirm the proposals below with --accept, or correct the lines and pass them as --mapping"
-            : "save the lines below as a file, replace each ?, and pass it as --mapping";
+            : "save the lines below as a file, replace each ?, and pass it as --mapping"
+                + (text.contains("[?] = ") ? ", or pass --units or --column" : "");
     String more =
         unclear.size() > REASONS_SHOWN ? "; and " + (unclear.size() - REASONS_SHOWN) + " more" : "";
     return Stream.concat(reasons.stream(), unclear.stream().limit(REASONS_SHOWN))
@@ -266,14 +286,32 @@ public final class MappingDraft {
   /** Has the complete mapping planned, or throws the {@link #refusal}. */
   public TableSection execute() {
     proposeRelated();
-    if (!corrections.hasTargets() && !found.export.hasKeys() && !keepsOwnNames) {
+    checkRecords();
+    boolean isRecorded = !found.export.isCertain() && !keepsOwnNames;
+    if (isRecorded
+        && found.table.context().recall().wantsReview()
+        && Stream.concat(
+                uses.namedTargets().keySet().stream(),
+                IntStream.range(0, found.table.width())
+                    .filter(i -> uses.target(i) != null)
+                    .mapToObj(this::reference))
+            .anyMatch(found.table.context().recall()::isNew)) {
+      ask(REVIEW);
+    }
+    if (!found.export.hasKeys() && !keepsOwnNames) {
       askAboutUnknown();
     }
     if (hasQuestions()) {
       throw refusal();
     }
-    TableSection section =
-        MappedPlanner.open(ColumnMapping.parse(String.join("\n", complete), targets), found);
+    ColumnMapping planned = ColumnMapping.parse(String.join("\n", complete), targets);
+    TableSection section = MappedPlanner.open(planned, found);
+    if (isRecorded) {
+      ReadSensors.report(found, corrections, uses, planned, tableSeconds);
+    }
+    if (asked.contains(REVIEW)) {
+      corrections.proposals.add(REVIEW);
+    }
     corrections.mapping.warnings().forEach(found.table::warn);
     if (found.table.names().containsAll(INDOOR_MODULE)
         && targets.stream().anyMatch(one -> one.column().variable().equals("relative_humidity"))) {
@@ -287,13 +325,16 @@ public final class MappingDraft {
     return section;
   }
 
-  /** Reported before the questions of detection, so that these proposals are the ones accepted. */
+  /** What a heading means elsewhere replaces the proposal of detection. */
   private void proposeRelated() {
-    List<String> headings = found.table.signature();
-    Recall recall = found.table.context().options().answers().recall().apply(headings);
+    Recall recall = found.table.context().recall();
     for (int i = 0; i < found.table.width() && !found.export.isCertain(); i++) {
       String reference = reference(i);
-      List<String> related = recall.related(found.table.name(i), reference);
+      Column read = uses.target(i);
+      boolean isOpen =
+          corrections.proposals.asksAbout(reference)
+              || (read != null && VariableDictionary.variable(read.variable()).isEmpty());
+      List<String> related = recall.related(found.table.name(i), reference, isOpen);
       if (related.isEmpty()
           || corrections.target(i) != null
           || corrections.hasScale(i)
@@ -305,29 +346,82 @@ public final class MappingDraft {
               .filter(line -> line.startsWith("scale " + reference + " :"))
               .map(line -> "\n" + line)
               .collect(Collectors.joining());
-      String kept =
+      Optional<Column> stored =
           targets.stream()
               .filter(one -> one.reference().equals(reference))
-              .map(one -> Target.line(one.column(), reference) + scale)
-              .findFirst()
+              .map(Target::column)
+              .findFirst();
+      String kept =
+          stored
+              .map(column -> Target.line(column, reference) + scale)
               .orElse("ignore : " + reference);
       if (!related.equals(List.of(kept))) {
         List<Question.Choice> choices = new ArrayList<>();
         related.forEach(
             lines -> choices.add(new Question.Choice(lines, lines.replace("\n", "; "))));
-        choices.add(new Question.Choice(kept, "keep it as it was read"));
+        if (stored
+            .filter(column -> column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT))
+            .isEmpty()) {
+          choices.add(new Question.Choice(kept, "keep it as it was read"));
+        }
         String reason =
-            "'%s' has a remembered answer in a table with other headings"
-                .formatted(found.table.name(i));
+            "'%s' has a remembered answer in another table".formatted(found.table.name(i));
         String proposal =
             related.size() == 1 && !changesStatedUnit(related.get(0), i) ? related.get(0) : "";
-        found
-            .table
-            .context()
-            .sink()
-            .proposed(headings, Question.ofColumn(reference, reason, proposal, choices));
+        corrections.proposals.replace(Question.ofColumn(reference, reason, proposal, choices));
       }
     }
+  }
+
+  /**
+   * Asks, without a default, about a recorded unit that nobody has stated and the values rule out.
+   */
+  private void checkRecords() {
+    found
+        .table
+        .context()
+        .recalled
+        .forEach(
+            (reference, sensor) -> {
+              Column column = sensor.untimed();
+              if (column == null
+                  || sensor.isName()
+                  || sensor.isScaled()
+                  || sensor.basis().compareTo(SensorRecord.Basis.ANSWERED) >= 0) {
+                return;
+              }
+              int index = References.find(found.table, reference);
+              List<Column> others =
+                  !found.table.heading(index).unit().isEmpty()
+                          || StatedUnit.of(found.table, index).confirms(column)
+                      ? List.of()
+                      : ColumnMeanings.inOtherUnits(found.table.values(index), column);
+              if (!others.isEmpty()) {
+                List<Question.Choice> choices = new ArrayList<>();
+                others.forEach(
+                    other ->
+                        choices.add(
+                            new Question.Choice(
+                                Target.line(other, reference),
+                                PutCode.CHOICE.of(ColumnNames.argument(other)))));
+                choices.add(
+                    new Question.Choice(
+                        Target.lines(sensor, reference),
+                        PutCode.CHOICE_TO_KEEP.of(ColumnNames.argument(column))));
+                offered.removeIf(line -> line.get().endsWith(" = " + reference));
+                offer(column.withUnit(HeadingVocabulary.UNKNOWN_UNIT), reference);
+                require(
+                    Question.ofColumn(
+                        reference,
+                        PutCode.RECORD_UNFIT.of(
+                            PutCode.READING_DOUBTED.of(
+                                found.table.name(index),
+                                ColumnNames.argument(column),
+                                Notice.note("its values fit only another unit"))),
+                        "",
+                        choices));
+              }
+            });
   }
 
   private boolean changesStatedUnit(String lines, int index) {
@@ -336,15 +430,35 @@ public final class MappingDraft {
   }
 
   private void askAboutUnknown() {
-    if (targets.stream().map(Target::column).noneMatch(UnknownColumns::isMeasurement)) {
-      Map<Integer, Column> stored = new TreeMap<>();
+    Map<Integer, Column> stored = new TreeMap<>();
+    if (targets.stream()
+        .noneMatch(
+            one ->
+                UnknownColumns.isMeasurement(one.column())
+                    && one.column().variable().contains("temperature"))) {
       targets.forEach(
           one -> stored.put(References.find(found.table, one.reference()), one.column()));
       stored.remove(-1); // the names of a long table
+    }
+    if (targets.stream().map(Target::column).noneMatch(UnknownColumns::isMeasurement)) {
+      if (corrections.hasTargets()) {
+        return;
+      }
       UnknownColumns.ask(found.table, stored, uses, corrections.proposals);
       if (!hasQuestions() && !stored.isEmpty()) {
         UnknownColumns.warn(found.table, corrections.proposals);
       }
+    } else if (!hasQuestions() && found.table.rows().size() > 1) { // a message often has one sensor
+      stored
+          .entrySet()
+          .removeIf(
+              one ->
+                  ColumnText.choice(one.getValue().variable()).isPresent()
+                      || found.table.name(one.getKey()).contains("[")
+                      || corrections.target(one.getKey()) != null
+                      || !found.table.context().recall().isNew(reference(one.getKey()))
+                      || corrections.proposals.asksAbout(reference(one.getKey())));
+      UnknownColumns.warnOfNumbers(found.table, stored);
     }
   }
 

@@ -88,6 +88,7 @@ final class PlainColumns {
     this.isPeriodCertain = isPeriodCertain;
     this.names = new WholeNames(draft.found, period);
     draft.found.planned = this::planned;
+    draft.tableSeconds = index -> period.seconds();
   }
 
   /** Detects all columns but the keys. */
@@ -161,6 +162,12 @@ final class PlainColumns {
     // A synonym does not take the first sensor from a heading of the vocabulary.
     inexact.sort(Comparator.comparing(names.synonyms::contains));
     inexact.sort(
+        Comparator.comparing(
+            i ->
+                AmbiguousHeadings.isAnyPressure(
+                        table.heading(i), Objects.requireNonNull(guesses.get(i)).column())
+                    && !hasNumberedSeries(guesses.get(i))));
+    inexact.sort(
         Comparator.comparing(i -> isUnclearMeanGust(i, Objects.requireNonNull(guesses.get(i)))));
     for (int index : Stream.concat(corrected.stream(), inexact.stream()).toList()) {
       guesses.computeIfPresent(index, (any, guess) -> guess.with(sensors.distinct(guess.column())));
@@ -213,6 +220,11 @@ final class PlainColumns {
     return own;
   }
 
+  /** A running series keeps its sensor, which releases up to 0.4.0 gave by the order of names. */
+  private boolean hasNumberedSeries(@Nullable ColumnGuess guess) {
+    return guess != null && corrections.proposals.isStored(guess.column().withSensor(1));
+  }
+
   /** Such a column leaves the first sensor to the highest gust. */
   private boolean isUnclearMeanGust(int index, ColumnGuess guess) {
     return guess.lacksUnit()
@@ -223,7 +235,9 @@ final class PlainColumns {
   /** Null for a column that is ignored. */
   private @Nullable ColumnGuess corrected(int index, ColumnGuess detected) {
     unitless.remove(index);
-    names.formerColumns.remove(index);
+    if (!corrections.wasDetected(draft.reference(index))) {
+      names.formerColumns.remove(index);
+    }
     Column target = corrections.target(index);
     if (target == null) {
       return null;
@@ -239,7 +253,9 @@ final class PlainColumns {
   }
 
   private void scaleByHeading(int index, ColumnGuess guess) {
-    if (guess.basis() == Basis.NAME && !corrections.hasScale(index)) {
+    if (guess.basis() == Basis.NAME
+        && !corrections.hasScale(index)
+        && corrections.recalled(draft.reference(index)) == null) {
       draft.scale(draft.reference(index), PlainHeadings.factor(table.heading(index)));
     }
   }
@@ -257,8 +273,10 @@ final class PlainColumns {
                     () -> table.values(index),
                     corrections.target(index) == null
                         ? unitless.getOrDefault(index, guess)
-                        : new ColumnGuess(guess.column(), Basis.EXACT))));
-    Iterator<Meaning> meanings = ColumnMeanings.of(fields, period).iterator();
+                        : new ColumnGuess(guess.column(), Basis.EXACT),
+                    corrections.statedUnit(index))));
+    Iterator<Meaning> meanings =
+        ColumnMeanings.of(fields, period, corrections.units::unitOf).iterator();
     guesses.replaceAll(
         (index, guess) -> {
           Meaning meaning = meanings.next();
@@ -341,7 +359,9 @@ final class PlainColumns {
             reference,
             heading,
             guess,
-            ColumnMeanings.of(List.of(field), period).get(0).atMostLikely());
+            ColumnMeanings.of(List.of(field), period, corrections.units::unitOf)
+                .get(0)
+                .atMostLikely());
       }
       guess = guess.with(sensors.distinct(guess.column()));
       scaleByHeading(index, guess);

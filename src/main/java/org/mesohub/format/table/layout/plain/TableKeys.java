@@ -1,6 +1,5 @@
 package org.mesohub.format.table.layout.plain;
 
-import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -29,6 +28,7 @@ import org.mesohub.format.table.layout.columns.ExportKind;
 import org.mesohub.format.table.layout.columns.PeriodBounds;
 import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.StatedZones;
+import org.mesohub.format.table.layout.columns.StationColumn;
 import org.mesohub.format.table.layout.columns.TimeColumns;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.layout.mapped.References;
@@ -40,8 +40,7 @@ import org.mesohub.format.table.mapping.Target;
 final class TableKeys {
   private static final int REPEATS_MIN = 4;
   private static final Pattern NUMBERED_NAME = Pattern.compile("\\p{L}{3,}[-_ ]?[0-9]+");
-  private static final EnumSet<StationHint> CLEAR_HINTS =
-      EnumSet.range(StationHint.ID, StationHint.NAME);
+  private static final EnumSet<StationHint> CLEAR_HINTS = EnumSet.copyOf(StationColumn.CLEAR_HINTS);
 
   /** The columns that hold no values. */
   final Set<Integer> used = new HashSet<>();
@@ -87,21 +86,8 @@ final class TableKeys {
       return KeyField.station(context, joined);
     }
     boolean isGiven = !context.settings().station().isEmpty();
-    stationIndex = table.indexOfKey(KeyHeadings.STATION);
-    boolean isNamedById = stationIndex >= 0;
-    if (stationIndex < 0 && !isGiven) {
-      stationIndex =
-          KeyHeadings.STATION_FALLBACK.stream()
-              .mapToInt(key -> table.indexOfKey(List.of(key)))
-              .filter(index -> index >= 0 && !isRowNumber(index))
-              .findFirst()
-              .orElse(-1);
-      int climateId = table.indexOfKey(List.of("climateid", "climateidentifier"));
-      stationIndex = climateId >= 0 ? climateId : stationIndex < 0 ? otherId() : stationIndex;
-    }
-    if (stationIndex < 0 && !isGiven) {
-      stationIndex = hinted(CLEAR_HINTS);
-    }
+    stationIndex = StationColumn.of(table, this::isOpen);
+    boolean isNamedById = table.indexOfKey(KeyHeadings.STATION) >= 0;
     int detected = stationIndex;
     stationIndex = corrections.column(Role.STATION, detected);
     isNamedById = corrections.has(Role.STATION) || (isNamedById && stationIndex == detected);
@@ -200,13 +186,7 @@ final class TableKeys {
 
   /** Whether a column has a name or a whole number in every row. */
   boolean holdsLabels(int index) {
-    return isOpen(index)
-        && table.isMostly(
-            index,
-            cell ->
-                cell.chars().allMatch(Character::isDigit)
-                    || !(CellKinds.isValue(cell) || CellKinds.isMissingWord(cell)))
-        && 2 * Collections.frequency(table.values(index), "") < table.values(index).size();
+    return isOpen(index) && StationColumn.holdsLabels(table, index);
   }
 
   private int hinted(Set<StationHint> hints) {
@@ -218,7 +198,7 @@ final class TableKeys {
                         hint.matches(table.heading(i))
                             && holdsLabels(i)
                             && (CLEAR_HINTS.contains(hint)
-                                || (!isRowNumber(i)
+                                || (!StationColumn.isRowNumber(table, i)
                                     && (hint != StationHint.CODE
                                         || context.settings().station().isEmpty())))))
         .filter(index -> index >= 0)
@@ -264,10 +244,7 @@ final class TableKeys {
   }
 
   private int otherId() {
-    return IntStream.range(0, table.width())
-        .filter(index -> KeyHeadings.OTHER_ID.matcher(table.heading(index).key()).matches())
-        .findFirst()
-        .orElse(-1);
+    return StationColumn.otherId(table);
   }
 
   /** Whether the sample has two ids in a column for one of the chosen stations. */
@@ -280,12 +257,6 @@ final class TableKeys {
                 !byStation
                     .computeIfAbsent(row.cell(stationIndex), any -> row.cell(ids))
                     .equals(row.cell(ids)));
-  }
-
-  private boolean isRowNumber(int index) {
-    List<String> values = table.values(index);
-    return values.stream().allMatch(CellKinds::isNumber)
-        && new HashSet<>(values).size() == values.size();
   }
 
   private TimeColumns times() {

@@ -88,7 +88,11 @@ abstract class ArchiveLayout implements TableLayout {
     return new ReportWriter(table, key, decoders, stored);
   }
 
-  /** The mapping names the variable. The format's unit, and a cell's own period, prevail. */
+  /**
+   * The mapping names the variable. The format's unit, and a cell's own period, prevail. Cells are
+   * decoded the archive's way, unless the mapping gives their column its own scale or missing
+   * codes.
+   */
   @Override
   public @Nullable FieldReader mappedField(Table table, int index, Column mapped) {
     Table own = withOwnNames(table);

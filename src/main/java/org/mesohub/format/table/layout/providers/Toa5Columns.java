@@ -1,6 +1,7 @@
 package org.mesohub.format.table.layout.providers;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadOption;
+import org.mesohub.format.Recall;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.source.campbell.LoggerColumns;
 import org.mesohub.format.source.campbell.TableInterval;
@@ -58,6 +60,7 @@ final class Toa5Columns {
 
   private final SensorNumbers sensors = new SensorNumbers();
   private final Set<Column> formerColumns = new HashSet<>();
+  private final Set<Integer> defined;
   private final int intervalSeconds;
 
   /** Stands before the names of aggregates that nothing else keeps apart from another table. */
@@ -75,13 +78,24 @@ final class Toa5Columns {
     this.draft = draft;
     found.planned = this::planned;
     int given = table.context().options().hints().settings().intervalSeconds();
-    this.intervalSeconds = given == 0 ? TableInterval.seconds(name, clockMicros) : given;
+    int recorded =
+        Integer.parseInt(
+            table.context().recall().settings().getOrDefault(Recall.INTERVAL + name, "0"));
+    this.intervalSeconds = given == 0 ? TableInterval.seconds(name, clockMicros, recorded) : given;
+    if (given > 0 || (intervalSeconds > 0 && clockMicros.length > 1)) {
+      table.context().shown.put(Recall.INTERVAL + name, Integer.toString(intervalSeconds));
+    }
+    this.defined = found.defined;
+    draft.tableSeconds =
+        index -> LoggerColumns.isAggregate(processing(index)) ? intervalSeconds : 0;
     sink.applied(ReadOption.INTERVAL);
     boolean lacksInterval =
         intervalSeconds == 0
             && clockMicros.length > 0
             && IntStream.range(0, table.width())
                 .anyMatch(i -> LoggerColumns.isAggregate(processing(i)));
+    // A single record at midnight may cover a whole day, so its aggregates get names such as
+    // Table1_AirTC_Avg.
     boolean mayBeDaily = lacksInterval && Math.floorMod(clockMicros[0], Day.MICROS) == 0;
     this.prefix = mayBeDaily ? name + "_" : "";
     draft.keepsOwnNames = mayBeDaily;
@@ -115,8 +129,14 @@ final class Toa5Columns {
             .boxed()
             .toList();
     Map<Integer, ColumnGuess> guesses = new TreeMap<>();
-    for (int index : indexes) {
-      Column former = former(index);
+    Map<Integer, Column> formers = new HashMap<>();
+    indexes.forEach(index -> formers.put(index, former(index)));
+    // A column that has a record keeps its sensor when another is added before it.
+    for (int index :
+        indexes.stream()
+            .sorted(Comparator.comparing(i -> corrections.recalled(draft.reference(i)) == null))
+            .toList()) {
+      Column former = Objects.requireNonNull(formers.get(index));
       Column corrected = corrections.target(index);
       // An answer also serves the logger's other tables with these headings.
       if (corrected != null
@@ -131,7 +151,7 @@ final class Toa5Columns {
               .or(() -> usual(index).map(one -> atHeight(index, one, indexes)));
       Column column = distinct(index, known.orElseGet(() -> own(index, former)));
       guesses.put(index, new ColumnGuess(column, known.isPresent() ? Basis.EXACT : Basis.NONE));
-      if (corrected == null) {
+      if (corrected == null || corrections.wasDetected(draft.reference(index))) {
         moved.put(index, former);
       } else {
         draft.offer(corrected, draft.reference(index));
@@ -157,11 +177,15 @@ final class Toa5Columns {
                   () -> table.values(index),
                   isSettled
                       ? new ColumnGuess(everyday.getOrDefault(index, guess.column()), Basis.EXACT)
-                      : guess));
+                      : guess,
+                  corrections.statedUnit(index)));
         });
+    defined.addAll(everyday.keySet());
     List<Meaning> meanings =
         ColumnMeanings.of(
-            fields, intervalSeconds == DAY_SECONDS ? RowPeriod.DAY : RowPeriod.INSTANT);
+            fields,
+            intervalSeconds == DAY_SECONDS ? RowPeriod.DAY : RowPeriod.INSTANT,
+            corrections.units::unitOf);
     for (int i = 0; i < indexes.size(); i++) {
       int index = indexes.get(i);
       ColumnGuess guess = Objects.requireNonNull(guesses.get(index));
@@ -208,7 +232,8 @@ final class Toa5Columns {
                             ? one.withSensor(column.sensor())
                             : one)
                 .toList(),
-            meaning.former());
+            meaning.former(),
+            meaning.isDoubted());
     String reference = draft.reference(index);
     if (!draft.corrections.proposals.takes(reference, asked, RowPeriod.INSTANT)) {
       return false;

@@ -84,8 +84,8 @@ public final class Toa5Layout implements TableLayout {
     TableRow processing = isHeaderRow(table.next(), timeIndex) ? table.next() : null;
     table = processing == null ? table : table.skipRow();
     var found = new FoundTable(table, ExportKind.NONE);
+    found.station = station(table);
     if (mapping.describesColumns()) {
-      found.station = station(table);
       checkInterval(table, timeIndex, processing, mapping);
       return MappedPlanner.open(mapping, found);
     }
@@ -97,8 +97,8 @@ public final class Toa5Layout implements TableLayout {
       throw new FormatException(PutCode.KEYS_ARE_FIXED.of(table.name(timeIndex)));
     }
     draft.role("time", timeIndex);
-    found.station = station(table);
     if (!table.context().settings().station().isEmpty()) {
+      found.station = table.context().settings().station();
       draft.option("station : " + found.station);
     } else if (found.station.isEmpty()) {
       draft.ask(Question.of(ReadOption.STATION, "the table names no station"));
@@ -185,7 +185,10 @@ public final class Toa5Layout implements TableLayout {
     return position < logger.size() ? logger.get(position) : "";
   }
 
-  /** The sender's station, or else the logger's; empty for none. */
+  /**
+   * The sender's station, or else the logger's; empty for none. A logger that still has its default
+   * name gets its serial number too, as in {@code CR1000_1002}.
+   */
   private static String station(Table table) {
     List<String> logger = logger(table);
     if (!table.context().settings().station().isEmpty()) {

@@ -28,6 +28,7 @@ import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
+import org.mesohub.format.table.layout.mapped.VariedField;
 import org.mesohub.format.table.layout.plain.PlainTables;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
@@ -40,7 +41,7 @@ import org.mesohub.observation.ValueKind;
 public final class WeewxLayout implements TableLayout {
   /** The settings that can be combined with usUnits. */
   private static final Pattern SETTING =
-      Pattern.compile("columns|station|network|zone|missing|separator|decimal|encoding");
+      Pattern.compile("columns|units|station|network|zone|missing|separator|decimal|encoding");
 
   @Override
   public @Nullable Table find(TableSample sample) {
@@ -54,7 +55,7 @@ public final class WeewxLayout implements TableLayout {
 
   @Override
   public TableSection open(Table table, ColumnMapping given) {
-    var corrections = new MappingOverrides(table, given);
+    var corrections = new MappingOverrides(table, given, SenderNames.WEEWX, "");
     if (!corrections.mapping.roles().isEmpty()
         || !corrections.mapping.written().stream()
             .allMatch(line -> line.assigns() || SETTING.matcher(line.key()).matches())) {
@@ -152,8 +153,7 @@ public final class WeewxLayout implements TableLayout {
           column.intervalSeconds() > 0
               || (corrections.target(index) != null && !corrections.isAnswered(index));
       return fields.computeIfAbsent(
-          new Source(index, isStated ? column : WeewxColumns.over(column, minutes)),
-          this::newField);
+          new Source(index, isStated ? column : WeewxColumns.over(column, minutes)), this::curated);
     }
 
     /** By position, the columns in the current unit system. */
@@ -182,9 +182,23 @@ public final class WeewxLayout implements TableLayout {
           heading.column().unit().equals(HeadingVocabulary.UNKNOWN_UNIT)
               ? heading.own()
               : heading.column();
-      return known == null
-          ? plain
-          : WeewxColumns.continued(name, known, plain, corrections.proposals);
+      if (known == null) {
+        return plain;
+      }
+      Column inArchive =
+          SenderNames.column("weewx-archive", name)
+              .map(one -> one.withUnit(known.unit()))
+              .orElse(known);
+      Column former =
+          !inArchive.equals(known) && corrections.proposals.isStored(known) ? known : plain;
+      return WeewxColumns.continued(name, inArchive, former, corrections.proposals);
+    }
+
+    private FieldReader curated(Source source) {
+      FieldReader usual = newField(source);
+      boolean isMapped =
+          corrections.target(source.index) != null && !corrections.isAnswered(source.index);
+      return isMapped ? usual : VariedField.of(table, source.index, source.column, usual);
     }
 
     private FieldReader newField(Source source) {

@@ -1,0 +1,73 @@
+package org.mesohub.api;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import org.mesohub.Internal;
+import org.mesohub.format.ColumnText;
+import org.mesohub.format.SensorRecord;
+import org.mesohub.format.table.mapping.GivenUnits;
+import org.mesohub.format.table.mapping.Target;
+import org.mesohub.proto.v1.PutHeader;
+import org.mesohub.query.VariableNames;
+
+/** The options {@code column} and {@code units} of a put, which answer for every table. */
+@Internal(shared = true)
+public final class GivenColumns {
+  private GivenColumns() {}
+
+  /**
+   * Adds them to a header that has its format. Throws {@link IllegalArgumentException}, with the
+   * name of the option.
+   *
+   * @param columns each as HEADING=MEANING
+   */
+  public static PutHeader.Builder addTo(
+      PutHeader.Builder header, List<String> columns, String units) {
+    List<String> lines = new ArrayList<>();
+    try {
+      if (!units.isEmpty()) {
+        lines.add(unitsLine(units));
+      }
+    } catch (IllegalArgumentException e) {
+      throw new IllegalArgumentException("units: " + e.getMessage(), e);
+    }
+    for (String column : columns) {
+      try {
+        Map.Entry<String, String> parts = split(column);
+        String heading = parts.getKey();
+        lines.add(
+            ColumnText.isUnit(parts.getValue())
+                ? GivenUnits.KEY + " " + heading + " : " + parts.getValue()
+                : Target.lines(meaning(parts.getValue(), ColumnText.own(heading)), heading));
+      } catch (IllegalArgumentException e) {
+        throw new IllegalArgumentException("column '" + column + "': " + e.getMessage(), e);
+      }
+    }
+    return lines.isEmpty()
+        ? header
+        : header
+            .setFormat(OptionGuard.markColumns(header.getFormat()))
+            .addAnswers(PutHeader.Answer.newBuilder().setLines(String.join("\n", lines)));
+  }
+
+  /** The line of a mapping for a list of units. Throws {@link IllegalArgumentException}. */
+  public static String unitsLine(String units) {
+    return GivenUnits.KEY + " : " + String.join(", ", GivenUnits.parse(units));
+  }
+
+  /** As {@link ColumnText#parse}, with the common words of requests. */
+  public static SensorRecord meaning(String text, SensorRecord present) {
+    return ColumnText.parse(text, present, VariableNames::common);
+  }
+
+  /** The heading and the meaning in HEADING=MEANING. Throws {@link IllegalArgumentException}. */
+  public static Map.Entry<String, String> split(String text) {
+    int cut = text.lastIndexOf('=');
+    if (cut < 0 || text.substring(0, cut).isBlank() || text.substring(cut + 1).isBlank()) {
+      throw new IllegalArgumentException(
+          "expected HEADING=MEANING, where the meaning is " + ColumnText.EXPECTED);
+    }
+    return Map.entry(text.substring(0, cut).strip(), text.substring(cut + 1).strip());
+  }
+}

@@ -1,0 +1,18 @@
+package org.mesohub.format;
+
+import java.util.List;
+import java.util.Map;
+import org.mesohub.Internal;
+
+/**
+ * How a table was read, for the records of its headings.
+ *
+ * @param settings what its rows have shown, as in {@link Recall#settings}
+ * @param recalled the records by which it was read
+ */
+@Internal(shared = true)
+public record TableSensors(
+    SensorRecords.TableKey table,
+    List<SensorRecord> sensors,
+    Map<String, String> settings,
+    List<SensorRecord> recalled) {}

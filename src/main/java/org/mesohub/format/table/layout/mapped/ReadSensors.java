@@ -1,0 +1,124 @@
+package org.mesohub.format.table.layout.mapped;
+
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.format.SensorRecord;
+import org.mesohub.format.SensorRecord.Basis;
+import org.mesohub.format.TableSensors;
+import org.mesohub.format.table.TableContext;
+import org.mesohub.format.table.heading.HeadingVocabulary;
+import org.mesohub.format.table.layout.columns.ColumnMeanings;
+import org.mesohub.format.table.layout.columns.ColumnUses;
+import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
+
+/** Describes how the columns of a planned table are read, for the records of its headings. */
+@Internal
+public final class ReadSensors {
+  /** Of a wider table, only the columns whose records decide are described. */
+  private static final int DESCRIBED_MAX = 256;
+
+  private final FoundTable found;
+  private final MappingOverrides overrides;
+  private final ColumnMapping planned;
+
+  private ReadSensors(FoundTable found, MappingOverrides overrides, ColumnMapping planned) {
+    this.found = found;
+    this.overrides = overrides;
+    this.planned = planned;
+  }
+
+  /**
+   * @param planned the complete mapping
+   * @param seconds by position, the interval that the table gives a column; -1 stands for a name
+   */
+  public static void report(
+      FoundTable found,
+      MappingOverrides overrides,
+      ColumnUses uses,
+      ColumnMapping planned,
+      IntUnaryOperator seconds) {
+    var read = new ReadSensors(found, overrides, planned);
+    TableContext context = found.table.context();
+    List<SensorRecord> sensors = new ArrayList<>();
+    for (int index = 0; index < found.table.width(); index++) {
+      Column column = uses.target(index);
+      if (column != null || overrides.isIgnored(index)) {
+        sensors.add(read.sensor(uses.reference(index), index, column, seconds.applyAsInt(index)));
+      }
+    }
+    uses.namedTargets()
+        .forEach(
+            (name, column) -> sensors.add(read.sensor(name, -1, column, seconds.applyAsInt(-1))));
+    if (sensors.size() > DESCRIBED_MAX) {
+      sensors.removeIf(one -> !one.basis().decides());
+    }
+    context
+        .sink()
+        .sensors(
+            new TableSensors(
+                overrides.key,
+                sensors,
+                Map.copyOf(context.shown),
+                List.copyOf(context.recalled.values())));
+  }
+
+  private SensorRecord sensor(
+      String reference, int index, @Nullable Column column, int tableSeconds) {
+    int seconds = column != null && column.intervalSeconds() == tableSeconds ? tableSeconds : 0;
+    Basis basis = basis(reference, index, column);
+    return new SensorRecord(
+        reference,
+        index < 0 ? "" : found.table.unit(index),
+        index < 0,
+        column == null || seconds == 0 ? column : column.withInterval(0),
+        overrides
+            .mapping
+            .scales()
+            .getOrDefault(reference, planned.scales().getOrDefault(reference, BigDecimal.ONE)),
+        seconds,
+        basis,
+        basis.decides() && column != null && index >= 0 && isProvisional(index, column, basis),
+        null);
+  }
+
+  private Basis basis(String reference, int index, @Nullable Column column) {
+    SensorRecord recalled = overrides.recalled(reference);
+    if (recalled != null) {
+      return recalled.basis();
+    }
+    if (column == null || overrides.isStated(index, reference)) {
+      return Basis.ANSWERED;
+    }
+    if (VariableDictionary.variable(column.variable()).isEmpty()
+        || column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)
+        || overrides.proposals.asksAbout(reference)) {
+      boolean isScaled =
+          overrides.mapping.scales().containsKey(reference)
+              && !overrides.proposals.asksAbout(reference);
+      return isScaled ? Basis.ANSWERED : Basis.OPEN;
+    }
+    return index < 0
+            || column.kind() == ValueKind.TEXT
+            || !overrides.key.profile().isEmpty()
+            || found.defined.contains(index)
+        ? Basis.DEFINED
+        : Basis.DETECTED;
+  }
+
+  /** Dry rows fit every kind of rain, and detection takes rain for amounts until it sees more. */
+  private boolean isProvisional(int index, Column column, Basis basis) {
+    return column.variable().contains("precipitation")
+        && !ColumnMeanings.showsRain(
+            found.table.values(index),
+            basis != Basis.ANSWERED && column.variable().equals(PlainNames.PRECIPITATION));
+  }
+}

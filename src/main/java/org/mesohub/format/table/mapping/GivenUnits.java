@@ -1,0 +1,96 @@
+package org.mesohub.format.table.mapping;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.mesohub.Internal;
+import org.mesohub.format.ColumnText;
+import org.mesohub.format.table.heading.UnitNames;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Variable;
+import org.mesohub.observation.VariableDictionary;
+
+/**
+ * The {@code units} lines of a mapping. They give a unit to columns that state none.
+ *
+ * @param ofTable at most one unit of each quantity counts, the last
+ * @param byColumn by reference
+ */
+@Internal(shared = true)
+public record GivenUnits(List<String> ofTable, Map<String, String> byColumn) {
+  public static final String KEY = "units";
+
+  /** Wind has no metric unit, because m/s and km/h are both usual. */
+  private static final Map<String, List<String>> SYSTEMS =
+      Map.of(
+          "metric", List.of("Cel", "mm", "mm/h", "hPa"),
+          "english", List.of("degF", "mph", "in", "in/h", "inHg"));
+
+  /**
+   * These say nothing about wind, snow, visibility or a barometer's inches, and no others about
+   * rain.
+   */
+  private static final Set<String> OF_RAIN =
+      Set.of("mm", "cm", "[in_i]", "mm/h", "cm/h", "[in_i]/h");
+
+  public static GivenUnits of(ColumnMapping mapping) {
+    List<String> ofTable = new ArrayList<>();
+    Map<String, String> byColumn = new HashMap<>();
+    for (MappingLine line : mapping.written()) {
+      if (isLine(line)) {
+        String value = line.text().substring(line.key().length()).strip().substring(1).strip();
+        if (line.columns().isEmpty()) {
+          ofTable.addAll(parse(value));
+        } else {
+          byColumn.put(line.columns().get(0), value);
+        }
+      }
+    }
+    return new GivenUnits(ofTable, byColumn);
+  }
+
+  public static boolean isLine(MappingLine line) {
+    return line.key().equals(KEY) || line.key().startsWith(KEY + " ");
+  }
+
+  /** The units of a list such as {@code metric, km/h}. Throws {@link IllegalArgumentException}. */
+  public static List<String> parse(String list) {
+    List<String> units = new ArrayList<>();
+    for (String word : list.strip().split("[,\\s]+", -1)) {
+      List<String> system =
+          SYSTEMS.get(word.toLowerCase(Locale.ROOT).replaceFirst("^(us|imperial)$", "english"));
+      if (system == null && !ColumnText.isUnit(word)) {
+        throw new IllegalArgumentException(
+            "'%s' is no known unit; write metric, english, or units such as degF,mph,in"
+                .formatted(word));
+      }
+      units.addAll(system == null ? List.of(word) : system);
+    }
+    return units;
+  }
+
+  /** The code of the table's unit for a column of the dictionary; empty for none. */
+  public String unitOf(Column column) {
+    String like = VariableDictionary.variable(column.variable()).map(Variable::unit).orElse("");
+    boolean isRain = column.variable().contains("precipitation");
+    for (int i = ofTable.size() - 1; i >= 0 && !like.isEmpty(); i--) {
+      String name = ofTable.get(i);
+      Optional<String> code = UnitNames.code(name, like);
+      boolean isOfRain =
+          Stream.of("mm", "mm/h")
+              .flatMap(kind -> UnitNames.code(name, kind).stream())
+              .anyMatch(OF_RAIN::contains);
+      if (code.isPresent()
+          && isRain == isOfRain
+          && (isRain || UnitNames.code(name, "mm").isEmpty())) {
+        return code.get();
+      }
+    }
+    return "";
+  }
+}

@@ -1,0 +1,179 @@
+package org.mesohub.forward.sync;
+
+import io.vertx.core.Vertx;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.LongSupplier;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.PutOutcome;
+import org.mesohub.forward.FederationSettings;
+import org.mesohub.forward.LocalCommits;
+import org.mesohub.forward.peer.PeerClient;
+import org.mesohub.forward.peer.PeerFailure;
+import org.mesohub.forward.peer.SingleResponseCalls;
+import org.mesohub.grpc.PassedCodec;
+import org.mesohub.grpc.PeerEditCodec;
+import org.mesohub.notice.Notice;
+import org.mesohub.observation.NetworkAliases;
+import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.StationKey;
+import org.mesohub.proto.v1.LinkServiceGrpcClient;
+import org.mesohub.proto.v1.PassedRows;
+import org.mesohub.proto.v1.ReclaimPart;
+import org.mesohub.proto.v1.ReclaimRequest;
+import org.mesohub.routing.Grant;
+import org.mesohub.segment.Origin;
+import org.mesohub.segment.VersionBatch;
+import org.mesohub.settings.ArchivedCopy;
+import org.mesohub.settings.Partner;
+import org.mesohub.station.Edit;
+
+/**
+ * Stores the copies that a partner returns as this cluster's own rows and edits. They keep their
+ * times, so a value that was put later prevails, and a repetition changes nothing. Blocks.
+ */
+public final class Reclaim {
+  private final Vertx vertx;
+  private final FederationSettings settings;
+  private final LocalCommits commits;
+  private final LongSupplier clockMicros;
+  private final String partner;
+
+  /** The networks of the announced copies, by the partner's names for them. */
+  private final Map<String, String> networks = new TreeMap<>();
+
+  private long rows;
+  private long newRows;
+  private long edits;
+
+  public Reclaim(
+      Vertx vertx,
+      FederationSettings settings,
+      LocalCommits commits,
+      LongSupplier clockMicros,
+      String partner) {
+    this.vertx = vertx;
+    this.settings = settings;
+    this.commits = commits;
+    this.clockMicros = clockMicros;
+    this.partner = partner;
+  }
+
+  /** Returns the result for the operator. */
+  public List<Notice> run(PeerClient client, List<String> requested) throws InterruptedException {
+    var request = ReclaimRequest.newBuilder().addAllNetworks(requested).build();
+    try (var stream = new PullStream<>(vertx, client, LinkServiceGrpcClient.Reclaim, request)) {
+      ReclaimPart first =
+          Objects.requireNonNullElse(stream.next(), ReclaimPart.getDefaultInstance());
+      first.getCopiesList().forEach(copy -> accept(copy, requested));
+      for (ReclaimPart part = stream.next(); part != null; part = stream.next()) {
+        if (part.getRows().hasEdits()) {
+          storeEdits(part.getRows());
+        } else if (part.hasRows()) {
+          storeRows(PassedCodec.read(part.getRows()));
+        }
+      }
+      return describe(first);
+    } catch (PeerFailure e) {
+      String text = "cannot reclaim from " + partner + ": " + e.withoutDenial();
+      throw e.state() == PeerOutcome.State.REFUSED || e.isDenied()
+          ? ApiException.invalid(text)
+          : ApiException.unavailable(
+              text + "; what has arrived stays stored, and the command can be repeated");
+    }
+  }
+
+  /** A partner may fill only own networks, and only those that were requested. */
+  private void accept(String name, List<String> requested) {
+    String network =
+        ArchivedCopy.parse(QualifiedName.of(name, partner)).map(ArchivedCopy::network).orElse("");
+    if (network.isEmpty()
+        || QualifiedName.isQualified(network)
+        || !(requested.isEmpty() || requested.contains(network) || requested.contains(name))) {
+      throw ApiException.invalid(
+          "%s has offered the copy %s, which cannot be taken; nothing was stored: name the networks"
+              .formatted(partner, name));
+    }
+    networks.put(network, settings.aliases().getOrDefault(network, network));
+  }
+
+  private StationKey local(StationKey sent) {
+    String network = networks.get(sent.network());
+    if (network == null) {
+      throw ApiException.invalid(
+          "%s has sent network %s, which it has not announced".formatted(partner, sent.network()));
+    }
+    return new StationKey(network, sent.station());
+  }
+
+  private void storeEdits(PassedRows message) {
+    List<Edit> received =
+        PeerEditCodec.read(message.getEdits().getEditsList(), partner).stream()
+            .map(edit -> edit.of(local(edit.station())))
+            .map(
+                edit ->
+                    edit.stamp().cluster().equals(settings.cluster())
+                        ? edit.stamped(edit.stamp().inCluster(""), edit.index())
+                        : edit)
+            .toList();
+    if (!commits.takeEdits(received, partner)) {
+      throw ApiException.unavailable(
+          "a member of this cluster is down, or too old to store the rules: start or upgrade it, and repeat the command");
+    }
+    edits += received.size();
+  }
+
+  private void storeRows(VersionBatch sent) throws InterruptedException {
+    List<Origin> origins = sent.origins().stream().map(this::local).toList();
+    var batch =
+        new VersionBatch(NetworkAliases.rekey(sent.rows(), this::local), origins, sent.origin());
+    PutOutcome outcome = SingleResponseCalls.await(commits.take(batch, partner));
+    newRows += outcome.stored() + outcome.corrected();
+    rows += outcome.stored() + outcome.corrected() + outcome.unchanged();
+  }
+
+  /** The commit numbers of the lost cluster mean nothing here. */
+  private Origin local(Origin sent) {
+    return sent.cluster().equals(settings.cluster())
+        ? new Origin(
+            Origin.OWN,
+            "",
+            Origin.OWN,
+            Math.min(sent.originTimeMicros(), clockMicros.getAsLong()),
+            sent.source(),
+            sent.licence())
+        : sent;
+  }
+
+  private List<Notice> describe(ReclaimPart first) {
+    String names = String.join(",", networks.values());
+    var lines = new ArrayList<String>();
+    lines.add(
+        String.format(
+            Locale.ROOT,
+            "reclaimed %s from %s (%s): %,d rows, of which %,d were missing or differed here, and %,d rules and station records",
+            names,
+            partner,
+            String.join(", ", first.getCopiesList()),
+            rows,
+            newRows,
+            edits));
+    if (first.getOtherCopiesCount() > 0) {
+      lines.add(
+          "%s also has the copies %s, which may have other rows: name one to reclaim it"
+              .formatted(partner, String.join(", ", first.getOtherCopiesList())));
+    }
+    Partner shares = settings.partners().get().get(partner);
+    if (shares == null || !shares.granted(Grant.COPY).containsAll(networks.values())) {
+      lines.add(
+          "to let %1$s keep a copy again: mesohub peer share %1$s %2$s --allow copy"
+              .formatted(partner, names));
+    }
+    return Notice.notes(String.join("\n", lines));
+  }
+}

@@ -1,0 +1,71 @@
+package org.mesohub.grpc.service;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.grpc.server.Service;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
+import org.mesohub.Internal;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Right;
+import org.mesohub.api.Sensors;
+import org.mesohub.grpc.Principal;
+import org.mesohub.grpc.call.ServiceContext;
+import org.mesohub.grpc.wire.VariableChoices;
+import org.mesohub.proto.v1.ForgetSensorsRequest;
+import org.mesohub.proto.v1.ForgetSensorsResponse;
+import org.mesohub.proto.v1.ListSensorsRequest;
+import org.mesohub.proto.v1.ListSensorsResponse;
+import org.mesohub.proto.v1.SensorServiceGrpcService;
+import org.mesohub.proto.v1.SetSensorsRequest;
+import org.mesohub.proto.v1.SetSensorsResponse;
+import org.mesohub.retrieval.ApiErrors;
+import org.mesohub.retrieval.IdleThreads;
+
+/** Serves {@code mesohub.v1.SensorService}. */
+@Internal
+public record SensorApi(Vertx vertx, Sensors sensors) {
+  /** A call may read years of rows, which is too long for a worker of Vert.x. */
+  private static final Executor THREADS = IdleThreads.pool(4, "mesohub-sensors");
+
+  public Service service(ServiceContext context) {
+    return context
+        .service(SensorServiceGrpcService.SERVICE_DESCRIPTOR)
+        .unary("List", Right.READ, ListSensorsRequest.parser(), this::list)
+        .unary("Set", Right.CURATE, SetSensorsRequest.parser(), this::set)
+        .unary("Forget", Right.CURATE, ForgetSensorsRequest.parser(), this::forget)
+        .build();
+  }
+
+  private Future<ListSensorsResponse> list(Principal by, ListSensorsRequest request) {
+    return onWorker(
+        () ->
+            sensors.list(AnswerApi.scope(by), request).toBuilder()
+                .addAllVariables(VariableChoices.all())
+                .build());
+  }
+
+  private Future<SetSensorsResponse> set(Principal by, SetSensorsRequest request) {
+    if (request.getApply() && !by.rights().contains(Right.DELETE)) {
+      throw new ApiException(
+          ApiException.Reason.FORBIDDEN,
+          "correcting stored values needs the right 'delete'; nothing was changed: use a token that has it, or change only the record");
+    }
+    return onWorker(() -> sensors.set(AnswerApi.scope(by), by.name(), request));
+  }
+
+  private Future<ForgetSensorsResponse> forget(Principal by, ForgetSensorsRequest request) {
+    return onWorker(
+        () ->
+            ForgetSensorsResponse.newBuilder()
+                .setForgotten(sensors.forget(AnswerApi.scope(by), request))
+                .build());
+  }
+
+  private <T> Future<T> onWorker(Supplier<T> work) {
+    return ApiErrors.translated(
+        Future.fromCompletionStage(
+            CompletableFuture.supplyAsync(work, THREADS), vertx.getOrCreateContext()));
+  }
+}

@@ -1,0 +1,281 @@
+package org.mesohub.ingest.sensor;
+
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Commits;
+import org.mesohub.api.NetworkScope;
+import org.mesohub.api.Sensors;
+import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.Reversals;
+import org.mesohub.ingest.NetworkRules;
+import org.mesohub.ingest.station.EditReverts;
+import org.mesohub.ingest.station.EditWriter;
+import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.v1.ForgetSensorsRequest;
+import org.mesohub.proto.v1.ListSensorsRequest;
+import org.mesohub.proto.v1.ListSensorsResponse;
+import org.mesohub.proto.v1.SetSensorsRequest;
+import org.mesohub.proto.v1.SetSensorsResponse;
+import org.mesohub.query.StoredVersions;
+import org.mesohub.retrieval.Pins;
+import org.mesohub.retrieval.StoredColumns;
+import org.mesohub.settings.RecordedTable;
+import org.mesohub.settings.RememberedAnswers;
+import org.mesohub.settings.SensorStore;
+
+/** Implements {@link Sensors}. */
+public final class SensorService implements Sensors {
+  private static final int CHANGES_MAX = 500;
+
+  private final RememberedAnswers answers;
+  private final SensorStore store;
+  private final StoredColumns columns;
+  private final ValueCorrector corrector;
+  private final EditWriter writer;
+  private final NetworkRules networks;
+  private final Supplier<String> putIds;
+
+  public SensorService(
+      RememberedAnswers answers,
+      StoredColumns columns,
+      ValueCorrector corrector,
+      NetworkRules networks,
+      Supplier<String> putIds) {
+    this.answers = answers;
+    this.store = answers.records();
+    this.columns = columns;
+    this.corrector = corrector;
+    this.writer = corrector.writer();
+    this.networks = networks;
+    this.putIds = putIds;
+  }
+
+  @Override
+  public ListSensorsResponse list(NetworkScope scope, ListSensorsRequest request) {
+    writer.catalogue().confirmed();
+    Stream<SensorList> lists =
+        request.getNetwork().isEmpty() && request.getStation().isEmpty()
+            ? store.tables().stream()
+                .map(store::network)
+                .distinct()
+                .sorted()
+                .filter(network -> answers.permits(scope, network))
+                .map(network -> sensors(scope, network, ""))
+            : Stream.of(sensors(scope, request.getNetwork(), request.getStation()));
+    return ListSensorsResponse.newBuilder()
+        .addAllSensors(lists.flatMap(SensorList::infos).toList())
+        .build();
+  }
+
+  private SensorList sensors(NetworkScope scope, String given, String station) {
+    if (given.isEmpty() && station.isEmpty()) {
+      throw ApiException.invalid("name a station, or a network");
+    }
+    if (!given.isEmpty() && !answers.permits(scope, given)) {
+      throw scope.forbidden("network '" + given + "'");
+    }
+    String network = given.isEmpty() ? "" : networks.network(given);
+    if (station.isEmpty()) {
+      return new SensorList(store, network, "", Map.of());
+    }
+    StationValues values;
+    try (Pins.Pinned pinned = writer.pins().pin(writer.catalogue()::state)) {
+      values =
+          new StationValues(
+              new StoredVersions(corrector.engine(), pinned.state()),
+              new StationSelector(network, station));
+    }
+    List<String> homes =
+        values.networks().stream().filter(one -> answers.permits(scope, one)).toList();
+    if (homes.size() > 1) {
+      throw ApiException.invalid(
+          "several networks have a station '%.64s': %s; name one"
+              .formatted(station, String.join(", ", homes)));
+    }
+    if (homes.isEmpty()) {
+      throw new ApiException(
+          ApiException.Reason.NOT_FOUND,
+          "this cluster has no values of station '%.64s'; see 'mesohub stations', or ask the partner that owns it"
+              .formatted(station));
+    }
+    return new SensorList(
+        store, homes.get(0), store.current(homes.get(0)).apply(station), values.of(homes.get(0)));
+  }
+
+  @Override
+  public synchronized SetSensorsResponse set(
+      NetworkScope scope, String principal, SetSensorsRequest request) {
+    if (request.getChangesCount() == 0 || request.getChangesCount() > CHANGES_MAX) {
+      throw ApiException.invalid(
+          "changes: %d given; send 1 to %d".formatted(request.getChangesCount(), CHANGES_MAX));
+    }
+    TimeRange period =
+        TimeRange.ALL.intersect(
+            new TimeRange(
+                request.hasFromUs() ? request.getFromUs() : Long.MIN_VALUE,
+                request.hasToUs() ? request.getToUs() : Long.MAX_VALUE));
+    if (period.isEmpty()) {
+      throw ApiException.invalid("the period is empty; give a start before its end");
+    }
+    writer.catalogue().confirmed();
+    SensorList list = sensors(scope, request.getNetwork(), request.getStation());
+    if (!QualifiedName.owner(list.network()).isEmpty()) {
+      throw ApiException.invalid(
+          "network '%s' is a partner's; its owner corrects its sensors".formatted(list.network()));
+    }
+    var plan =
+        new ChangePlan(
+            list,
+            request,
+            period,
+            column ->
+                list.station().isEmpty()
+                    ? columns.has(list.network(), "", column)
+                    : list.stored().containsKey(column));
+    var job =
+        new ValueCorrector.Job(
+            plan.corrections, list.network(), list.station(), period, request.getSource());
+    try {
+      ValueCorrector.Result result = corrector.preview(job);
+      String collision = result.collision();
+      if (collision != null && request.getApply()) {
+        throw ValueCorrector.refusal(collision);
+      }
+      SetSensorsResponse.Builder response =
+          (request.getDryRun()
+                  ? result.response()
+                  : store(job, request.getApply(), result.response(), principal))
+              .toBuilder();
+      if (collision != null) {
+        response.addWarnings("the stored values cannot move: " + collision);
+      }
+      plan.corrections.forEach(
+          one ->
+              response.addSensors(
+                  list
+                      .info(new SensorList.Row(one.table(), list.station(), one.next(), period))
+                      .toBuilder()
+                      .clearValues()
+                      .clearLatest()));
+      return response.addAllWarnings(new LinkedHashSet<>(plan.warnings)).build();
+    } catch (ArithmeticException e) {
+      throw ApiException.invalid(e.getMessage() + "; nothing was changed: choose another factor");
+    }
+  }
+
+  /** The records come first, so that values which arrive meanwhile have the new meaning. */
+  private SetSensorsResponse store(
+      ValueCorrector.Job job, boolean applies, SetSensorsResponse preview, String principal) {
+    String putId = applies && preview.getMovesCount() > 0 ? putIds.get() : "";
+    long made = writer.catalogue().confirmed().timeMicros();
+    try {
+      job.corrections().stream()
+          .filter(one -> !putId.isEmpty() || !isRecorded(one, job))
+          .collect(Collectors.groupingBy(one -> one.table().id()))
+          .values()
+          .forEach(
+              own ->
+                  store.set(
+                      own.get(0).table(),
+                      job.station(),
+                      own.stream().map(Correction::next).toList(),
+                      job.period(),
+                      made,
+                      putId));
+      return putId.isEmpty()
+          ? preview
+          : corrector.apply(job, putId, principal).response().toBuilder().setPutId(putId).build();
+    } catch (ApiException e) {
+      if (!putId.isEmpty() && e.reason() != ApiException.Reason.INDETERMINATE) {
+        store.setUndone(putId, true);
+      }
+      throw e;
+    }
+  }
+
+  /** Whether the last change of a heading says the same. */
+  private static boolean isRecorded(Correction correction, ValueCorrector.Job job) {
+    return correction.table().made().stream()
+        .map(RecordedTable.Made::change)
+        .filter(
+            one ->
+                one.station().equals(job.station()) && one.sensor().hasHeadingOf(correction.next()))
+        .reduce((earlier, later) -> later)
+        .filter(
+            last ->
+                last.period().equals(job.period()) && last.sensor().agreesWith(correction.next()))
+        .isPresent();
+  }
+
+  @Override
+  public synchronized int forget(NetworkScope scope, ForgetSensorsRequest request) {
+    writer.catalogue().confirmed();
+    SensorList list = sensors(scope, request.getNetwork(), request.getStation());
+    Predicate<String> named =
+        heading ->
+            request.getNamesList().stream()
+                .anyMatch(name -> name.equals("*") || name.equalsIgnoreCase(heading));
+    int forgotten =
+        store.tables(list.network()).stream()
+            .mapToInt(table -> store.forget(table, list.station(), named))
+            .sum();
+    if (forgotten == 0) {
+      throw new ApiException(
+          ApiException.Reason.NOT_FOUND,
+          list.station().isEmpty()
+              ? "the network has no such record; see 'mesohub sensors list'"
+              : "the station has no such record of its own; forget the network's, or give the station another with 'mesohub sensors set'");
+    }
+    return forgotten;
+  }
+
+  /**
+   * Refuses the revert of a correction by a caller who may not change its records.
+   *
+   * @return whether it ends a correction that later commits may have followed
+   */
+  public boolean checkRevert(Commits.Revert request) {
+    CommitRecord record = writer.catalogue().state().retention().journal().get(request.commit());
+    String putId =
+        record == null || record.getPutsCount() != 1 ? request.putId() : record.getPuts(0).getId();
+    if (!request.curates() && store.corrections().containsKey(putId)) {
+      throw new ApiException(
+          ApiException.Reason.FORBIDDEN,
+          "cannot revert "
+              + request.target()
+              + ": it needs the right 'curate'; use a token that has it");
+    }
+    CatalogueState state = writer.catalogue().state();
+    return store.corrections().containsKey(putId)
+        && state.retention().journal().ofPut(putId).stream()
+            .anyMatch(one -> one.getCommit() < state.commit());
+  }
+
+  /** After a revert: ends or restores the records and rules of the corrections that it concerns. */
+  public synchronized void followReverts(String principal) {
+    store
+        .corrections()
+        .forEach(
+            (putId, wasUndone) -> {
+              CatalogueState state = writer.catalogue().state();
+              for (CommitRecord record : state.retention().journal().ofPut(putId)) {
+                boolean isUndone =
+                    state.retention().reversals().active().stream()
+                        .anyMatch(one -> Reversals.undoes(one, record.getCommit(), "", putId));
+                if (record.getCommit() > state.floor() && isUndone != wasUndone) {
+                  new EditReverts(writer).follow(record.getCommit(), isUndone, principal);
+                  store.setUndone(putId, isUndone);
+                }
+              }
+            });
+  }
+}

@@ -1,0 +1,84 @@
+package org.mesohub.settings;
+
+import com.google.protobuf.Message;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.mesohub.Internal;
+import org.mesohub.catalog.Registers;
+import org.mesohub.proto.internal.v1.PartnerSetting;
+
+/** The access that a restore has brought back, and that waits for an administrator. */
+@Internal(shared = true)
+public final class PausedAccess {
+  private PausedAccess() {}
+
+  /** One line for each kind and for each partner, with the names; empty if nothing is paused. */
+  public static List<String> describe(Registers registers) {
+    var lines = new ArrayList<String>();
+    for (Settings.Kind<?> kind :
+        List.of(
+            StoredAccess.PAUSED_TOKEN,
+            StoredAccess.PAUSED_PUBLISHED,
+            StoredAccess.PAUSED_OUTDOOR,
+            ClusterKeys.PAUSED)) {
+      describe(kind, registers).ifPresent(lines::add);
+    }
+    Partner.KIND.in(registers).values().stream()
+        .filter(partner -> partner.getPausedSharesCount() > 0)
+        .forEach(
+            partner ->
+                lines.add(
+                    "shares with "
+                        + partner.getCluster()
+                        + ": "
+                        + Partner.describe(partner.getPausedSharesList())));
+    return lines;
+  }
+
+  private static <T extends Message> Optional<String> describe(
+      Settings.Kind<T> kind, Registers registers) {
+    return kind.backup().describe(kind.in(registers));
+  }
+
+  /**
+   * Puts all of it in force. What was set since the restore prevails. Blocks; call it on the
+   * leader.
+   */
+  public static void resume(Settings settings) {
+    resume(settings, StoredAccess.PAUSED_TOKEN, StoredAccess.TOKEN);
+    resume(settings, StoredAccess.PAUSED_OUTDOOR, StoredAccess.OUTDOOR);
+    resume(settings, StoredAccess.PAUSED_PUBLISHED, StoredAccess.PUBLISHED);
+    Map<String, PartnerSetting> partners = settings.all(Partner.KIND);
+    for (String name : partners.keySet()) {
+      settings.update(Partner.KIND, name, old -> old == null ? null : resumed(old));
+    }
+    // The key comes last, so that the first announcement to a partner has all shares.
+    if (!settings.all(ClusterKeys.PAUSED).isEmpty()
+        || partners.values().stream().anyMatch(PartnerSetting::hasLink)) {
+      new ClusterKeys(settings).getOrCreate();
+    }
+  }
+
+  private static PartnerSetting resumed(PartnerSetting partner) {
+    return partner.getPausedSharesCount() == 0
+        ? partner
+        : partner.toBuilder()
+            .clearPausedShares()
+            .clearShares()
+            .addAllShares(Partner.joined(partner.getPausedSharesList(), partner.getSharesList()))
+            .build();
+  }
+
+  private static <T extends Message> void resume(
+      Settings settings, Settings.Kind<T> paused, Settings.Kind<T> active) {
+    settings
+        .all(paused)
+        .forEach(
+            (name, value) -> {
+              settings.update(active, name, old -> old == null ? value : old);
+              settings.update(paused, name, old -> null);
+            });
+  }
+}

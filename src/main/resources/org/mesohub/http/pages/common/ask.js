@@ -1,0 +1,188 @@
+/** Requests to the node that serves this page, with the user's token. */
+
+import { sentence } from "./notices.js";
+import { noticesIn, showWarnings } from "./read-warnings.js";
+import { keepToken, keepUploadToken, restart, signOut, takeNotice, token } from "./token.js";
+
+/** @typedef {Record<string, string | number | boolean | null | undefined>} Params */
+
+/** @type {(id: string) => HTMLElement} */
+const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
+export { token };
+
+/** An error response with the node's message. Status 0: the node did not respond. */
+export class Refused extends Error {
+  /**
+   * @param {number} status
+   * @param {string} text
+   * @param {import("./notices.js").Notice} [notice] the message as data
+   */
+  constructor(status, text, notice) {
+    super(text);
+    this.status = status;
+    this.notice = notice;
+  }
+}
+
+export const unreachable = () => new Refused(0, "This node does not respond. Is it running?");
+
+/**
+ * The URL of a path of this node, without the empty parameters.
+ * @param {string} path
+ * @param {Params} [params]
+ */
+export function url(path, params = {}) {
+  const made = new URL(path, document.baseURI);
+  made.hash = "";
+  for (const [name, value] of Object.entries(params)) {
+    if (value !== "" && value !== null && value !== undefined) made.searchParams.set(name, String(value));
+  }
+  return made;
+}
+
+/** @type {(secret: string) => Record<string, string>} */
+export const authorization = (secret) =>
+  secret ? { authorization: `Bearer ${secret}` } : /** @type {Record<string, string>} */ ({});
+
+/**
+ * The error of a response that is not OK.
+ * @param {Response} response
+ */
+export async function refusal(response) {
+  const text = await response.text();
+  let message = `${response.status} ${response.statusText}`;
+  let notice = noticesIn(response).find(({ severity }) => severity === "ERROR");
+  try {
+    const body = JSON.parse(text);
+    message = body.error ?? message;
+    notice = body.notice ?? notice;
+  } catch {
+    if (response.headers.get("content-type")?.startsWith("text/plain"))
+      message = /message="(.*)";/s.exec(text)?.[1] ?? text;
+  }
+  return new Refused(response.status, message, notice);
+}
+
+/** Whether the node has served this tab, which must then reload for another user. */
+let hasRead = false;
+
+/** @type {Promise<void> | null} One dialog serves all reads that wait for a token. */
+let login = null;
+
+/** @type {(secret: string) => Promise<Refused | null>} Why a token cannot sign in; null if it can. */
+const tokenRefusal = (secret) =>
+  fetch(url("pages/session"), { headers: authorization(secret) }).then(
+    (response) => (response.ok ? null : refusal(response)),
+    unreachable,
+  );
+
+/** @type {Record<number, string>} By HTTP status. */
+const TOKEN_PROBLEMS = {
+  401: "This token is not valid. Check it, or ask an administrator for a new one.",
+  403: "This token has no read access, which the pages need. Ask an administrator for another.",
+};
+
+/** Signs out if the node no longer accepts the token. */
+export async function checkToken() {
+  const refused = await tokenRefusal(token());
+  if (refused && refused.status in TOKEN_PROBLEMS)
+    signOut("You were signed out because your token is no longer valid. Ask an administrator for a new one.");
+}
+
+/**
+ * Shows the sign-in dialog, and resolves when it closes.
+ * @param {string} [notice]
+ * @param {boolean} [required] whether nothing can be read without a token
+ */
+export const logIn = (notice = "", required = false) =>
+  (login ??= new Promise((resolve) => {
+    const dialog = /** @type {HTMLDialogElement} */ (element("token"));
+    const input = /** @type {HTMLInputElement} */ (element("token-text"));
+    const problem = element("token-wrong");
+    problem.textContent = notice;
+    Object.assign(element("token-cancel"), { hidden: required, onclick: () => dialog.close() });
+    dialog.onsubmit = async (event) => {
+      event.preventDefault();
+      const secret = input.value.trim();
+      const refused = await tokenRefusal(secret);
+      if (refused?.status === 403 && !required && !token() && dialog.open) keepUploadToken(secret);
+      problem.textContent = refused ? (TOKEN_PROBLEMS[refused.status] ?? sentence(refused)) : "";
+      if (refused || !dialog.open) return;
+      keepToken(secret);
+      if (hasRead) restart();
+    };
+    dialog.oncancel = (event) => {
+      if (required) event.preventDefault();
+    };
+    dialog.onclose = () => {
+      input.value = "";
+      login = null;
+      resolve();
+    };
+    dialog.showModal();
+  }));
+
+/**
+ * GETs a path, and asks for a token where one is needed. Throws Refused.
+ * @param {string} path
+ * @param {Params} [params]
+ * @param {AbortSignal} [signal]
+ * @returns {Promise<Response>}
+ */
+export async function fetched(path, params, signal) {
+  for (;;) {
+    const sent = token();
+    const { hash } = location;
+    const response = await fetch(url(path, params), { headers: authorization(sent), signal }).catch((failure) => {
+      throw signal?.aborted ? failure : unreachable();
+    });
+    hasRead ||= response.ok;
+    showWarnings(response, hash, signal);
+    if (response.ok) return response;
+    const refused = await refusal(response);
+    if (sent !== token()) continue;
+    if (sent && refused.status in TOKEN_PROBLEMS) await checkToken();
+    if (sent || refused.status !== 401) throw refused;
+    await logIn(takeNotice(), true);
+  }
+}
+
+/** @type {(path: string, params?: Params, signal?: AbortSignal) => Promise<any>} */
+export const ask = async (path, params, signal) => (await fetched(path, params, signal)).json();
+
+/**
+ * Requests data that may lack rows of other clusters; the caller passes its `peers` to `showPartial`.
+ * @param {string} path
+ * @param {Params} [params]
+ * @param {AbortSignal} [signal]
+ */
+export const askPartial = (path, params, signal) => ask(path, { ...params, partial: "allow" }, signal);
+
+/** @type {Map<string, string[]>} The clusters that are missing from each view. */
+const missing = new Map();
+
+/**
+ * Records which clusters are missing from a view, and updates the banner.
+ * @param {string} view id of the element that shows the data
+ * @param {{cluster: string, state: string}[]} peers
+ */
+export function showPartial(view, peers = []) {
+  missing.set(
+    view,
+    peers.filter((peer) => !["OK", "DUPLICATE"].includes(peer.state)).map((peer) => peer.cluster),
+  );
+  updateBanner();
+}
+
+/** Names the clusters that are missing from the visible views. */
+export function updateBanner() {
+  const visible = [...missing].filter(([view]) => !element(view).closest("[hidden]"));
+  const clusters = [...new Set(visible.flatMap(([, names]) => names))];
+  const text = clusters.length
+    ? `Incomplete data: ${clusters.length > 1 ? "clusters" : "cluster"} ${clusters.join(", ")} did not return a complete response. Stations and observations may be missing.`
+    : "";
+  const banner = element("partial");
+  if (banner.textContent !== text) banner.textContent = text; // screen readers announce every change
+  banner.hidden = !text;
+}

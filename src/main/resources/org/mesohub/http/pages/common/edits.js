@@ -1,0 +1,121 @@
+/** Reads the histories and edits of stations. Without a token, there is less to show. */
+
+import { authorization, refusal, token, unreachable, url } from "./ask.js";
+import { noticesOr } from "./notices.js";
+import { may, signedIn } from "./session.js";
+
+/** @typedef {import("./search.js").Station} Station */
+/** @typedef {{variable: string, heightM?: string, model?: string, serial?: string}} Sensor */
+/** @typedef {{fromUs?: string, toUs?: string}} Bounds */
+/** @typedef {{checks?: string[], variables?: string[], alert?: string}} Dismissal */
+/** @typedef {{warnings?: string[], typedNotices?: import("./notices.js").Notice[]}} Edited An EditResponse. */
+/**
+ * @typedef {object} Edit A StationEdit, with its period in seconds; both ends are included, and may be infinite.
+ * @property {string} id
+ * @property {string} network
+ * @property {string} station
+ * @property {number} from
+ * @property {number} to
+ * @property {string} [reason]
+ * @property {{timeUs?: string, author?: string, cluster?: string, source?: string}} [stamp]
+ * @property {string} [withdrawnBy]
+ * @property {{variable: string, grade: string}} [flag]
+ * @property {{variable: string, offset?: string, gain?: string, rotate?: string, unit?: string}} [adjust]
+ * @property {Record<string, any>} [describe]
+ * @property {Sensor} [sensor]
+ * @property {string} [note]
+ * @property {boolean} [maintenance]
+ * @property {Dismissal} [dismissal]
+ * @property {string} [rename]
+ * @property {string} [withdraw]
+ */
+/** @typedef {{periods?: (Bounds & {fields?: Record<string, any>, sensors?: Sensor[]})[], notes?: (Bounds & Edit)[], formerIds?: string[]}} History */
+
+export const MICROS = 1e6;
+
+/** @type {(edited: Edited) => import("./notices.js").Notice[]} */
+export const warningsOf = ({ typedNotices, warnings }) => noticesOr(typedNotices, warnings);
+
+/** @type {(method: string, request: object, signal?: AbortSignal) => Promise<any[]>} */
+export async function messages(method, request, signal) {
+  const headers = { ...authorization(token()), "content-type": "application/json" };
+  const response = await fetch(url(`mesohub.v1.${method}`), {
+    method: "POST",
+    headers,
+    body: JSON.stringify(request),
+    signal,
+  }).catch(() => {
+    throw unreachable();
+  });
+  if (!response.ok) throw await refusal(response);
+  return (await response.text())
+    .split("\n")
+    .filter(Boolean)
+    .map((line) => JSON.parse(line));
+}
+
+/** @type {(message: Bounds) => import("./range.js").Range} */
+export const periodOf = ({ fromUs, toUs }) => ({
+  from: Math.ceil(Number(fromUs ?? -Infinity) / MICROS),
+  to: Math.ceil(Number(toUs ?? Infinity) / MICROS) - 1,
+});
+
+/**
+ * This cluster's edits, oldest first and with the withdrawn ones; null for an anonymous reader, who may not list them.
+ * @type {(stations: Station[], signal?: AbortSignal) => Promise<Edit[] | null>}
+ */
+export async function listEdits(stations, signal) {
+  if (!(await signedIn).principal && !may("admin")) return null;
+  /** @type {(filter: object) => Promise<Edit[]>} */
+  const listed = async (filter) =>
+    (await messages("StationService/ListEdits", { ...filter, withdrawn: true, scope: "SCOPE_LOCAL" }, signal))
+      .flatMap((page) => page.edits ?? [])
+      .map((edit) => ({ ...edit, ...periodOf(edit) }));
+  const edits = await listed({
+    stations: stations.flatMap(({ key, network, formerIds = [] }) => [
+      key,
+      ...formerIds.map((id) => `${network}/${id}`),
+    ]),
+  });
+  // A withdrawal belongs to a network, not to a station.
+  const undoing = new Set(edits.flatMap(({ withdrawnBy }) => withdrawnBy ?? []));
+  const withdrawals = undoing.size
+    ? await listed({ networks: stations.map(({ network }) => network), kinds: ["withdraw"] })
+    : [];
+  return [...edits, ...withdrawals.filter(({ id }) => undoing.has(id))];
+}
+
+/**
+ * The records of a station. Only the list of stations has those of other clusters.
+ * @type {(station: Station, signal?: AbortSignal) => Promise<History>}
+ */
+export async function historyOf({ key }, signal) {
+  const [own] = await messages("StationService/Show", { stations: [key] }, signal);
+  const [entry] =
+    own?.stations ??
+    (await messages("ObservationService/Stations", { stations: [key] }, signal)).flatMap((page) => page.stations ?? []);
+  return entry?.history ?? {};
+}
+
+/** @typedef {{station: {network: string, id: string}, name?: string, longitude?: string, status?: string, timeZone?: string}} StationInfo */
+
+/**
+ * The stations of a StationsRequest, also retired ones, and the clusters that did not list theirs.
+ * @type {(request: object, signal?: AbortSignal) => Promise<{stations: StationInfo[], missing: string[]}>}
+ */
+export async function listStations(request, signal) {
+  const pages = await messages("ObservationService/Stations", request, signal);
+  const failed = pages
+    .flatMap((page) => page.peers ?? [])
+    .filter(({ state = "OK" }) => !["OK", "DUPLICATE"].includes(state));
+  return { stations: pages.flatMap((page) => page.stations ?? []), missing: failed.map(({ cluster }) => cluster) };
+}
+
+/**
+ * The description of a station's network; nothing if that cannot be read.
+ * @type {(station: Station) => Promise<Record<string, string | undefined>>}
+ */
+export async function networkOf({ network }) {
+  const [response] = await messages("StationService/Networks", {}).catch(() => []);
+  return response?.networks?.find((/** @type {{network: string}} */ entry) => entry.network === network) ?? {};
+}

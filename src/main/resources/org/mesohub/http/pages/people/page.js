@@ -1,0 +1,241 @@
+/**
+ * The People page: tokens, partners, and who can read what.
+ *
+ * "Who can read what" applies the leader's tokens, anonymous access, policies and shares. It cannot list the users of other clusters, or
+ * copies that were made earlier.
+ */
+
+import { titleOf } from "../common/site.js";
+import { fetched, showPartial } from "../common/ask.js";
+import { now, setClock } from "../common/clock.js";
+import { whileLate } from "../common/late.js";
+import { firstAdministrator, giveAccess, revoke, roleOf } from "./access.js";
+import { publish, unpublish } from "./publish.js";
+import { acceptInvitation, changeSharing, grantsText, inviteNode, invitePartner, removePartner } from "./partners.js";
+import { may, partnerOf, refreshSession } from "../common/session.js";
+import { siteTime } from "../common/time.js";
+import { errorMessage, note, replaceContent } from "../common/widgets.js";
+import { h } from "../common/words.js";
+import { call } from "../common/write.js";
+
+/** @typedef {import("./access.js").Token} Token */
+/** @typedef {import("./partners.js").Partner} Partner */
+/** @typedef {import("./partners.js").Share} Share */
+/** @typedef {{cluster: string, current?: boolean, received?: Share[]}} Peer */
+/** @typedef {{network: string, anonymous?: boolean, published?: boolean, indoorWithheld?: boolean, principals?: string[], clusters?: {cluster: string, share: Share}[]}} Readers */
+
+const content = h("div");
+let loads = 0;
+
+/** @type {(micros?: string) => string} */
+const time = (micros) => siteTime(Number(micros) / 1e6);
+
+/** @type {(text: string, dialog: () => Promise<unknown>, className?: string) => HTMLElement} A form that was cancelled may have made one of its calls. */
+const button = (text, dialog, className) =>
+  h("button", { type: "button", className, onclick: () => dialog().then(load) }, text);
+
+/** @type {(title: string, buttons: unknown[], ...children: unknown[]) => HTMLElement} */
+const section = (title, buttons, ...children) =>
+  h(
+    "section",
+    {},
+    h("div", { className: "titled" }, h("h2", {}, title), h("div", { className: "buttons" }, buttons)),
+    ...children,
+  );
+
+/** @type {(name: string, lines: string[], detail: string, ...buttons: unknown[]) => HTMLElement} */
+const entry = (name, lines, detail, ...buttons) =>
+  h(
+    "li",
+    {},
+    h(
+      "div",
+      {},
+      h("strong", {}, name),
+      lines.map((line) => h("p", {}, line)),
+      h("p", { className: "fine" }, detail),
+    ),
+    h("div", { className: "buttons" }, buttons),
+  );
+
+/** @type {(tokens: Token[], user: string, networks: string[], keys: import("./access.js").ConsoleKey[]) => HTMLElement} */
+function accessSection(tokens, user, networks, keys) {
+  if (!user) {
+    return section(
+      "Access",
+      [button("Become the administrator", firstAdministrator, "primary")],
+      h(
+        "p",
+        {},
+        "Nobody has to sign in: whoever reaches this server can read, change and delete everything. Become its administrator to decide who may.",
+      ),
+    );
+  }
+  const items = [...tokens]
+    .sort((a, b) => a.principal.localeCompare(b.principal))
+    .map((token) => {
+      const { principal, configured } = token;
+      const others = tokens.filter((other) => other.principal === principal).length - 1;
+      return entry(
+        principal === user ? `${principal} (you)` : principal,
+        [`${roleOf(token)} · ${token.networks?.join(", ") || "all networks"}`],
+        configured
+          ? "Set in the server's configuration file, and revoked only there"
+          : `Created ${time(token.createdUs)} by ${token.createdBy}`,
+        !configured && button("Revoke", () => revoke(token, principal === user, others, keys)),
+      );
+    });
+  return section(
+    "Access",
+    [button("Give access", () => giveAccess(networks), "primary")],
+    h("ul", { className: "entries" }, items),
+  );
+}
+
+/** @type {(shares?: Share[]) => string} */
+const sharesText = (shares = []) => shares.map((share) => share.network + grantsText(share)).join(", ") || "nothing";
+
+/** @type {(peer?: Peer) => string} */
+const connection = (peer) => (peer?.current ? "Connected" : "Not connected");
+
+/** @type {(partner: Partner, peer: Peer | undefined, networks: string[]) => HTMLElement} */
+function partnerEntry(partner, peer, networks) {
+  const { cluster, shares, expiresUs } = partner;
+  const buttons = [
+    networks.length > 0 && button("Change sharing", () => changeSharing(partner, networks)),
+    button("Remove", () => removePartner(partner)),
+  ];
+  if (Number(expiresUs)) {
+    const state = Number(expiresUs) / 1000 > now() ? "Invited; can accept until" : "The invitation expired";
+    return entry(cluster, [`You offer: ${sharesText(shares)}`], `${state} ${time(expiresUs)}`, ...buttons);
+  }
+  const received = peer?.current || peer?.received?.length ? sharesText(peer.received) : "unknown";
+  return entry(cluster, [`You share: ${sharesText(shares)}`, `They share: ${received}`], connection(peer), ...buttons);
+}
+
+/** @type {(access: {partners?: Partner[], unnamed?: boolean}, status: {cluster: string, peers?: Peer[]}, networks: string[]) => HTMLElement} */
+function partnerSection({ partners = [], unnamed = false }, { cluster, peers = [] }, networks) {
+  const others = peers.filter((peer) => !partners.some((partner) => partner.cluster === peer.cluster));
+  return section(
+    "Partners",
+    [
+      button("Invite a partner", () => invitePartner(networks, unnamed)),
+      button("Accept an invitation", () => acceptInvitation(networks)),
+    ],
+    note(
+      "A partner runs its own Mesohub, and reads only the networks that you share.",
+      !unnamed && `Your cluster's name is ${cluster}.`,
+    ),
+    h(
+      "ul",
+      { className: "entries" },
+      partners.map((partner) =>
+        partnerEntry(
+          partner,
+          peers.find((peer) => peer.cluster === partner.cluster),
+          networks,
+        ),
+      ),
+      others.map((peer) =>
+        entry(
+          peer.cluster,
+          ["Not a partner: the server's operator set up this cluster, and what it may read."],
+          connection(peer),
+        ),
+      ),
+    ),
+  );
+}
+
+/** @type {(networks: Readers[] | undefined, peers: Peer[]) => HTMLElement} */
+function readerSection(networks = [], peers) {
+  const received = peers.flatMap((peer) => peer.received ?? []);
+  const mayPublish = (/** @type {string} */ name) =>
+    !partnerOf(name) || received.some((one) => one.network === name && one.anonymous);
+  const rows = networks.map(({ network, anonymous, published, indoorWithheld, principals = [], clusters = [] }) =>
+    h(
+      "tr",
+      {},
+      h("th", { scope: "row" }, network),
+      h(
+        "td",
+        {},
+        anonymous
+          ? [
+              h("b", {}, "Everyone, without signing in"),
+              h("p", {}, indoorWithheld ? "Indoor sensors are withheld." : "Indoor sensors are public too."),
+            ]
+          : principals.join(", "),
+      ),
+      h(
+        "td",
+        {},
+        clusters.length
+          ? clusters.map(({ cluster, share }) => h("p", {}, cluster + grantsText(share)))
+          : anonymous
+            ? "–"
+            : "None",
+      ),
+      h(
+        "td",
+        {},
+        published && button("Make private", () => unpublish(network)),
+        (anonymous || mayPublish(network)) &&
+          button(anonymous ? "Indoor sensors" : "Make public", () => publish(network)),
+      ),
+    ),
+  );
+  const headings = ["Network", "People", "Other clusters", "Change"].map((text) => h("th", { scope: "col" }, text));
+  return section(
+    "Who can read what",
+    [],
+    rows.length
+      ? h("table", { className: "readers" }, h("thead", {}, h("tr", {}, headings)), h("tbody", {}, rows))
+      : note("There are no networks yet."),
+  );
+}
+
+async function sections() {
+  const [listed, { tokens = [] }, status] = await Promise.all([
+    fetched("pages/network-ids", { partial: "allow" }).then((response) => setClock(response).json()),
+    call("SettingsService/ListTokens", {}),
+    call("FederationService/Peers", {}),
+  ]);
+  const { networks } = listed;
+  const [access, { principal }] = await Promise.all([
+    call("SettingsService/ListAccess", { networks }),
+    refreshSession(),
+  ]);
+  const { consoles = [] } = principal && may("put") ? await call("ConsoleService/List", {}) : { consoles: [] };
+  showPartial("people-page", listed.peers);
+  return [
+    accessSection(tokens, principal, networks, consoles),
+    partnerSection(access, status, networks),
+    readerSection(access.networks, status.peers ?? []),
+    section(
+      "Nodes",
+      [button("Invite a node", inviteNode)],
+      note("A node is another server of your own. With three, one can fail without an outage."),
+    ),
+  ];
+}
+
+function load() {
+  const turn = ++loads;
+  const loading = sections().catch((failure) => [
+    errorMessage(failure),
+    h("button", { type: "button", onclick: load }, "Try again"),
+  ]);
+  whileLate(
+    content,
+    loading.then((loaded) => turn === loads && replaceContent(content, loaded)),
+  );
+}
+
+/** @param {HTMLElement} page */
+export function show(page) {
+  document.title = titleOf("People");
+  content.replaceChildren();
+  page.replaceChildren(h("div", { className: "titled" }, h("h1", {}, "People")), content);
+  load();
+}

@@ -1,0 +1,261 @@
+/** The dialogs that list the sensors of a station, and change what one means. */
+
+import { MICROS } from "../common/edits.js";
+import { formDialog } from "../common/form.js";
+import { sentence } from "../common/notices.js";
+import { may } from "../common/session.js";
+import { micros } from "./fields.js";
+import { gaugeDialog, gaugeKinds } from "./gauge.js";
+import { parseLocal, periodText } from "../common/time.js";
+import { unitName } from "../upload/columns.js";
+import { note } from "../common/widgets.js";
+import { VARIABLES, count, counted, h, variable } from "../common/words.js";
+import { call } from "../common/write.js";
+
+/** @typedef {import("../common/form.js").Values} Values */
+/** @typedef {import("./view.js").Context} Context */
+/** @typedef {import("../common/time.js").Zone} Zone */
+/** @typedef {{id: string, kind?: string, units?: string[]}} Choice */
+/**
+ * @typedef {object} Sensor a SensorInfo, whose numbers of 64 bits are strings
+ * @property {string} name
+ * @property {string} meaning
+ * @property {string} basis
+ * @property {{variable: string, unit?: string, level?: string, sensor?: number}} [column]
+ * @property {string} [table]
+ * @property {string} [scale]
+ * @property {string} [fromUs]
+ * @property {string} [toUs]
+ * @property {string} [values]
+ * @property {string} [latest]
+ */
+
+/** @type {Record<string, string>} */
+const BASES = { assumed: "Assumed", answered: "Answered", set: "Corrected", detected: "Detected" };
+
+/** @type {(from: string | undefined, to: string | undefined, zone: Zone) => string} */
+const period = (from, to, zone) =>
+  periodText({ from: Number(from ?? -Infinity) / MICROS, to: Number(to ?? Infinity) / MICROS }, zone);
+
+/** @type {(sensor: Sensor) => string} Values without a heading are named by their column. */
+const nameOf = ({ name, column }) =>
+  name.includes("[") && name.startsWith(`${column?.variable}[`) ? variable(column?.variable ?? "") : name;
+
+/**
+ * @param {string} key
+ * @param {Context} context
+ * @returns {Promise<string>} what changed; empty for nothing
+ */
+export async function sensorsDialog(key, context) {
+  const {
+    stations: [station],
+    zone,
+  } = context;
+  const { network, id } = station;
+  /** @type {{sensors?: Sensor[], variables: Choice[]}} */
+  const { sensors = [], variables } = await call("SensorService/List", { network, station: id });
+  /** @type {HTMLDialogElement} */
+  const dialog = h("dialog", { className: "form-dialog sensors", ariaLabel: "Sensors" });
+  /** @type {Sensor | undefined} */
+  let chosen;
+  /** @param {Sensor} [sensor] */
+  function close(sensor) {
+    chosen = sensor;
+    dialog.close();
+  }
+  const rows = sensors.map((sensor) =>
+    h(
+      "tr",
+      {},
+      h("th", { scope: "row" }, nameOf(sensor)),
+      h(
+        "td",
+        {},
+        sensor.meaning,
+        sensor.scale && `, times ${sensor.scale}`,
+        h(
+          "small",
+          {},
+          [BASES[sensor.basis], (sensor.fromUs || sensor.toUs) && period(sensor.fromUs, sensor.toUs, zone)]
+            .filter(Boolean)
+            .join(" · "),
+        ),
+      ),
+      h("td", {}, sensor.latest ?? "", h("small", {}, counted(Number(sensor.values ?? 0), "value"))),
+      h(
+        "td",
+        {},
+        may("curate", network) &&
+          h(
+            "button",
+            { type: "button", ariaLabel: `Change ${nameOf(sensor)}`, onclick: () => close(sensor) },
+            "Change",
+          ),
+      ),
+    ),
+  );
+  dialog.append(
+    h("h2", {}, "Sensors"),
+    h(
+      "div",
+      { className: "form" },
+      h(
+        "div",
+        { className: "form-fields" },
+        h(
+          "table",
+          {},
+          h(
+            "thead",
+            {},
+            h(
+              "tr",
+              {},
+              ["Heading or field", "Meaning", "Latest", ""].map((text) => h("th", { scope: "col" }, text)),
+            ),
+          ),
+          h("tbody", {}, rows),
+        ),
+      ),
+      h(
+        "footer",
+        {},
+        may("curate", network) &&
+          gaugeKinds(station).length > 0 &&
+          h("button", { type: "button", onclick: () => dialog.close("gauge") }, "Rain gauge…"),
+        h("button", { type: "button", className: "primary", onclick: () => close() }, "Done"),
+      ),
+    ),
+  );
+  addEventListener("hashchange", () => close(), { once: true });
+  document.body.append(dialog);
+  dialog.showModal();
+  await new Promise((resolve) => {
+    dialog.onclose = resolve;
+  });
+  dialog.remove();
+  if (dialog.returnValue === "gauge") return (await gaugeDialog(station)) ? "The rain gauge is declared." : "";
+  return chosen ? changeDialog(chosen, variables, context) : "";
+}
+
+/** @type {(done: Record<string, any>, zone: Zone) => string[]} What a change does to the stored values. */
+const moves = (done, zone) =>
+  (done.moves ?? []).map(
+    (/** @type {Record<string, string>} */ { values, from, to, firstUs = "0", lastUs = "0", exampleFrom, exampleTo }) =>
+      `${count(Number(values))} stored values of ${from} (${period(firstUs, lastUs, zone)}) ${to ? `become ${to}. The first, ${exampleFrom}, becomes ${exampleTo}` : "are withdrawn"}`,
+  );
+
+/**
+ * @param {Sensor} sensor
+ * @param {Choice[]} variables
+ * @param {Context} context
+ */
+async function changeDialog(sensor, variables, { stations: [{ network, id }], zone }) {
+  const { variable: present = "", unit: code = "", level = "", sensor: number = 0 } = sensor.column ?? {};
+  const numeric = variables.filter(({ kind }) => kind !== "TEXT");
+  /** @type {(choices: Choice[]) => string[][]} */
+  const named = (choices) => choices.map((one) => [one.id, variable(one.id)]).sort((a, b) => a[1].localeCompare(b[1]));
+  /** @type {(values: Values) => string[]} */
+  const unitsOf = ({ meaning }) => numeric.find((one) => one.id === meaning)?.units ?? [];
+  const isKnown = (/** @type {Values} */ values) => numeric.some((one) => one.id === values.meaning);
+  const families = [...new Set(numeric.map(({ units = [] }) => units.join(" ")))]
+    .filter(Boolean)
+    .map((list) => list.split(" "));
+  const time = { type: "datetime-local", hint: `Empty: no limit. Time zone: ${zone.label}.` };
+  /** @type {(values: Values, dryRun: boolean) => Promise<Record<string, any>>} */
+  function send(values, dryRun) {
+    const qualifiers = `${values.level ? `@${values.level}` : ""}${values.sensor > 1 ? `#${values.sensor - 1}` : ""}`;
+    const meaning = isKnown(values)
+      ? `${values.meaning}[${values[`unit ${unitsOf(values).join(" ")}`] ?? ""}]${qualifiers}`
+      : values.meaning;
+    const [fromUs, toUs] = [values.from, values.to].map((text) => (text ? micros(parseLocal(text, zone)) : undefined));
+    const changes = [{ name: sensor.name, meaning: values.scale ? `${meaning} * ${values.scale}` : meaning }];
+    return call("SensorService/Set", {
+      network,
+      station: id,
+      table: sensor.table,
+      changes,
+      fromUs,
+      toUs,
+      apply: values.apply,
+      dryRun,
+    });
+  }
+  let outcome = "";
+  await formDialog(`Change ${nameOf(sensor)}`, {
+    fields: [
+      note(`It is now: ${sensor.meaning}.`, "Later files and reports get the new meaning."),
+      {
+        name: "meaning",
+        label: "Meaning",
+        value: numeric.some((one) => one.id === present) ? present : present ? "own" : "ignore",
+        options: [
+          ["own", "Own column"],
+          ["ignore", "Not stored"],
+          ...named(numeric.filter((one) => one.id in VARIABLES)),
+          ...named(numeric.filter((one) => !(one.id in VARIABLES))),
+        ],
+      },
+      ...families.map((units) => ({
+        name: `unit ${units.join(" ")}`,
+        label: "Unit in the input",
+        required: true,
+        value: units.find((one) => one === code.replace("mbar", "hPa")) ?? (units.length > 1 ? "" : units[0]),
+        options: [["", "Choose…"], ...units.map((one) => [one, unitName(one)])],
+        when: (/** @type {Values} */ values) => unitsOf(values).join(" ") === units.join(" "),
+      })),
+      {
+        name: "level",
+        label: "Height (m)",
+        type: "number",
+        value: level,
+        hint: "Negative for a depth. Empty: the usual one.",
+        when: isKnown,
+      },
+      {
+        name: "sensor",
+        label: "Sensor number",
+        type: "number",
+        value: number + 1,
+        properties: { min: 1, step: 1 },
+        when: isKnown,
+      },
+      {
+        name: "scale",
+        label: "Multiply by",
+        type: "number",
+        value: sensor.scale ?? 1,
+        required: true,
+        when: ({ meaning }) => meaning !== "ignore",
+      },
+      { name: "from", label: "From", ...time },
+      { name: "to", label: "Until", ...time },
+      {
+        name: "apply",
+        label: "Correct the stored values too",
+        type: "checkbox",
+        value: may("delete", network),
+        when: () => may("delete", network),
+      },
+    ],
+    submit: "Preview",
+    confirm: "Change",
+    async check(values) {
+      const planned = await send(values, true);
+      const following = planned.rules ? [`${counted(planned.rules, "flag or adjustment")} will follow them`] : [];
+      const effects = values.apply
+        ? [...moves(planned, zone), ...following]
+        : planned.moves
+          ? ["The stored values keep their meaning"]
+          : [];
+      return [`It will be ${planned.sensors[0].meaning}`, ...effects, ...(planned.warnings ?? [])];
+    },
+    async onSubmit(values) {
+      const done = await send(values, false);
+      outcome =
+        sentence(`${nameOf(sensor)} is now ${done.sensors[0].meaning}`) +
+        (done.commit ? " The stored values are corrected; History can undo that." : "");
+    },
+  });
+  return outcome;
+}
