@@ -2,6 +2,7 @@ package org.mesohub.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -37,6 +38,20 @@ class FootprintIT {
   }
 
   @Test
+  void limitsInliningUnlessAnOptionDoes() throws Exception {
+    Process child =
+        ChildJvm.withClassPath("-XX:FreqInlineSize=200", Inlining.class.getName())
+            .redirectErrorStream(true)
+            .start();
+
+    var flags = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+
+    assertThat(child.waitFor()).as(flags).isZero();
+    assertThat(flags.lines())
+        .contains("MaxInlineLevel=6", "FreqInlineSize=200", "InlineSmallCode=700");
+  }
+
+  @Test
   void aSmallHeapWarmsUpReadsOnlyOnRequest() throws Exception {
     Process child =
         ChildJvm.withClassPath("-Xmx256m", WarmUps.class.getName())
@@ -61,6 +76,18 @@ class FootprintIT {
         NodeConfig.Tuning tuning =
             ConfigFile.parse("test", "tuning: " + keys, Path.of("")).tuning();
         System.out.println(keys + " writes=" + tuning.warmUp() + " reads=" + tuning.warmUpReads());
+      }
+    }
+  }
+
+  static final class Inlining {
+    private Inlining() {}
+
+    public static void main(String[] args) {
+      Footprint.limitInlining();
+      var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+      for (String flag : List.of("MaxInlineLevel", "FreqInlineSize", "InlineSmallCode")) {
+        System.out.println(flag + "=" + jvm.getVMOption(flag).getValue());
       }
     }
   }

@@ -9,6 +9,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.node.jvm.JvmFlags;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
@@ -18,7 +19,8 @@ import org.slf4j.Marker;
  * a halt as it does a kill.
  *
  * <ul>
- *   <li>Heap and metaspace: the JVM exits before the error is thrown ({@link JvmExitFlag}).
+ *   <li>Heap and metaspace: the JVM exits before the error is thrown, by {@code
+ *       -XX:+ExitOnOutOfMemoryError}. No Java API reports an error that was caught.
  *   <li>Direct memory: the JDK throws the error in Java code, which that flag does not cover
  *       ({@link DirectMemoryWatch}).
  *   <li>Any other kind, such as a thread that cannot be created: as soon as it is passed to a
@@ -66,7 +68,7 @@ public final class OutOfMemoryExit {
       context.addTurboFilter(new LoggedFailures(exit::check));
     }
     try {
-      JvmExitFlag.enable();
+      JvmFlags.enable("ExitOnOutOfMemoryError");
     } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
       LOG.warn(
           "this JVM may keep running after an OutOfMemoryError that is caught ({}): start it with -XX:+ExitOnOutOfMemoryError",

@@ -1,6 +1,7 @@
-package org.mesohub.node.oom;
+package org.mesohub.node.jvm;
 
 import com.sun.management.HotSpotDiagnosticMXBean;
+import com.sun.management.VMOption;
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.MethodType;
@@ -9,22 +10,22 @@ import java.lang.reflect.Field;
 import sun.misc.Unsafe;
 
 /**
- * Turns on {@code -XX:+ExitOnOutOfMemoryError} in a JVM that was started without it.
+ * Sets flags in a JVM that was started without them, so that a node behaves alike under {@code java
+ * -jar} and every launcher. This works only for flags that HotSpot reads each time that it needs
+ * them.
  *
- * <p>HotSpot reads the flag when memory runs out, but its management interface refuses to set it,
- * and no Java API reports an error that was caught. So the flag is found as the Serviceability
+ * <p>The management interface refuses to set most flags. So a flag is found as the Serviceability
  * Agent finds it, through the tables {@code gHotSpotVMStructs} and {@code gHotSpotVMTypes} that the
- * JVM exports to describe its own layout. No offset is assumed, one byte is written, and the
- * management interface confirms the result.
+ * JVM exports to describe its own layout. No offset is assumed, and the management interface
+ * confirms the result. All methods throw if this JVM's internals are not as expected.
  */
-final class JvmExitFlag {
-  private static final String NAME = "ExitOnOutOfMemoryError";
+public final class JvmFlags {
   private static final String FLAG_TYPE = "JVMFlag";
 
   private final Unsafe memory;
   private final MethodHandle findSymbol;
 
-  private JvmExitFlag() throws ReflectiveOperationException {
+  private JvmFlags() throws ReflectiveOperationException {
     Field instance = Unsafe.class.getDeclaredField("theUnsafe");
     instance.setAccessible(true);
     memory = (Unsafe) instance.get(null);
@@ -47,36 +48,54 @@ final class JvmExitFlag {
         lookup.findStatic(loader, "getNativeLibraries", MethodType.methodType(libraries)));
   }
 
-  /** Does nothing if the flag is set. Throws if this JVM's internals are not as expected. */
-  static void enable() throws ReflectiveOperationException {
-    if (isEnabled()) {
+  /** Turns on a boolean flag. */
+  public static void enable(String name) throws ReflectiveOperationException {
+    if (!Boolean.parseBoolean(option(name).getValue())) {
+      var flags = new JvmFlags();
+      flags.memory.putByte(flags.address(name), (byte) 1);
+      confirm(name, "true");
+    }
+  }
+
+  /** Sets a numeric flag, unless the JVM's options set it. */
+  public static void setDefault(String name, int value) throws ReflectiveOperationException {
+    VMOption before = option(name);
+    if (before.getOrigin() != VMOption.Origin.DEFAULT) {
       return;
     }
-    new JvmExitFlag().set();
-    if (!isEnabled()) {
-      throw new IllegalStateException(NAME + " is still off");
+    var flags = new JvmFlags();
+    long address = flags.address(name);
+    // A flag has four or eight bytes, so the first four must be the ones that hold its value.
+    if (!Integer.toString(flags.memory.getInt(address)).equals(before.getValue())) {
+      throw new IllegalStateException(name + " is not stored as expected");
+    }
+    flags.memory.putInt(address, value);
+    confirm(name, Integer.toString(value));
+  }
+
+  private static VMOption option(String name) {
+    return ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class).getVMOption(name);
+  }
+
+  private static void confirm(String name, String value) {
+    if (!option(name).getValue().equals(value)) {
+      throw new IllegalStateException(name + " did not become " + value);
     }
   }
 
-  private static boolean isEnabled() {
-    return Boolean.parseBoolean(
-        ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class)
-            .getVMOption(NAME)
-            .getValue());
-  }
-
-  private void set() {
+  /** The address of a flag's value. */
+  private long address(String name) {
     long flags = memory.getAddress(field("flags", "Address"));
     long count = memory.getAddress(field("numFlags", "Address"));
     long nameOffset = field("_name", "Offset");
     long valueOffset = field("_addr", "Offset");
     long size = flagSize();
     for (long flag = flags; flag < flags + count * size; flag += size) {
-      if (isText(memory.getAddress(flag + nameOffset), NAME)) {
-        memory.putByte(memory.getAddress(flag + valueOffset), (byte) 1);
-        return;
+      if (isText(memory.getAddress(flag + nameOffset), name)) {
+        return memory.getAddress(flag + valueOffset);
       }
     }
+    throw new IllegalStateException("the JVM does not describe the flag " + name);
   }
 
   /**
