@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.mesohub.analysis.Owners;
 import org.mesohub.analysis.StationResults;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.forward.query.PeerRows;
 import org.mesohub.grpc.FederationCodec;
@@ -28,8 +29,21 @@ import org.mesohub.routing.LinkNames;
  */
 record OwnerCheck(
     String peer, LinkNames names, Set<String> networks, UnaryOperator<String> shownAs) {
-  /** Throws for a malformed or incomplete result. The peer's own outcome is the first. */
-  StationResults read(OwnerResults sent) throws InvalidProtocolBufferException {
+  /**
+   * Throws an {@link ApiException} for a malformed or incomplete result, so that it is not taken
+   * for a lost connection. The peer's own outcome is the first.
+   */
+  StationResults read(OwnerResults sent) {
+    try {
+      return validated(sent);
+    } catch (ApiException e) {
+      throw e;
+    } catch (InvalidProtocolBufferException | RuntimeException e) {
+      throw ApiException.invalid("the result is malformed: " + e.getMessage());
+    }
+  }
+
+  private StationResults validated(OwnerResults sent) throws InvalidProtocolBufferException {
     var message = (OwnerResults) renamed(sent);
     StationResults results = ResultsCodec.read(message, peer);
     for (Report report : results.reports) {

@@ -17,7 +17,6 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.Packed;
 import org.mesohub.grpc.ResultsCodec;
 import org.mesohub.proto.v1.OwnerResults;
-import org.mesohub.query.InvalidQueryException;
 import org.mesohub.routing.LinkNames;
 
 /** What a partner returns is taken only within the networks that it was asked for. */
@@ -69,11 +68,11 @@ class OwnerCheckTest {
         "events { station { network: 'valley' id: 'A' } }",
         "states { station { network: 'valley' id: 'A' } state: 'fine' today { zone: 'UTC' } }",
         "states { station { network: 'valley' id: 'A' } state: 'ok' today { zone: 'UTC' } description: 'NaN' }",
+        "states { station { network: 'valley' id: 'A' } state: 'ok' today { zone: 'Europe/Atlantis' } }",
         "end { peers { cluster: 'far' state: TIMEOUT } }"
       })
   void a_malformed_or_incomplete_result_is_refused(String text) {
-    assertThatThrownBy(() -> read(text))
-        .isInstanceOfAny(ApiException.class, InvalidQueryException.class);
+    assertThatThrownBy(() -> read(text)).isInstanceOf(ApiException.class);
   }
 
   @Test
