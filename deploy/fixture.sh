@@ -138,6 +138,56 @@ restrict_access() {
   cp -r data fixture/restricted
 }
 
+# Leaves a backup of a new store that a function has filled.
+separate_backup() { # function
+  start "data: $1"
+  "$1"
+  mesohub backup "fixture/$1"
+  unset MESOHUB_TOKEN
+  stop TERM
+}
+
+# The records of a table with a zone, a factor and a corrected unit, and a field that holds.
+sensors() {
+  printf 'time,Temp,tips\n2024-02-01 12:00,28,1\n' >sensors.csv
+  mesohub put sensors.csv --network lab --station A --zone +02:00 --units metric --column 'tips=rain mm * 0.2'
+  mesohub sensors set lab/A Temp=degF --apply
+  mesohub answers set --network lab 'air_temperature[Cel] = outside' 'relative_humidity[%] = humidity'
+  printf '%s\n' '°C,entity_id=outside,station=B value=4 1704067200000000000' '%,entity_id=humidity,station=B value=50 1704070800000000000' >held.lp
+  mesohub put held.lp --network lab
+}
+
+# Three days of a running total, a flag of the second, and a declared wrap in the third.
+days() {
+  local hour
+  echo 'network,station,time,precipitation_gauge_total[mm]' >days.csv
+  for hour in $(seq 0 72); do
+    echo "lab,A,$(date -u -d "2018-03-10 + $hour hours" +%FT%TZ),$(((40 + hour) % 100))"
+  done >>days.csv
+  mesohub put days.csv
+  mesohub sensors gauge lab/A tipping --wrap 100mm
+  mesohub flag -s lab/A -v precipitation --zone station,UTC --from 2018-03-11 --to 2018-03-12 --as bad --reason test
+}
+
+# A name, a token, a console, an alert rule, a public network and a partner.
+service() {
+  local address=$MESOHUB_NODE invitation
+  printf 'network,station,time,air_temperature[Cel]\nuni,ROOF,2018-03-10T00:00:00Z,5\n' | mesohub put -
+  mesohub cluster name hub
+  mesohub token create ops --rights read,put,delete,curate,admin >fixture/expected/service-token.txt
+  MESOHUB_TOKEN=$(<fixture/expected/service-token.txt)
+  export MESOHUB_TOKEN
+  mesohub console create uni/SHED >fixture/expected/console-key.txt
+  mesohub alerts frost --set 'air_temperature < 0 Cel' --network uni --webhook http://127.0.0.1:18089/unused
+  mesohub access publish uni
+  invitation=$(mesohub peer invite lab --share uni --allow copy --address "$address")
+  peer=$node
+  start 'data: lab'
+  MESOHUB_TOKEN='' mesohub peer join "$invitation"
+  stop TERM
+  node=$peer peer='' MESOHUB_NODE=$address
+}
+
 mesohub generate -q --stations 6 --networks 2 --interval 60 --days 2 --daily -o first
 mesohub generate -q --stations 6 --networks 2 --interval 60 --days 1 --daily --from 2018-03-18 -o second
 printf '# id,name,mesonet,lat,lon,elevation,agl,cit,state,country,active\nROOF,Roof,lab,40.5,-111.5,1400,2,null,UT,US,true\n' >stations.csv
@@ -186,6 +236,11 @@ if mesohub serve --help | grep -e --join >/dev/null; then
 fi
 if commands | grep '^  token ' >/dev/null; then
   restrict_access
+fi
+if commands | grep '^  sensors ' >/dev/null; then
+  separate_backup sensors
+  separate_backup days
+  separate_backup service
 fi
 rm -f fixture/*/spare fixture/*/raft/*/in_use.lock # ballast, and the name of this machine
 

@@ -41,7 +41,8 @@ class StoredFormatsIT {
           "b1491c7d",
           "6c6cf85e",
           "6959fb09",
-          "9bb17a43");
+          "9bb17a43",
+          "b55aea83");
 
   @TempDir Path folder;
 
@@ -234,7 +235,7 @@ class StoredFormatsIT {
    * founder's file.
    */
   @ParameterizedTest
-  @ValueSource(strings = {"9bb17a43", "49fe0c64"})
+  @ValueSource(strings = {"9bb17a43", "b55aea83"})
   @Tag("long")
   void invited_members_keep_their_cluster_and_configuration(String release) throws Exception {
     unpack(release);
@@ -310,11 +311,11 @@ class StoredFormatsIT {
    */
   @Test
   void restored_sensor_records_keep_their_effect() throws IOException {
-    unpack("sensors");
+    unpack("b55aea83");
     Path table =
         Files.writeString(folder.resolve("a.csv"), "time,Temp,tips\n2024-02-02 12:00,30,5\n");
     try (var node = new NodeFixture(folder.resolve("empty"))) {
-      RecoveryRig.run(node, "restore", folder.resolve("backup").toString()).succeeded();
+      RecoveryRig.run(node, "restore", folder.resolve("sensors").toString()).succeeded();
       RecoveryRig.run(node, "put", table.toString(), "--network=lab", "--station=A").succeeded();
       assertThat(
               RecoveryRig.run(
@@ -344,10 +345,11 @@ class StoredFormatsIT {
   /** The fixture also has the secrets of its token and of its console key. */
   @Test
   void a_restored_service_keeps_its_name_access_and_partner() throws IOException {
-    unpack("service");
-    String token = "--token=" + Files.readString(folder.resolve("token")).strip();
+    unpack("b55aea83");
+    String token =
+        "--token=" + Files.readString(folder.resolve("expected/service-token.txt")).strip();
     try (var node = new NodeFixture(folder.resolve("empty"))) {
-      assertThat(RecoveryRig.run(node, "restore", folder.resolve("backup").toString()).out())
+      assertThat(RecoveryRig.run(node, "restore", folder.resolve("service").toString()).out())
           .containsSubsequence(
               "cluster name: hub",
               "alert rules: frost",
@@ -359,7 +361,7 @@ class StoredFormatsIT {
       http.get("/erddap/tabledap/observations.csv").expect(401);
       http.get(
               "/data/report/"
-                  + Files.readString(folder.resolve("key")).strip()
+                  + Files.readString(folder.resolve("expected/console-key.txt")).strip()
                   + "?dateutc=now&tempf=50")
           .expect(200);
       assertThat(RecoveryRig.run(node, "access", "resume", token).out())
@@ -375,9 +377,9 @@ class StoredFormatsIT {
    */
   @Test
   void restored_rules_of_days_keep_their_effect() throws IOException {
-    unpack("days");
+    unpack("b55aea83");
     try (var node = new NodeFixture(folder.resolve("empty"))) {
-      RecoveryRig.run(node, "restore", folder.resolve("backup").toString()).succeeded();
+      RecoveryRig.run(node, "restore", folder.resolve("days").toString()).succeeded();
       assertThat(
               RecoveryRig.run(node, "stats", "--var=precipitation", "--stat=sum", "-f", "csv")
                   .out()
