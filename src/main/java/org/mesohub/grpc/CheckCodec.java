@@ -110,6 +110,9 @@ public final class CheckCodec {
   }
 
   static StationKey read(Station station) {
+    if (station.getId().isEmpty()) {
+      throw ApiException.invalid("station: a result names no station");
+    }
     return new StationKey(station.getNetwork(), station.getId());
   }
 

@@ -63,6 +63,7 @@ class OwnerCheckTest {
       strings = {
         "reports { station: 'uni/ROOF' }",
         "reports { station: 'valley/ROOF' }",
+        "counts { reporting: true }",
         "statistics { network: 'soil' }",
         "statistics { network: 'valley' rows: 'not a frame' }",
         "events { station { network: 'valley' id: 'A' } }",
