@@ -522,8 +522,19 @@ class LostChunksIT {
       leader.cli("repair").expect(0);
 
       NodeFixture.eventually("read repair", () -> assertThat(leader.ids()).contains(rows));
-      all.forEach(one -> one.remove(rows));
-      assertThat(leader.cli("scrub", "--now").expect(1).out()).contains("2018-03-18");
+      // A follower that is restoring its own copy can write it after the removal.
+      String scrubbed =
+          NodeFixture.eventually(
+                  "no copy",
+                  () -> {
+                    all.forEach(one -> one.remove(rows));
+                    DamageableNode.Run scrub = leader.cli("scrub", "--now");
+                    assertThat(all).noneMatch(one -> one.ids().contains(rows));
+                    return scrub;
+                  })
+              .expect(1)
+              .out();
+      assertThat(scrubbed).contains("2018-03-18");
       followers.get(0).cli("status").expect(1);
       followers.get(0).cli("repair", "--from", folder.resolve("backup")).expect(0);
       NodeFixture.eventually(
