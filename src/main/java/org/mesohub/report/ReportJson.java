@@ -3,6 +3,7 @@ package org.mesohub.report;
 import com.google.gson.FieldNamingPolicy;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.Strictness;
 import java.nio.charset.StandardCharsets;
 import org.mesohub.Internal;
 
@@ -15,6 +16,7 @@ public final class ReportJson {
       new GsonBuilder()
           .setFieldNamingPolicy(FieldNamingPolicy.LOWER_CASE_WITH_UNDERSCORES)
           .serializeNulls()
+          .setStrictness(Strictness.STRICT) // Reading refuses NaN, which cannot be written.
           .disableHtmlEscaping()
           .create();
 

@@ -63,6 +63,7 @@ class OwnerCheckTest {
       strings = {
         "reports { station: 'uni/ROOF' }",
         "reports { station: 'valley/ROOF' }",
+        "reports { station: 'valley@lab/A' period {} summaries { body { cells { number: nan } } } }",
         "counts { reporting: true }",
         "statistics { network: 'soil' }",
         "statistics { network: 'valley' rows: 'not a frame' }",
