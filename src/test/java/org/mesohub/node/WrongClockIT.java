@@ -72,7 +72,7 @@ class WrongClockIT {
         post(node, console, "tempf=50&dateutc=" + now).expect(200);
         assertThat(post(node, console, "tempf=60&dateutc=now").expect(503).text())
             .contains("clock");
-        assertThat(post(node, "/write?db=home", "m,station=SHED temp_c=1").expect(400).text())
+        assertThat(post(node, "/write?db=home", "m,station=SHED temp_c=1").expect(503).text())
             .contains("clock");
         assertThat(run(node, "put", metar.toString()).text())
             .contains("clock of the node is wrong");

@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.grpc.InfluxState;
 import org.mesohub.notice.Notice;
+import org.mesohub.observation.ClockReading;
 import org.mesohub.proto.v1.PutResponse;
 
 /**
@@ -80,7 +81,11 @@ final class InfluxResponse extends TranscodedPutResponse {
             .limit(REJECTS_SHOWN_MAX)
             .map(reject -> "unable to parse line " + reject.getLine() + ": " + reject.getReason())
             .collect(Collectors.joining("; "));
-    if (done.getStored() + done.getUnchanged() + done.getCorrected() == 0) {
+    if (done.getFirstRejectsList().stream()
+        .anyMatch(reject -> reject.getReason().equals(ClockReading.NO_TIME))) {
+      // The fault is the node's, so the sender must keep the lines. Resent ones store nothing new.
+      reply.error(503, reasons);
+    } else if (done.getStored() + done.getUnchanged() + done.getCorrected() == 0) {
       reply.error(400, reasons);
     } else {
       reply.partial(
