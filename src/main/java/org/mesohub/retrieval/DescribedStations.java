@@ -209,7 +209,36 @@ public final class DescribedStations {
     spellings(key).forEach(one -> edits.addAll(entries.getOrDefault(one, List.of())));
     edits.removeIf(edit -> !concerns(edit, key));
     edits.sort(Edit.ORDER);
-    return edits;
+    return withOwnAfterCopiedRemoval(key, edits);
+  }
+
+  /**
+   * A removal that was copied from another cluster leaves this cluster's own records, as a copied
+   * deletion leaves its own rows. The earlier own edits therefore apply after it.
+   */
+  private List<Edit> withOwnAfterCopiedRemoval(StationKey key, List<Edit> edits) {
+    int end = edits.size();
+    while (end > 0
+        && (isOwn(edits.get(end - 1)) || !(edits.get(end - 1).change() instanceof Change.Remove))) {
+      end--;
+    }
+    if (end == 0) {
+      return edits;
+    }
+    List<Edit> earlier = edits.subList(0, end);
+    var ordered = new ArrayList<Edit>();
+    earlier.stream().filter(edit -> !isOwn(edit)).forEach(ordered::add);
+    spellings(key).stream()
+        .flatMap(this::undatedLine)
+        .filter(line -> concerns(line, key))
+        .forEach(ordered::add);
+    earlier.stream().filter(DescribedStations::isOwn).forEach(ordered::add);
+    ordered.addAll(edits.subList(end, edits.size()));
+    return ordered;
+  }
+
+  private static boolean isOwn(Edit edit) {
+    return edit.stamp().cluster().isEmpty();
   }
 
   private @Nullable StationDescription undated(StationKey key) {
@@ -270,7 +299,7 @@ public final class DescribedStations {
 
   /** An undated line that another cluster has copied here leaves this cluster's undated fields. */
   private static List<Edit> heeded(@Nullable StationDescription base, List<Edit> edits) {
-    if (edits.stream().allMatch(edit -> edit.stamp().cluster().isEmpty())) {
+    if (edits.stream().allMatch(DescribedStations::isOwn)) {
       return edits;
     }
     Description own = base == null ? Description.NONE : base.description();
@@ -280,7 +309,7 @@ public final class DescribedStations {
       if (change instanceof Change.Remove) {
         own = Description.NONE;
       } else if (change instanceof Change.Describe line && edit.period().equals(TimeRange.ALL)) {
-        if (edit.stamp().cluster().isEmpty()) {
+        if (isOwn(edit)) {
           own = own.updatedBy(line.values());
         } else if (edit.stamp().isOfList()) {
           change =

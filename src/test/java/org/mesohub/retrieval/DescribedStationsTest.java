@@ -55,6 +55,39 @@ class DescribedStationsTest {
         .isEqualTo(RecordHistory.of(Description.of("40.25", "-111.25", "", "Own", "UT")));
   }
 
+  private static Edit removal(String cluster, int time) {
+    var stamp = new Stamp("b" + time, cluster, time, time, "", "");
+    return new Edit(LOWER, TimeRange.ALL, new Change.Remove(), "", stamp, 0);
+  }
+
+  private static DescribedStations edited(Edit... edits) {
+    return new DescribedStations(new TreeMap<>(), new Ledger(List.of(edits)), Set.of());
+  }
+
+  @Test
+  void a_copied_removal_leaves_the_own_records() {
+    Description own = Description.of("40.25", "-111.25");
+    Edit theirs = line("peer", 2, Description.of("", "", "", "Theirs", "ID"));
+
+    DescribedStations both = edited(line("", 1, own), theirs, removal("peer", 3));
+    assertThat(both.history(LOWER)).isEqualTo(RecordHistory.of(own));
+    assertThat(both.keys()).containsExactly(LOWER);
+    assertThat(edited(theirs, removal("peer", 3)).keys()).isEmpty();
+    assertThat(edited(line("", 1, own), theirs, removal("", 3)).keys()).isEmpty();
+    assertThat(edited(line("", 1, own), removal("", 2), removal("peer", 3)).keys()).isEmpty();
+  }
+
+  @Test
+  void a_copied_removal_leaves_the_own_list_of_an_early_release() {
+    var base = new TreeMap<>(Map.of(LOWER, description(LOWER, "Own", "")));
+    var edits = List.of(line("peer", 1, Description.of("40", "-111")), removal("peer", 2));
+    var described = new DescribedStations(base, new Ledger(edits), Set.of());
+
+    assertThat(described.history(LOWER))
+        .isEqualTo(RecordHistory.of(Description.of("", "", "", "Own", "")));
+    assertThat(described.keys()).containsExactly(LOWER);
+  }
+
   @Test
   void a_description_under_a_sharing_policy_appears_under_no_other_spelling() {
     var listed = new TreeMap<>(Map.of(LOWER, description(LOWER, "Private", "UT")));
