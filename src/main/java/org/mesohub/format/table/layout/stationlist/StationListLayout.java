@@ -129,8 +129,8 @@ public final class StationListLayout implements TableLayout {
   }
 
   /**
-   * Whether a table without positions has a dated or further record, and no unknown column. A mere
-   * "id", "code" or "name" may be that of anything, as in a legend of flags.
+   * Whether a table without positions has a field or record of a station, and no unknown column. A
+   * mere "id", "code" or "name" may be that of anything, as in a legend of flags.
    */
   private static boolean hasOnlyRecords(Table table) {
     int id = idColumn(table);
@@ -139,14 +139,18 @@ public final class StationListLayout implements TableLayout {
     }
     List<Heading> rest =
         table.headings().stream().filter(heading -> !heading.equals(table.heading(id))).toList();
-    return rest.stream().anyMatch(heading -> ListColumns.Role.of(heading) != null)
+    return rest.stream().anyMatch(StationListLayout::isRecord)
         && rest.stream()
             .allMatch(
                 heading ->
-                    ListColumns.Role.of(heading) != null
+                    isRecord(heading)
                         || position(heading).isPresent()
-                        || KeyHeadings.NETWORK.contains(heading.key())
-                        || TEXTS.values().stream().anyMatch(keys -> keys.contains(heading.key())));
+                        || KeyHeadings.NETWORK.contains(heading.key()));
+  }
+
+  private static boolean isRecord(Heading heading) {
+    return ListColumns.Role.of(heading) != null
+        || TEXTS.values().stream().anyMatch(keys -> keys.contains(heading.key()));
   }
 
   private static Optional<Column> position(Heading heading) {

@@ -113,6 +113,16 @@ class ListColumnsTest {
   }
 
   @Test
+  void one_field_of_each_station_is_a_list() {
+    assertThat(
+            TextInput.of("station,time_zone", "A,Europe/Vienna", "B,America/Denver")
+                .read()
+                .stations)
+        .extracting(station -> station.key().station() + " " + station.timeZone())
+        .containsExactly("A Europe/Vienna", "B America/Denver");
+  }
+
+  @Test
   void a_legend_and_the_readings_of_visits_are_not_lists() {
     assertThat(TextInput.of("code,description,comment", "M,missing,not observed").refusal())
         .contains("not a known format");
