@@ -85,6 +85,12 @@ public interface RowSink {
   default void wholeReports(WholeReports rules) {}
 
   /**
+   * Reports, before the rows, that they must not overwrite a row with a higher correction number.
+   */
+  @Internal(shared = true)
+  default void numberedCorrections() {}
+
+  /**
    * Announces that the reader is about to hold large buffers, of this many bytes in all, until its
    * input ends. The sink may throw when it has no memory for them.
    */

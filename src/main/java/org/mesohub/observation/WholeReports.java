@@ -1,6 +1,7 @@
 package org.mesohub.observation;
 
 import java.util.Set;
+import org.mesohub.Internal;
 
 /**
  * The rules of a format whose rows are decoded from reports that replace each other wholly, not
@@ -19,4 +20,11 @@ public interface WholeReports {
 
   /** Whether a report replaces one of the same station and time that arrived before it. */
   boolean replaces(String later, String earlier);
+
+  /** The same for reports whose rows may have a {@link CorrectionNumber}. */
+  @Internal(shared = true)
+  default boolean replaces(
+      String later, int laterCorrection, String earlier, int earlierCorrection) {
+    return replaces(later, earlier);
+  }
 }

@@ -8,12 +8,14 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.WholeReports;
 import org.mesohub.segment.diff.MovedCells;
+import org.mesohub.segment.diff.OutdatedCells;
 import org.mesohub.segment.diff.ReplacedReports;
 import org.mesohub.segment.diff.Revision;
 
@@ -25,16 +27,27 @@ import org.mesohub.segment.diff.Revision;
  * @param moves per column that an earlier release stored values in, the columns that they have now
  * @param reports the rules by which rows replace each other wholly; null if they do not
  * @param replacesSource whether the put replaces all that its source stored before
+ * @param hasNumberedCorrections whether its rows yield to rows with a higher correction number
  */
 public record Withdrawals(
-    Map<Column, Set<Column>> moves, @Nullable WholeReports reports, boolean replacesSource) {
+    Map<Column, Set<Column>> moves,
+    @Nullable WholeReports reports,
+    boolean replacesSource,
+    @Internal boolean hasNumberedCorrections) {
   public static final Withdrawals NONE = new Withdrawals(Map.of(), null, false);
 
+  @Internal(shared = true)
   public Withdrawals {
     moves =
         moves.entrySet().stream()
             .collect(
                 Collectors.toUnmodifiableMap(Map.Entry::getKey, e -> Set.copyOf(e.getValue())));
+  }
+
+  /** For rows without correction numbers. */
+  public Withdrawals(
+      Map<Column, Set<Column>> moves, @Nullable WholeReports reports, boolean replacesSource) {
+    this(moves, reports, replacesSource, false);
   }
 
   /**
@@ -51,12 +64,13 @@ public record Withdrawals(
       PutDiff.Result plain,
       Function<SortedSet<RowKey>, VersionCursor> stored,
       VersionRank rank) {
-    if ((moves.isEmpty() && reports == null)
+    boolean hasReports = reports != null || hasNumberedCorrections;
+    if ((moves.isEmpty() && !hasReports)
         || plain.counts().stream().allMatch(c -> c.unchanged() + c.corrected() == 0)) {
       return null;
     }
     SortedSet<RowKey> keys = movedKeys(plain);
-    if (keys.isEmpty() && reports == null) {
+    if (keys.isEmpty() && !hasReports) {
       return null;
     }
     var revision = new Revision(incoming.rows());
@@ -65,6 +79,12 @@ public record Withdrawals(
     if (replaced != null) {
       keys.addAll(replaced.chooseAmongIncoming());
       keys.removeAll(keysOf(plain, true, List.of()));
+    }
+    OutdatedCells outdated =
+        hasNumberedCorrections ? new OutdatedCells(revision, replacesSource) : null;
+    if (outdated != null) {
+      outdated.reviseAmongIncoming();
+      keys.addAll(keysOf(plain, false, List.of()));
     }
     if (!keys.isEmpty()) {
       var moved = new MovedCells(moves, revision);
@@ -77,6 +97,9 @@ public record Withdrawals(
               String source = incoming.originAt(revision.firstRow(group)).source();
               if (replaced != null) {
                 replaced.revise(group, source, shown, key);
+              }
+              if (outdated != null) {
+                outdated.revise(group, source, shown, key);
               }
               moved.revise(group, source, shown, key);
             }

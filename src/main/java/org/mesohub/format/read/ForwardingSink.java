@@ -104,6 +104,11 @@ public abstract class ForwardingSink implements RowSink {
   }
 
   @Override
+  public void numberedCorrections() {
+    sink.numberedCorrections();
+  }
+
+  @Override
   public void reserve(long bytes) {
     sink.reserve(bytes);
   }

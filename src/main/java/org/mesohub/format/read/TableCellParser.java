@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.text.DecimalParser;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.CorrectionNumber;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.MadisAmounts;
 import org.mesohub.observation.Named;
@@ -136,6 +137,12 @@ public final class TableCellParser {
   /** Says that there is no value. */
   public void missing(Cell cell) {
     filler.missing(cell.index);
+  }
+
+  /** Marks the current row as a correction of its report. */
+  public void putCorrectionNumber(int number) {
+    byte[] text = Integer.toString(number).getBytes(StandardCharsets.US_ASCII);
+    put(cell(CorrectionNumber.COLUMN.variable(), CorrectionNumber.COLUMN), text, 0, text.length);
   }
 
   private boolean isNoValue(byte[] b, int from, int to) {

@@ -131,6 +131,7 @@ public final class PutCollector implements RowSink {
   private int moveCount;
   private int listLines;
   private @Nullable WholeReports reports;
+  private boolean hasNumberedCorrections;
   private boolean replacesSource;
   private @Nullable PreviewCollector preview;
   private NetworkScope scope = NetworkScope.ALL;
@@ -507,6 +508,11 @@ public final class PutCollector implements RowSink {
     reports = rules;
   }
 
+  @Override
+  public void numberedCorrections() {
+    hasNumberedCorrections = true;
+  }
+
   /** Starts collecting a preview; call it before any input. */
   public PreviewCollector startPreview() {
     preview = new PreviewCollector();
@@ -547,8 +553,9 @@ public final class PutCollector implements RowSink {
    */
   private Withdrawals withdrawals() {
     boolean withMoves = !moves.isEmpty() && isNamed(source) && !replacesSource;
-    return withMoves || reports != null || replacesSource
-        ? new Withdrawals(withMoves ? moves : Map.of(), reports, replacesSource)
+    return withMoves || reports != null || replacesSource || hasNumberedCorrections
+        ? new Withdrawals(
+            withMoves ? moves : Map.of(), reports, replacesSource, hasNumberedCorrections)
         : Withdrawals.NONE;
   }
 

@@ -22,7 +22,13 @@ public final class Housekeeping {
               + "|(record|recnbr|snr|noise|f_?cnt|seq|interval|status)(_.*)?");
 
   private static final Set<String> METADATA =
-      Set.of("latitude", "longitude", "surface_altitude", "table_date", "raw_report");
+      Set.of(
+          "latitude",
+          "longitude",
+          "surface_altitude",
+          "table_date",
+          "raw_report",
+          "report_correction");
 
   private Housekeeping() {}
 

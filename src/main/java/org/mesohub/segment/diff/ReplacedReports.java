@@ -9,6 +9,7 @@ import java.util.Objects;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.CorrectionNumber;
 import org.mesohub.observation.WholeReports;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.ShownCells;
@@ -53,7 +54,11 @@ public final class ReplacedReports {
         if (chosen[group] == NONE) {
           keys.add(RowKey.of(revision.original(), row));
           chosen[group] = row;
-        } else if (rules.replaces(text(texts, row), text(texts, chosen[group]))) {
+        } else if (rules.replaces(
+            text(texts, row),
+            revision.correction(row),
+            text(texts, chosen[group]),
+            revision.correction(chosen[group]))) {
           revision.empty(chosen[group]);
           chosen[group] = row;
         } else {
@@ -79,7 +84,11 @@ public final class ReplacedReports {
     int current = stored.versionWithValue(textColumn, key);
     if (current != NONE
         && !(replacesSource && stored.isFrom(current, source))
-        && !rules.replaces(incoming, text(stored.columns().get(textColumn), current))) {
+        && !rules.replaces(
+            incoming,
+            revision.correction(row),
+            text(stored.columns().get(textColumn), current),
+            correction(stored, key))) {
       revision.empty(row);
       return;
     }
@@ -90,11 +99,18 @@ public final class ReplacedReports {
           && rules.columns().contains(column)
           && !revision.covers(group, column)
           && (stored.isFrom(version, source)
+              || column.equals(CorrectionNumber.COLUMN)
               || isDecodedFrom(stored, textColumn, current, column)
               || isDecodedFrom(stored, textColumn, version, column))) {
         revision.withdraw(row, column);
       }
     }
+  }
+
+  private static int correction(ShownCells stored, int key) {
+    int column = stored.position(CorrectionNumber.COLUMN);
+    int version = stored.versionWithValue(column, key);
+    return version == NONE ? 0 : CorrectionNumber.of(stored.columns().get(column), version);
   }
 
   /** Whether a version has the text of a report with a value for a column. */

@@ -13,13 +13,17 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.CorrectionNumber;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.QuantityIndex;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.vector.ColumnGather;
 import org.mesohub.segment.vector.KeyGroups;
 
-/** Sorted incoming rows with pending edits: rows to be emptied, and cells to be marked missing. */
+/**
+ * Sorted incoming rows with pending edits: rows to be emptied, and cells to be omitted or marked
+ * missing.
+ */
 public final class Revision {
   private final ObservationBatch rows;
   private final KeyGroups groups;
@@ -27,6 +31,7 @@ public final class Revision {
   private final Map<Column, ColumnVector> byColumn = new HashMap<>();
   private final Map<Column, int[]> counterparts = new HashMap<>();
   private final BitSet emptied = new BitSet();
+  private final Map<Column, BitSet> omitted = new HashMap<>();
   private final Map<Column, BitSet> withdrawn = new TreeMap<>();
 
   public Revision(ObservationBatch sorted) {
@@ -67,6 +72,11 @@ public final class Revision {
     return byColumn.get(column);
   }
 
+  /** The {@link CorrectionNumber} of a row. */
+  int correction(int row) {
+    return CorrectionNumber.of(cells(CorrectionNumber.COLUMN), row);
+  }
+
   /** Whether a row of a group has a cell in a column. */
   public boolean has(int group, Column column) {
     ColumnVector cells = byColumn.get(column);
@@ -97,12 +107,17 @@ public final class Revision {
     emptied.set(row);
   }
 
+  /** Makes one cell absent. */
+  void omit(int row, Column column) {
+    omitted.computeIfAbsent(column, c -> new BitSet()).set(row);
+  }
+
   void withdraw(int row, Column column) {
     withdrawn.computeIfAbsent(column, c -> new BitSet()).set(row);
   }
 
   public boolean isEmpty() {
-    return emptied.isEmpty() && withdrawn.isEmpty();
+    return emptied.isEmpty() && omitted.isEmpty() && withdrawn.isEmpty();
   }
 
   /** The edited rows; the original ones are not changed. */
@@ -120,11 +135,15 @@ public final class Revision {
 
   private ColumnVector edited(ColumnVector cells) {
     BitSet missing = withdrawn.get(cells.column());
-    if (missing == null && emptied.isEmpty()) {
+    BitSet absent = omitted.get(cells.column());
+    if (missing == null && absent == null && emptied.isEmpty()) {
       return cells;
     }
     byte[] states = cells.states().clone();
     emptied.stream().forEach(row -> states[row] = CellState.ABSENT);
+    if (absent != null) {
+      absent.stream().forEach(row -> states[row] = CellState.ABSENT);
+    }
     if (missing != null) {
       missing.stream().forEach(row -> states[row] = CellState.MISSING);
     }

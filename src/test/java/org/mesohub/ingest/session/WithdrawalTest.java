@@ -35,6 +35,7 @@ import org.mesohub.format.ReadSettings;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RealFiles;
 import org.mesohub.format.SourceHints;
+import org.mesohub.format.source.bufr.Encoder;
 import org.mesohub.ingest.Ingest;
 import org.mesohub.ingest.IngestLimits;
 import org.mesohub.ingest.IngestWorld;
@@ -130,6 +131,73 @@ class WithdrawalTest {
     assertThat(put("b", reports(stations, CORRECTION)).unchanged()).isEqualTo(stations);
     assertThat(put("a", reports(stations, ORIGINAL)).unchanged()).isEqualTo(stations);
     assertThat(values(0)).isEqualTo(expected);
+  }
+
+  private static String metarBulletin(String mark, int celsius) {
+    return "SAUS70 KWBC 151200%s\nMETAR\nKXYZ 151153Z 18005KT 10SM CLR %d/05 A3000=\n"
+        .formatted(mark, celsius);
+  }
+
+  private static String bufrBulletin(String mark, int celsius) {
+    return "ISMD01 ABCD 151200%s\r\r\n".formatted(mark)
+        + new String(Encoder.temperature(27_315 + 100 * celsius), StandardCharsets.ISO_8859_1);
+  }
+
+  private static String bulletin(String format, int correction) {
+    String mark = List.of("", " CCA", " CCB").get(correction);
+    return format.equals("metar")
+        ? metarBulletin(mark, 10 + correction)
+        : bufrBulletin(mark, 10 + correction);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"metar", "bufr"})
+  void the_latest_corrected_bulletin_counts_in_any_order(String format) throws Exception {
+    for (String order : List.of("0120", "0210", "1021", "1201", "2012", "2101")) {
+      restart();
+      int latest = 0;
+      for (char digit : order.toCharArray()) {
+        int correction = digit - '0';
+        latest = Math.max(latest, correction);
+        put("file" + digit, bulletin(format, correction));
+        assertThat(Double.parseDouble(onlyRow().get(SAMPLE))).as(order).isEqualTo(10 + latest);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"metar", "bufr"})
+  void a_corrected_bulletin_outranks_an_original_of_the_same_commit(String format)
+      throws Exception {
+    var busy = new CountDownLatch(1);
+    CompletableFuture<Boolean> held =
+        ingest.committer().exclusively(() -> busy.await(1, TimeUnit.MINUTES));
+    var first = queue(bulletin(format, 1));
+    var second = queue(bulletin(format, 0));
+    busy.countDown();
+
+    assertThat(held.get()).isTrue();
+    assertThat(first.get().stored() + second.get().unchanged()).isEqualTo(2);
+    assertThat(world.state().commit()).isEqualTo(1);
+    assertThat(Double.parseDouble(onlyRow().get(SAMPLE))).isEqualTo(11);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"metar", "bufr"})
+  void a_replacement_of_its_file_takes_a_corrected_bulletin_back(String format) throws Exception {
+    put("a", bulletin(format, 1));
+    put(options("a", true, false), bulletin(format, 0));
+
+    assertThat(Double.parseDouble(onlyRow().get(SAMPLE))).isEqualTo(10);
+    assertThat(onlyRow()).doesNotContainKey(Column.text("report_correction"));
+  }
+
+  @Test
+  void an_original_bufr_message_adds_the_values_that_a_correction_lacks() throws Exception {
+    put("a", bufrBulletin(" CCA", 11));
+    put("b", new String(Encoder.temperatureAndWind(28_315, 35), StandardCharsets.ISO_8859_1));
+
+    assertThat(onlyRow()).containsEntry(SAMPLE, "11.00").containsEntry(WIND, "3.5");
   }
 
   @Test
@@ -460,7 +528,7 @@ class WithdrawalTest {
     ReaderOptions options = ReaderOptions.DEFAULTS.withDefaultNetwork("1");
     FormatReader reader =
         FormatReaders.detect(options.withHints(SourceHints.NONE.withAbout(DATE)), collector);
-    byte[] bytes = text.getBytes(StandardCharsets.US_ASCII);
+    byte[] bytes = text.getBytes(StandardCharsets.ISO_8859_1);
     reader.feed(bytes, 0, bytes.length);
     reader.finish();
     return queue("feed", collector);

@@ -69,6 +69,7 @@ public final class BufrReader implements FormatReader {
     this.filler = new BatchFiller(options, sink);
     this.cells = new TableCellParser(filler);
     this.rejects = new RejectReporter(sink);
+    sink.numberedCorrections();
   }
 
   @Override
@@ -113,9 +114,6 @@ public final class BufrReader implements FormatReader {
             sink.warn(
                 "rejected %d of %d BUFR messages, each because %s"
                     .formatted(count, messages, reason)));
-    if (!corrections.isEmpty()) {
-      sink.note("the input has corrections; a later put of their originals would undo them");
-    }
     if (foreignBytes > 0) {
       sink.warn(
           "skipped %d bytes outside the readable BUFR messages; put text bulletins in a file of their own"
@@ -220,12 +218,13 @@ public final class BufrReader implements FormatReader {
         .rows()
         .forEach(
             (seconds, row) ->
-                writeRow(key.station(), key.micros() - seconds * 1_000_000L, row, correction > 0));
+                writeRow(key.station(), key.micros() - seconds * 1_000_000L, row, correction));
   }
 
   /** Templates have many elements that a station never reports: only a correction withdraws. */
   private void writeRow(
-      String id, long micros, Map<Column, Optional<BigDecimal>> row, boolean withdraws) {
+      String id, long micros, Map<Column, Optional<BigDecimal>> row, int correction) {
+    boolean withdraws = correction > 0;
     if (!withdraws && row.values().stream().allMatch(Optional::isEmpty)) {
       return;
     }
@@ -242,6 +241,9 @@ public final class BufrReader implements FormatReader {
             cells.missing(cells.cell(column.variable(), column));
           }
         });
+    if (withdraws) {
+      cells.putCorrectionNumber(correction);
+    }
     byte[] name = bytes(id);
     String fault = filler.endRow(name, 0, name.length, 0, 0, micros);
     if (fault != null) {

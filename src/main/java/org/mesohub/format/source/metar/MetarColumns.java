@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.CorrectionNumber;
 import org.mesohub.observation.ValueKind;
 
 /** The columns that METAR reports are decoded into. */
@@ -57,7 +58,7 @@ final class MetarColumns {
     var all =
         new HashSet<>(List.of(RAW, WEATHER, TEMPERATURE, DEW_POINT, DIRECTION, MILES, METRES));
     all.addAll(List.of(ALTIMETER_INCHES, ALTIMETER_MILLIBARS, SEA_LEVEL_PRESSURE));
-    all.addAll(List.of(PEAK_SPEED, PEAK_DIRECTION, SNOW_DEPTH));
+    all.addAll(List.of(PEAK_SPEED, PEAK_DIRECTION, SNOW_DEPTH, CorrectionNumber.COLUMN));
     all.addAll(SKY_COVER);
     all.addAll(CLOUD_BASE);
     Stream.of(SPEED, GUST, PRECIPITATION, ICE, MAXIMUM, MINIMUM)

@@ -150,7 +150,7 @@ public final class MetarReader extends LineReader {
       var key = new Key(report.station(), times[i]);
       CodedReport earlier = kept.get(key);
       repeated += earlier == null ? 0 : 1;
-      if (earlier == null || ReportPrecedence.replacesInInput(report, earlier)) {
+      if (earlier == null || ReportPrecedence.replacesByBulletin(report, earlier)) {
         kept.put(key, report);
       }
     }
@@ -170,6 +170,9 @@ public final class MetarReader extends LineReader {
         byte[] text = bytes(value.getValue());
         cells.put(cell, text, 0, textEnd(text));
       }
+    }
+    if (ReportPrecedence.needsCorrectionNumber(report)) {
+      cells.putCorrectionNumber(report.bulletinCorrection());
     }
     byte[] id = bytes(report.station());
     String fault = filler.endRow(id, 0, id.length, 0, 0, time);

@@ -53,8 +53,9 @@ enum ReportPrecedence implements WholeReports {
   }
 
   /**
-   * A METAR's text does not show that its bulletin was a correction. So only a copy that lacks the
-   * end, as relays cut it off, counts as abridged: one that lacks other groups may withdraw them.
+   * A METAR that comes without its bulletin's heading may be an unmarked correction. So only a copy
+   * that lacks the end, as relays cut it off, counts as abridged: one that lacks other groups may
+   * withdraw them.
    */
   @Override
   public boolean replaces(String later, String earlier) {
@@ -70,8 +71,24 @@ enum ReportPrecedence implements WholeReports {
     return byCorrection != 0 ? byCorrection > 0 : !isCutOff(groups(a), groups(b));
   }
 
-  /** The same for reports of one input, whose bulletins are known. */
-  static boolean replacesInInput(CodedReport later, CodedReport earlier) {
+  @Override
+  public boolean replaces(
+      String later, int laterCorrection, String earlier, int earlierCorrection) {
+    if (laterCorrection == 0 && earlierCorrection == 0) {
+      return replaces(later, earlier);
+    }
+    CodedReport a = CodedReport.parse(later, 0, Timestamps.INVALID, laterCorrection);
+    CodedReport b = CodedReport.parse(earlier, 0, Timestamps.INVALID, earlierCorrection);
+    return a == null || b == null ? replaces(later, earlier) : replacesByBulletin(a, b);
+  }
+
+  /** Whether only the bulletin shows which correction a report is. */
+  static boolean needsCorrectionNumber(CodedReport report) {
+    return report.bulletinCorrection() > correction(report);
+  }
+
+  /** Whether a report replaces an earlier one, where the bulletins of both are known. */
+  static boolean replacesByBulletin(CodedReport later, CodedReport earlier) {
     if (later.text().equals(earlier.text())) {
       return later.bulletinCorrection() > earlier.bulletinCorrection();
     }

@@ -186,7 +186,8 @@ public class BufrReaderTest {
   @Test
   void a_correction_withdraws_values_and_outranks_a_later_original() {
     byte[] input = joined("ISMD01 ABCD 151200 CCA\r\r\n", temperature(-1), temperature(28_345));
-    assertThat(Collected.of(input).rows()).containsExactly(KEY + "air_temperature[Cel]=missing");
+    assertThat(Collected.of(input).rows())
+        .containsExactly(KEY + "air_temperature[Cel]=missing report_correction[]!text=1");
   }
 
   @Test

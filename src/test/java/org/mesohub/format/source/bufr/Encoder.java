@@ -25,6 +25,10 @@ public final class Encoder {
     return report().element(12101, 16, centikelvin).bytes();
   }
 
+  public static byte[] temperatureAndWind(int centikelvin, int decimetresPerSecond) {
+    return report().element(12101, 16, centikelvin).element(11002, 12, decimetresPerSecond).bytes();
+  }
+
   Encoder time() {
     return describe(301011, 301012).bits(12, 2024).bits(4, 1).bits(6, 15).bits(5, 12).bits(6, 0);
   }
