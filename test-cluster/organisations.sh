@@ -111,7 +111,7 @@ eventually "farm's visitors read what was passed on for them" "$ok(?!.*PIT).*val
 on lab peer share hub soil
 check "hub reads a network once it is shared" 'soil@lab,PIT,8' fetch hub "$(rows soil)"
 on lab peer unshare hub soil
-within 10 "and no longer afterwards" "$refused" fetch hub "$(rows soil@lab)"
+within 10 "and no longer afterwards" '^HTTP/1.1 503(?!.*PIT).*soil@lab. is not shared' fetch hub "$(rows soil@lab)"
 
 echo "== One view"
 eventually "the overview has all clusters" "$ok(?=.*cluster)(?=.*FUEN)(?=.*ROBL)(?=.*FIELD)" fetch hub '/overview.csv?scope=all'
