@@ -33,6 +33,10 @@ public final class Receipts {
   /** The store forgets a token after 31 days. */
   public static final long VALID_MICROS = TimeUnit.DAYS.toMicros(30);
 
+  /** The warning of a feed that may send rows again that the store still has. */
+  public static final String UNDOES_CORRECTIONS =
+      "Rows that are sent again undo their corrections and deletions: repeat those afterwards";
+
   private static final long RENEW_MICROS = TimeUnit.HOURS.toMicros(12);
   private static final long IDLE_CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final Pattern LINE = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18}) (\\S{1,64})");

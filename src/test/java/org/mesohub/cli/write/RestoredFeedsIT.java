@@ -152,7 +152,8 @@ class RestoredFeedsIT {
     }
     Files.delete(drop.resolve(Receipts.FILE)); // as left by an earlier release
     succeed(follow);
-    assertThat(printed).contains("has lost puts", "sending again from line 3 on");
+    assertThat(printed)
+        .contains("has lost puts", "sending again from line 3 on", "undo their corrections");
     succeed(watch);
     assertThat(printed).contains("has lost puts");
     assertThat(rows()).as("the deleted rows stay deleted").isEqualTo(14);
