@@ -137,6 +137,15 @@ public record ReportRequest(
           "'%s' %s; 'mesohub stations' lists the stations and their periods of record"
               .formatted(station, isListed ? "has no rows" : "is unknown"));
     }
+    if (sites.stream().map(site -> site.key().network()).distinct().count() == 1) {
+      // A stopped copy may still list the id as a former one, after its owner has released it.
+      String id = StationSelector.parse(station).station();
+      for (ReportStation site : sites) {
+        if (site.key().station().equals(id)) {
+          return site;
+        }
+      }
+    }
     if (sites.size() > 1) {
       String keys =
           sites.stream().map(site -> site.key().toString()).collect(Collectors.joining(", "));

@@ -135,6 +135,22 @@ class ModelIT {
 
   @Tag("long")
   @Test
+  void a_report_takes_a_released_id_that_a_stopped_copy_has_as_a_former_one() {
+    new Trial(folder)
+        .verify(
+            "released id",
+            Step.parseAll(
+                """
+                1 put id=11/B from=2 to=32 coordinates=yes;
+                2 copy network=11 of=owner;
+                3 rename id=11/B as=11/E;
+                4 stop-copy network=11 of=owner;
+                5 release id=11/B from=12;
+                6 ask id=11/B from=22 to=26 copy=auto at=partner only=report|grpc-rows|v2-metadata|stats-daily"""));
+  }
+
+  @Tag("long")
+  @Test
   void a_reverted_move_leaves_the_overview_and_the_reads_beside_a_stopped_copy() {
     new Trial(folder)
         .verify(
