@@ -144,12 +144,23 @@ final class Questions {
 
       filters(step, cluster, world).stream()
           .map(question.supported)
+          .map(filter -> qualified(filter, cluster, world))
           .distinct()
           .forEach(
               filter ->
                   new Inquiry(view, filter, client)
                       .verify(question.name, question.asker, clusters.tally()));
     }
+  }
+
+  /** At an organisation without rows in a network, its bare name means the other's network. */
+  private static Filter qualified(Filter filter, String cluster, World world) {
+    boolean meansOther =
+        World.ORGANISATIONS.contains(cluster)
+            && Draw.NETWORK.equals(filter.network())
+            && world.of(cluster).stations().stream()
+                .allMatch(one -> !one.network().equals(Draw.NETWORK) || one.rows().isEmpty());
+    return meansOther ? filter.in(Draw.NETWORK + "@" + World.other(cluster)) : filter;
   }
 
   /**

@@ -11,14 +11,19 @@ import java.util.List;
 import java.util.Objects;
 import org.mesohub.node.model.oracle.Description;
 import org.mesohub.node.model.oracle.Formulas;
+import org.mesohub.node.model.oracle.Place;
 import org.mesohub.node.model.oracle.Row;
 import org.mesohub.node.model.oracle.Span;
 import org.mesohub.node.model.oracle.Station;
+import org.mesohub.node.model.oracle.World;
 
 /** The Mesonet API, {@code /v2}. */
 final class SynopticQuestions {
   private static final DateTimeFormatter MINUTE =
       DateTimeFormatter.ofPattern("yyyyMMddHHmm").withZone(ZoneOffset.UTC);
+
+  private static final List<String> METADATA =
+      List.of("NAME", "STATUS", "LATITUDE", "LONGITUDE", "ELEVATION");
 
   private SynopticQuestions() {}
 
@@ -69,14 +74,25 @@ final class SynopticQuestions {
             .expected()
             .put(station.id() + " ELEVATION", listed.place().elevation() / 0.3048, 0.1);
       }
+      allowKnownFaults(inquiry, station);
     }
     for (JsonObject station : stations(inquiry, "metadata?output=json")) {
-      inquiry
-          .actual()
-          .putColumns(
-              id(station),
-              station.getMap(),
-              List.of("NAME", "STATUS", "LATITUDE", "LONGITUDE", "ELEVATION"));
+      inquiry.actual().putColumns(id(station), station.getMap(), METADATA);
+    }
+  }
+
+  /** The two faults of station lists in docs/reference/known-faults.md. */
+  private static void allowKnownFaults(Inquiry inquiry, Station station) {
+    Facts expected = inquiry.expected();
+    for (Place place : station.tiedPlaces()) {
+      expected.allowInstead(station.id() + " LATITUDE", place.latitude());
+      expected.allowInstead(station.id() + " LONGITUDE", place.longitude());
+      expected.allowInstead(station.id() + " ELEVATION", place.elevation() / 0.3048);
+    }
+    boolean isRemote =
+        station.network().contains("@") || inquiry.client().cluster().equals(World.PEER);
+    if (isRemote && Filter.ALL.in(station.network()).rows(inquiry.view()).isEmpty()) {
+      METADATA.forEach(field -> expected.allowAbsence(station.id() + " " + field));
     }
   }
 

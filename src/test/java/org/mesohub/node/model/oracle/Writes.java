@@ -23,9 +23,10 @@ public final class Writes {
   private sealed interface Write {}
 
   /**
-   * @param repeated the cells that already had their value under the same id
+   * @param repeated the cells that already had their value under the same id, with the step that
+   *     had stored it. If that step is reverted, they count as stored by this put.
    */
-  private record Put(Map<Cell, Double> cells, Set<Cell> repeated) implements Write {}
+  private record Put(Map<Cell, Double> cells, Map<Cell, Integer> repeated) implements Write {}
 
   private record Deletion(Set<Key> keys) implements Write {}
 
@@ -52,7 +53,12 @@ public final class Writes {
     if (repeated.size() == cells.size()) {
       return false;
     }
-    byStep.put(step, new Put(cells, repeated));
+    byStep.put(
+        step,
+        new Put(
+            cells,
+            repeated.stream()
+                .collect(Collectors.toMap(cell -> cell, cell -> stored.get(cell).step))));
     return true;
   }
 
@@ -97,11 +103,13 @@ public final class Writes {
 
   Map<Cell, Version> stored() {
     var stored = new HashMap<Cell, Version>();
-    for (int step : inForce()) {
+    List<Integer> inForce = inForce();
+    for (int step : inForce) {
       if (byStep.get(step) instanceof Put put) {
         put.cells.forEach(
             (cell, value) -> {
-              if (!put.repeated.contains(cell) || !has(stored, cell, value)) {
+              Integer repeated = put.repeated.get(cell);
+              if (repeated == null || !inForce.contains(repeated) || !has(stored, cell, value)) {
                 stored.put(cell, new Version(cell.key, value, step));
               }
             });
