@@ -74,7 +74,8 @@ public final class Renames {
       StationKey station = current(ids.get(0));
       groups.add(
           ids.stream()
-              .filter(id -> !released.contains(id) || current(id).equals(station))
+              .filter(
+                  id -> !released.contains(id) || !counts.test(id) || current(id).equals(station))
               .toList());
     }
     renamed().stream().filter(counts).forEach(id -> groups.add(idsOf(id)));

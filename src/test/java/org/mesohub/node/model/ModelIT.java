@@ -151,6 +151,26 @@ class ModelIT {
 
   @Tag("long")
   @Test
+  void a_release_in_a_stopped_copy_does_not_hide_an_id_that_the_owner_has_merged_since() {
+    new Trial(folder)
+        .verify(
+            "merged id",
+            Step.parseAll(
+                """
+                1 put id=11/D from=7 to=25 coordinates=no;
+                2 put id=11/E from=2 to=9 coordinates=yes;
+                3 join id=11/D as=11/E;
+                4 copy network=11 of=owner;
+                5 release id=11/D from=6;
+                6 list id=11/C;
+                7 stop-copy network=11 of=owner;
+                8 join id=11/E as=11/D;
+                9 join id=11/E as=11/C;
+                10 ask id=11/D from=8 to=31 copy=auto at=partner only=edr|v2-series|v2-metadata"""));
+  }
+
+  @Tag("long")
+  @Test
   void a_reverted_move_leaves_the_overview_and_the_reads_beside_a_stopped_copy() {
     new Trial(folder)
         .verify(
