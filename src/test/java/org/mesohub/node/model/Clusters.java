@@ -24,6 +24,9 @@ import org.mesohub.node.RecoveryRig;
 import org.mesohub.node.alerts.Hook;
 import org.mesohub.node.model.oracle.Span;
 import org.mesohub.node.model.oracle.World;
+import org.mesohub.proto.v1.CommitInfo;
+import org.mesohub.proto.v1.CommitsRequest;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerStatus;
 
 /**
@@ -192,10 +195,11 @@ final class Clusters implements AutoCloseable {
   String commit(Step step, String command) {
     long before = lastCommit(step);
     String output = run(step.organisation(), command).succeeded().text();
-    if (lastCommit(step) > before) {
+    List<Long> own = ownCommitsAfter(step, before);
+    if (!own.isEmpty()) {
       // A join may be followed by a commit that corrects the rank of restored values.
       commits.put(
-          step.number(), command.startsWith("station rename") ? before + 1 : lastCommit(step));
+          step.number(), own.get(command.startsWith("station rename") ? 0 : own.size() - 1));
     }
     editIds(output).forEach(id -> editIds.put(step.number(), id));
     return output;
@@ -206,6 +210,19 @@ final class Clusters implements AutoCloseable {
     RecoveryRig.Ran ran = run(step.organisation(), command);
     assertThat(ran.code()).as("exit code of '%s': %s", command, ran.text()).isEqualTo(4);
     return ran.err();
+  }
+
+  /** In ascending order, without the commits of a copy, which arrive at any time. */
+  private List<Long> ownCommitsAfter(Step step, long before) {
+    var request = CommitsRequest.newBuilder().setFirstCommit(before + 1).build();
+    NodeFixture node = federation.at(step.organisation());
+    return NodeFixture.await(node.call(ObservationServiceGrpcClient.Commits, List.of(request)))
+        .stream()
+        .flatMap(response -> response.getCommitsList().stream())
+        .filter(commit -> !commit.getKind().equals("copy"))
+        .map(CommitInfo::getCommit)
+        .sorted()
+        .toList();
   }
 
   private long lastCommit(Step step) {

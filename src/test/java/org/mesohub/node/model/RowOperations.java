@@ -64,7 +64,7 @@ final class RowOperations {
 
   static Operation.@Nullable Action revert(Step step, Oracle oracle) {
     int reverted = step.integer("step");
-    if (!oracle.writes().inForce().contains(reverted)) {
+    if (!oracle.writes().inForce().contains(reverted) || oracle.writes().isPurged(reverted)) {
       return null;
     }
     oracle.revert(step.number(), reverted);

@@ -9,6 +9,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import org.mesohub.node.model.oracle.Description;
+import org.mesohub.node.model.oracle.Formulas;
 import org.mesohub.node.model.oracle.Row;
 import org.mesohub.node.model.oracle.Span;
 import org.mesohub.node.model.oracle.Station;
@@ -30,11 +31,28 @@ final class SummaryQuestions {
   /** A day has indices once it is over. */
   static void indices(Inquiry inquiry) {
     expectDays(inquiry, new Span(0, TODAY.from()));
+    inquiry.stations().forEach(station -> allowDryStart(inquiry.expected(), station));
     String url =
         "/indices.csv?index=TX,TN,TM,HDD=HDD18C,RR&every=day&zone=UTC"
             + inquiry.filter().parameters();
     for (Map<String, String> line : inquiry.client().table(url)) {
       inquiry.actual().putColumns(Ids.of(line) + " " + line.get("period"), line, ELEMENTS);
+    }
+  }
+
+  /** Indices begin with the first day that is complete or adds to an index. */
+  private static void allowDryStart(Facts expected, Station station) {
+    if (station.rows().isEmpty()) {
+      return;
+    }
+    int start = station.span().from();
+    int first = start - start % Span.SLOTS_PER_DAY;
+    boolean isDry =
+        Formulas.rain(station).stream()
+            .filter(rain -> rain.from() < first + Span.SLOTS_PER_DAY)
+            .allMatch(rain -> rain.amount() == 0);
+    if (start > first && isDry) {
+      expected.allowAbsence(station.id() + " " + Span.date(first) + " RR");
     }
   }
 

@@ -78,6 +78,11 @@ public final class Writes {
     }
   }
 
+  /** Whether a step is a put of which a purge has left nothing to revert. */
+  public boolean isPurged(int step) {
+    return byStep.get(step) instanceof Put put && put.cells.isEmpty();
+  }
+
   /** Afterwards each station reads as if the reverted step had never happened. */
   void revert(int step, int reverted) {
     byStep.put(step, new Revert(reverted));
