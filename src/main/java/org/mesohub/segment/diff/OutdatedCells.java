@@ -25,14 +25,14 @@ public final class OutdatedCells {
   public void reviseAmongIncoming() {
     KeyGroups groups = revision.groups();
     for (int group = 0; group < groups.count(); group++) {
-      int correction = groups.start(group);
-      for (int row = correction + 1; row < groups.end(group); row++) {
-        if (revision.correction(row) >= revision.correction(correction)) {
-          correction = row;
+      int latestRow = groups.start(group);
+      for (int row = latestRow + 1; row < groups.end(group); row++) {
+        if (revision.correction(row) >= revision.correction(latestRow)) {
+          latestRow = row;
           continue;
         }
         for (ColumnVector cells : revision.original().columns()) {
-          if (cells.states()[correction] != CellState.ABSENT) {
+          if (cells.states()[latestRow] != CellState.ABSENT) {
             revision.omit(row, cells.column());
           }
         }
