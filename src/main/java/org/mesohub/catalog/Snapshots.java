@@ -36,7 +36,7 @@ public final class Snapshots {
    * edits of stations, level 14 once stations are joined or ids released, level 17 once there is a
    * rule of whole days.
    */
-  public static final int FEATURE_LEVEL = 18;
+  public static final int FEATURE_LEVEL = 19;
 
   /** Level that every voter must know before the catalogue names the members. */
   public static final int WITH_MEMBERS = 4;
@@ -92,6 +92,10 @@ public final class Snapshots {
    */
   @Internal(shared = true)
   public static final int WITH_SHARED_CONFIGURATION = 18;
+
+  /** Level that every voter must know before a chunk says how its values were read. */
+  @Internal(shared = true)
+  public static final int WITH_READINGS = 19;
 
   private static final int WITH_PARTS = 3;
   private static final int WITHOUT_PARTS = 2;
