@@ -44,12 +44,17 @@ public final class RepeatedCells {
   private static final class Implied {
     final int key;
     final Repeat repeat;
+
+    /** See {@link CellHistory#highest}. */
+    final int[] highest;
+
     int[] cells = {};
     boolean before;
     boolean after;
 
-    Implied(int key, Repeat repeat) {
+    Implied(int key, Repeat repeat, int[] highest) {
       this.key = key;
+      this.highest = highest;
       this.repeat = repeat;
     }
 
@@ -89,14 +94,21 @@ public final class RepeatedCells {
     for (int key = 0; key < keys.count(); key++) {
       if (IntStream.range(keys.start(key), keys.end(key))
           .anyMatch(row -> !before.get(row) || !after.get(row))) {
-        for (Repeat repeat : repeats.apply(RowKey.of(stored.rows(), keys.start(key)))) {
-          var one = new Implied(key, repeat);
-          all.add(one);
-          byCommit.computeIfAbsent(repeat.origin.commit(), c -> new ArrayList<>()).add(one);
+        List<Repeat> ofKey = repeats.apply(RowKey.of(stored.rows(), keys.start(key)));
+        if (ofKey.isEmpty()) {
+          continue;
+        }
+        var history = new CellHistory(stored, keys.start(key), keys.end(key), physicalView, rank);
+        for (Repeat repeat : ofKey) {
+          var one = new Implied(key, repeat, history.highest(repeat.origin.commit()));
+          if (one.highest.length > 0) {
+            all.add(one);
+            byCommit.computeIfAbsent(repeat.origin.commit(), c -> new ArrayList<>()).add(one);
+          }
         }
       }
     }
-    byCommit.forEach((commit, some) -> resolve(keys, commit, some, physicalView, rank));
+    byCommit.values().forEach(some -> resolve(some, rank));
     all.removeIf(one -> !one.before && !one.after);
     if (!all.isEmpty()) {
       insert(keys, all);
@@ -105,21 +117,16 @@ public final class RepeatedCells {
     }
   }
 
-  /** Finds the cells of some implied versions among those that readers saw after a commit. */
-  private void resolve(
-      KeyGroups keys, long commit, List<Implied> some, List<Tombstone> view, VersionRank rank) {
+  /**
+   * Finds the cells of the implied versions of one commit among those that readers saw after it.
+   */
+  private void resolve(List<Implied> some, VersionRank rank) {
     int[] wanted = some.stream().mapToInt(one -> one.key).distinct().toArray();
     int[] picks =
-        Arrays.stream(wanted).flatMap(k -> IntStream.range(keys.start(k), keys.end(k))).toArray();
+        some.stream().flatMapToInt(one -> Arrays.stream(one.highest)).distinct().toArray();
     VersionBatch part = Batches.gather(batch, picks, picks.length);
-    BitSet visible =
-        RevertDiff.visible(part, view.stream().filter(t -> t.commit() <= commit).toList());
-    IntStream.range(0, picks.length)
-        .filter(row -> batch.originAt(picks[row]).commit() > commit)
-        .forEach(visible::clear);
-    if (visible.isEmpty()) {
-      return;
-    }
+    var visible = new BitSet();
+    visible.set(0, picks.length);
     var shown = new VersionView(part, KeyGroups.of(part.rows()), visible, rank);
     List<ColumnVector> columns = batch.rows().columns();
     for (Implied one : some) {

@@ -2,12 +2,15 @@ package org.mesohub.ingest.undo;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.sun.management.ThreadMXBean;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.IntToLongFunction;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.api.Commits;
@@ -125,5 +128,33 @@ class RepeatedCellsTest {
     at.put("wrong", List.of(file(0, 3_000, i -> 1_000L * i * i)));
     at.put("right", List.of(file(0, 3_000, i -> 1_000L * i * i)));
     assertThat(at.revert(revert(1, "")).repeated().putAgain()).containsExactly("right");
+  }
+
+  @Test
+  @Tag("long")
+  void a_revert_takes_work_in_proportion_to_the_versions_of_a_row() {
+    var key = new RowKey(new StationKey("n", "S"), IngestWorld.NOON);
+    var allocated = new long[2];
+    int versions = 0;
+    for (int size = 0; size < allocated.length; size++) {
+      for (; versions < 500 << 2 * size; versions++) {
+        at.put(
+            "f",
+            List.of(
+                Map.of(key, Map.of(UndoWorld.CELSIUS, "" + versions, UndoWorld.HUMIDITY, "50"))));
+        if (versions % 100 == 0) {
+          at.compact();
+        }
+      }
+      var threads = (ThreadMXBean) ManagementFactory.getThreadMXBean();
+      long before = threads.getCurrentThreadAllocatedBytes();
+      Commits.Reverted done =
+          at.revert(new Commits.Revert(at.state().commit(), "", "", 0, true, "ops"));
+      allocated[size] = threads.getCurrentThreadAllocatedBytes() - before;
+      assertThat(done.counts().corrected()).isEqualTo(1);
+    }
+    // Allocation measures the work whatever the machine's load. A square would give 16 times as
+    // much.
+    assertThat(allocated[1]).isLessThan(6 * allocated[0]);
   }
 }
