@@ -68,6 +68,14 @@ final class BrokerSession {
   /** Whether a message was left to the broker, and so all later ones must be. */
   private boolean isSkipping;
 
+  /**
+   * The messages that were acknowledged before the ping that is under way; null if none is. A
+   * broker reads its connection in order, so the response shows that it has their acknowledgements.
+   */
+  private @Nullable List<ReceivedMessage> confirming;
+
+  private long pingNanos;
+
   private final Backoff backoffNanos = new Backoff(BACKOFF_MIN_NANOS, BACKOFF_MAX_NANOS);
   private long attemptNanos = System.nanoTime();
 
@@ -94,10 +102,12 @@ final class BrokerSession {
   void tick(boolean leads) {
     if (!leads) {
       close();
-    } else if (inbox.isEmpty() && client != null && isSkipping) {
+    } else if (isIdle() && client != null && isSkipping) {
       disconnect();
     } else if (inbox.isEmpty() && client == null && System.nanoTime() - attemptNanos >= 0) {
       connect();
+    } else {
+      pingIfDue();
     }
   }
 
@@ -107,7 +117,7 @@ final class BrokerSession {
   }
 
   boolean isIdle() {
-    return inbox.isEmpty();
+    return inbox.isEmpty() && confirming == null && (client == null || !inbox.hasUnconfirmed());
   }
 
   /** Disconnects; the broker keeps the session. Never fails. */
@@ -119,6 +129,7 @@ final class BrokerSession {
   private Future<?> disconnect() {
     MqttClient open = client;
     client = null;
+    confirming = null;
     if (open == null) {
       return Future.succeededFuture();
     }
@@ -132,8 +143,10 @@ final class BrokerSession {
     client = opened;
     isSkipping = false;
     attemptNanos = System.nanoTime();
+    pingNanos = attemptNanos;
     // The messages of a persistent session follow the broker's CONNACK at once.
     opened.publishHandler(message -> received(opened, message));
+    opened.pingResponseHandler(response -> pinged(opened));
     opened.closeHandler(closed -> lost(opened, "the connection was closed"));
     opened.exceptionHandler(failure -> lost(opened, explained(failure)));
     services
@@ -162,6 +175,8 @@ final class BrokerSession {
             .setKeepAliveInterval(KEEP_ALIVE_SECONDS)
             .setMaxMessageSize(PACKET_BYTES_MAX);
     options.setAutoAck(false);
+    // The response to a ping of the client's own would be taken for a confirmation.
+    options.setAutoKeepAlive(false);
     options.setConnectTimeout(CONNECT_TIMEOUT_MS);
     if (!broker.user().isEmpty()) {
       options.setUsername(broker.user());
@@ -253,6 +268,8 @@ final class BrokerSession {
         () -> {
           if (client == from && from.isConnected()) {
             message.ack();
+            // After the other acknowledgements of the batch.
+            services.vertx().runOnContext(later -> pingIfDue());
           }
         };
     boolean isTaken =
@@ -272,6 +289,35 @@ final class BrokerSession {
           Level.ERROR,
           "messages with QoS 0 cannot be stored in time, and are dropped; publish with QoS 1");
     }
+  }
+
+  /** Pings to confirm acknowledgements, or to keep the connection alive; one ping at a time. */
+  private void pingIfDue() {
+    MqttClient open = client;
+    if (open == null || !open.isConnected() || confirming != null) {
+      return;
+    }
+    long now = System.nanoTime();
+    if (inbox.hasUnconfirmed() || now - pingNanos >= TimeUnit.SECONDS.toNanos(KEEP_ALIVE_SECONDS)) {
+      confirming = inbox.takeUnconfirmed();
+      pingNanos = now;
+      open.ping();
+    }
+  }
+
+  private void pinged(MqttClient from) {
+    List<ReceivedMessage> confirmed = confirming;
+    if (client != from || confirmed == null) {
+      return;
+    }
+    confirming = null;
+    if (confirmed.isEmpty() && inbox.isEmpty() && !inbox.hasUnconfirmed() && !isSkipping) {
+      // The keep-alive of an idle connection: every redelivery has come and was acknowledged.
+      inbox.confirmedAll();
+    } else {
+      inbox.confirmed(confirmed);
+    }
+    pingIfDue();
   }
 
   private void lost(MqttClient which, String cause) {

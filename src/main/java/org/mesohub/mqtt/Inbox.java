@@ -44,6 +44,12 @@ final class Inbox {
   private Arrivals arrivals = new Arrivals(new byte[0]);
   private long lastArrivalMicros;
 
+  /** The messages among the arrivals whose acknowledgements the broker may lack. */
+  private final List<ReceivedMessage> unconfirmed = new ArrayList<>();
+
+  /** Whether the arrivals are being written between two batches. */
+  private boolean isForgetting;
+
   /** Whether the session was closed, so that no put may begin. */
   private boolean isAbandoned;
 
@@ -67,12 +73,13 @@ final class Inbox {
   }
 
   boolean isEmpty() {
-    return batch.isEmpty() && queue.isEmpty();
+    return batch.isEmpty() && queue.isEmpty() && !isForgetting;
   }
 
   /** Takes over from the previous leader; while it is empty, before each connection. */
   Future<?> open(boolean hasSubscribed) {
     isAbandoned = false;
+    unconfirmed.clear();
     // Release 0.3.0 kept no spans, and may have stored any earlier time.
     long until = hasSubscribed ? services.clockMicros().getAsLong() : TimeRange.TIME_MIN_MICROS;
     return spans
@@ -97,6 +104,9 @@ final class Inbox {
       return false;
     }
     long key = acknowledge == null ? 0 : Arrivals.key(packetId, topic, payload);
+    if (!isRedelivered) {
+      arrivals.forget(key);
+    }
     long now = services.clockMicros().getAsLong();
     // Messages of one station must not share a time.
     boolean isSimultaneous = Math.abs(now - lastArrivalMicros) < 1_000;
@@ -115,6 +125,29 @@ final class Inbox {
     }
     measure();
     return true;
+  }
+
+  boolean hasUnconfirmed() {
+    return !unconfirmed.isEmpty();
+  }
+
+  /** Returns the acknowledged messages that are to be {@link #confirmed}; each only once. */
+  List<ReceivedMessage> takeUnconfirmed() {
+    List<ReceivedMessage> taken = List.copyOf(unconfirmed);
+    unconfirmed.clear();
+    return taken;
+  }
+
+  /** The broker has received the acknowledgements of some messages. */
+  void confirmed(List<ReceivedMessage> messages) {
+    messages.forEach(arrivals::forget);
+    next();
+  }
+
+  /** The broker has nothing in flight, not even from an earlier connection. */
+  void confirmedAll() {
+    arrivals.forgetAll();
+    next();
   }
 
   /**
@@ -157,7 +190,19 @@ final class Inbox {
   }
 
   private void next() {
-    if (!batch.isEmpty() || queue.isEmpty()) {
+    if (!batch.isEmpty() || isForgetting) {
+      return;
+    }
+    if (queue.isEmpty()) {
+      if (!isAbandoned && arrivals.hasForgotten()) {
+        isForgetting = true;
+        writeForgotten()
+            .onComplete(
+                done -> {
+                  isForgetting = false;
+                  next();
+                });
+      }
       return;
     }
     List<ReceivedMessage> taken = new ArrayList<>();
@@ -196,15 +241,24 @@ final class Inbox {
     return isAbandoned ? Future.failedFuture("abandoned") : Future.succeededFuture(decoded);
   }
 
+  /** The messages that the broker may redeliver, and whose rows have the time of their arrival. */
+  private static List<ReceivedMessage> untimed(List<Decoded> decoded) {
+    return decoded.stream()
+        .filter(one -> one.usesArrival && !one.rows.isEmpty())
+        .map(one -> one.message)
+        .filter(ReceivedMessage::needsAcknowledgement)
+        .toList();
+  }
+
+  /** A failure must not hold up messages that have a time; the next write makes up for it. */
+  private Future<Void> writeForgotten() {
+    return services.store().write(arrivalsName, arrivals.encode()).otherwiseEmpty();
+  }
+
   private Future<Void> recordArrivals(List<Decoded> decoded) {
-    List<ReceivedMessage> untimed =
-        decoded.stream()
-            .filter(one -> one.usesArrival && !one.rows.isEmpty())
-            .map(one -> one.message)
-            .filter(ReceivedMessage::needsAcknowledgement)
-            .toList();
+    List<ReceivedMessage> untimed = untimed(decoded);
     if (untimed.isEmpty()) {
-      return Future.succeededFuture();
+      return arrivals.hasForgotten() ? writeForgotten() : Future.succeededFuture();
     }
     if (untimed.stream().noneMatch(ReceivedMessage::isRedelivered)) {
       arrivals.expire(untimed.get(0).arrivalMicros());
@@ -214,6 +268,7 @@ final class Inbox {
   }
 
   private void written(List<Decoded> decoded) {
+    unconfirmed.addAll(untimed(decoded));
     for (Decoded one : decoded) {
       report(one);
       Runnable acknowledge = one.message.acknowledge();

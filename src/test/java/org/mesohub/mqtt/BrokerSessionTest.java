@@ -98,6 +98,47 @@ class BrokerSessionTest extends WithFakeNode {
     assertThat(List.of(next(acknowledged), next(acknowledged))).containsExactly(7, 8);
   }
 
+  /** Stores and acknowledges a message without a time; returns the times of its rows. */
+  private List<Long> storeRain(Connection from, boolean isRedelivered) throws Exception {
+    clock.addAndGet(1_000_000);
+    from.publish(1, isRedelivered, "{'rain_mm': 1}");
+    List<Long> times = complete(null);
+    assertThat(next(acknowledged)).isEqualTo(1);
+    return times;
+  }
+
+  private byte[] arrivals() {
+    String name =
+        stored.keySet().stream().filter(one -> one.endsWith("/arrivals")).findAny().orElseThrow();
+    return stored.get(name);
+  }
+
+  @Test
+  void a_new_message_that_equals_a_settled_one_is_stored_although_it_is_redelivered()
+      throws Exception {
+    Connection first = next(connections).grant(MqttQoS.AT_LEAST_ONCE);
+    List<Long> earlier = storeRain(first, false);
+    eventually("the confirmation", () -> assertThat(arrivals()).hasSize(0));
+
+    // The broker reuses the packet id, and the first delivery is lost with the connection.
+    first.endpoint().close();
+    Connection second = next(connections).grant(MqttQoS.AT_LEAST_ONCE);
+
+    assertThat(storeRain(second, true)).containsExactly(clock.get()).isNotEqualTo(earlier);
+  }
+
+  @Test
+  void a_message_whose_acknowledgement_may_be_lost_keeps_its_time() throws Exception {
+    Connection first = next(connections).grant(MqttQoS.AT_LEAST_ONCE);
+    first.endpoint().autoKeepAlive(false);
+    List<Long> earlier = storeRain(first, false);
+
+    first.endpoint().close();
+    Connection second = next(connections).grant(MqttQoS.AT_LEAST_ONCE);
+
+    assertThat(storeRain(second, true)).isEqualTo(earlier);
+  }
+
   @Test
   void a_reload_leaves_an_uncommitted_message_to_the_broker() throws Exception {
     next(connections).grant(MqttQoS.AT_LEAST_ONCE).publish(7, false, "{'rain_mm': 1}");
