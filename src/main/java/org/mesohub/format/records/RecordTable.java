@@ -128,7 +128,8 @@ final class RecordTable {
                         name, units.getOrDefault(name, ""), !units.isEmpty() && isText(name)))
             .toList();
     var opened =
-        new TableFeed("JSON", sources, sample.get(0).line, profile.apply(names), options, sink);
+        new TableFeed(
+            "JSON", sources, sample.get(0).line, true, profile.apply(names), options, sink);
     feed = opened;
     sample.forEach(row -> write(opened, row));
     sample.clear();

@@ -49,16 +49,18 @@ public final class TableFeed {
    */
   public TableFeed(
       String format, List<Source> columns, long line, ReaderOptions options, RowSink sink) {
-    this(format, columns, line, null, options, sink);
+    this(format, columns, line, false, null, options, sink);
   }
 
   /**
+   * @param hasKeyedRecords whether the columns are only those that some records have
    * @param profile describes the columns; null if the sender's mapping or their names do
    */
   TableFeed(
       String format,
       List<Source> columns,
       long line,
+      boolean hasKeyedRecords,
       @Nullable Profile profile,
       ReaderOptions options,
       RowSink sink) {
@@ -73,7 +75,7 @@ public final class TableFeed {
     List<String> names = columns.stream().map(Source::name).toList();
     this.reader =
         profile == null
-            ? TableLayouts.reader(options, sink, first -> noTable(format, names))
+            ? TableLayouts.reader(options, sink, hasKeyedRecords, first -> noTable(format, names))
             : TableLayouts.reader(profile, options, sink);
     this.records = (LineSplitter.Lines) reader;
     out.append("sep=,");

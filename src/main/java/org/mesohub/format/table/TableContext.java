@@ -47,6 +47,9 @@ public final class TableContext {
   /** The zone that a comment of this input has declared for its tables. */
   public @Nullable ZoneId declaredZone;
 
+  /** Whether the columns are the keys that some records have, so that others may lack them. */
+  public boolean hasKeyedRecords;
+
   public TableContext(ReaderOptions options, TableSettings settings, RowSink sink) {
     this.options = options;
     this.given = settings;

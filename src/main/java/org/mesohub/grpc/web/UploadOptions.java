@@ -13,6 +13,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ import org.mesohub.proto.v1.PutToken;
  * @param file the name in the path, else the source
  * @param strict whether a rejected row or cell makes the response an error
  */
-record UploadOptions(PutHeader header, String file, boolean strict) {
+record UploadOptions(PutHeader header, String file, boolean strict, boolean isIgnored) {
   static final String KEY_HEADER = "Idempotency-Key";
 
   /** The source of an upload that names none. */
@@ -63,6 +64,10 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
 
   /** ChirpStack appends this parameter to the URL of a webhook. */
   private static final String WEBHOOK_EVENT = "event";
+
+  /** ChirpStack's events besides {@code up}. Any other value may be another sender's. */
+  private static final Set<String> EVENTS_WITHOUT_READINGS =
+      Set.of("join", "status", "ack", "txack", "log", "error", "location", "integration");
 
   private static final Map<String, String> ALIASES =
       Map.of("timeFormat", "time-format", "tableInterval", "table-interval", "dryRun", "dry-run");
@@ -133,7 +138,8 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
     return new UploadOptions(
         validated(header.build()),
         name.isEmpty() ? header.getSource() : name,
-        flag(given, "strict"));
+        flag(given, "strict"),
+        EVENTS_WITHOUT_READINGS.contains(text(given, WEBHOOK_EVENT)));
   }
 
   private static PutHeader validated(PutHeader header) {
@@ -163,17 +169,14 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
       String[] parts = pair.replace('+', ' ').split("=", 2);
       String spelled = decoded("a parameter's name", parts[0]);
       String name = ALIASES.getOrDefault(spelled, spelled);
-      if (name.equals(WEBHOOK_EVENT)) {
-        continue;
-      }
-      if (!PARAMETERS.contains(name)) {
+      if (!PARAMETERS.contains(name) && !name.equals(WEBHOOK_EVENT)) {
         throw invalid(
             "unknown parameter '%s': expected %s".formatted(name, String.join(", ", PARAMETERS)));
       }
       String value = parts.length == 1 ? "" : decoded(name, parts[1]);
       if (name.equals("column")) {
         given.merge(name, value, (earlier, later) -> earlier + "\n" + later);
-      } else if (given.put(name, value) != null) {
+      } else if (given.put(name, value) != null && !name.equals(WEBHOOK_EVENT)) {
         throw invalid(name + ": given more than once; give each parameter once");
       }
     }

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.web;
 
+import com.google.gson.JsonObject;
 import io.vertx.core.Handler;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
@@ -74,6 +75,12 @@ public record UploadTranscoder(
             request.headers().getAll(UploadOptions.KEY_HEADER),
             principal,
             TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis()));
+    if (options.isIgnored()) {
+      var report = new JsonObject();
+      report.addProperty("ignored", "only the event 'up' has observations; nothing was stored");
+      reply.send(200, report);
+      return;
+    }
     var body = new UploadBody(options.header(), mediaType(request));
     var response = new UploadResponse(request, options, body, reply);
     grpc.handle(

@@ -79,10 +79,22 @@ public final class TableLayouts {
    */
   public static FormatReader reader(
       ReaderOptions options, RowSink sink, Function<String, FormatException> notATable) {
+    return reader(options, sink, false, notATable);
+  }
+
+  /**
+   * @param hasKeyedRecords see {@link TableContext#hasKeyedRecords}
+   */
+  public static FormatReader reader(
+      ReaderOptions options,
+      RowSink sink,
+      boolean hasKeyedRecords,
+      Function<String, FormatException> notATable) {
     ColumnMapping mapping = ColumnMapping.parse(options.hints().mapping());
     var context =
         new TableContext(
             options, settings(options.hints(), mapping, mapping.settings().zone()), sink);
+    context.hasKeyedRecords = hasKeyedRecords;
     sink.applied(ReadOption.MAPPING);
     return new DelimitedReader(context, sample -> open(sample, mapping, notATable));
   }

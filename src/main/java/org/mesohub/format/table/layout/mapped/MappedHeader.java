@@ -27,7 +27,7 @@ record MappedHeader(ColumnMapping mapping, boolean isProfile) {
   private static final int TITLE_ROWS_MAX = 2_000;
 
   Table table(TableSample sample) {
-    List<String> references = references();
+    List<String> references = references(!hasSomeKeys(sample));
     Table found;
     if (mapping.settings().hasHeading()) {
       boolean byPosition = references.stream().allMatch(name -> References.isPosition(name));
@@ -80,10 +80,23 @@ record MappedHeader(ColumnMapping mapping, boolean isProfile) {
     return found;
   }
 
+  /** Records may lack the keys of values. If they lack all, the mapping is not theirs. */
+  private boolean hasSomeKeys(TableSample sample) {
+    return sample.context().hasKeyedRecords
+        && sample.find(
+                keys ->
+                    mapping.values().keySet().stream()
+                        .anyMatch(name -> References.find(keys, name) >= 0))
+            != null;
+  }
+
   /** The columns that the heading must have. */
-  private List<String> references() {
+  private List<String> references(boolean withValues) {
     return Stream.of(
-            mapping.isLong() || mapping.isWide() || mapping.source().hasOptionalColumns()
+            !withValues
+                    || mapping.isLong()
+                    || mapping.isWide()
+                    || mapping.source().hasOptionalColumns()
                 ? List.<String>of()
                 : mapping.values().keySet(),
             mapping.roles().entrySet().stream()

@@ -100,7 +100,12 @@ final class MappedValues {
     }
     List<Integer> matches = References.findAll(table, reference);
     if (matches.isEmpty() && !isOptional) {
-      throw References.absent(reference);
+      if (hasLayout || !table.context().hasKeyedRecords) {
+        throw References.absent(reference);
+      }
+      table.warn(
+          "the JSON lacks the key '%s', so its value is missing; if it never has that key, correct the mapping"
+              .formatted(reference));
     }
     for (int index : matches) {
       if (!columns.isUsed(index)) {
