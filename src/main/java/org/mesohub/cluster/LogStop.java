@@ -1,6 +1,7 @@
 package org.mesohub.cluster;
 
 import java.io.IOException;
+import java.io.SyncFailedException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.FileSystemException;
@@ -8,7 +9,9 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 
 /**
  * A log failure: the reason why the log has stopped participating in Raft until it is reopened.
@@ -25,7 +28,10 @@ public record LogStop(Kind kind, String why) {
     /** Other members, Ratis or an exhausted resource stopped the log; reopen it. */
     SHUT_DOWN,
     /** The failure needs an operator. */
-    OTHER
+    OTHER,
+    /** A read, write or sync has failed, so the page cache may hold what the disk lacks. */
+    @Internal(shared = true)
+    DISK_FAILED
   }
 
   /**
@@ -39,9 +45,13 @@ public record LogStop(Kind kind, String why) {
   private static final List<String> RESOURCE_ERRORS =
       List.of("Too many open files", "Cannot allocate memory", "unable to create native thread");
 
+  /** Their subclasses have other causes, such as permissions or a closed channel. */
+  private static final Set<Class<?>> DISK_ERRORS =
+      Set.of(IOException.class, SyncFailedException.class, FileSystemException.class);
+
   /**
-   * Classifies a failure by the messages of its causes. An unrecognized one, such as a failed sync,
-   * is {@link Kind#OTHER}.
+   * Classifies a failure by the messages of its causes. Any other error of the operating system,
+   * such as a failed sync, is {@link Kind#DISK_FAILED}, and the rest is {@link Kind#OTHER}.
    */
   public static LogStop of(String why, @Nullable Throwable cause) {
     String noSpace = cause == null ? NO_SPACE_MESSAGE : localizedNoSpaceMessage();
@@ -53,6 +63,11 @@ public record LogStop(Kind kind, String why) {
       }
       if (RESOURCE_ERRORS.stream().anyMatch(message::contains)) {
         return new LogStop(Kind.SHUT_DOWN, why);
+      }
+      if (t.getCause() == null && DISK_ERRORS.contains(t.getClass())) {
+        return new LogStop(
+            Kind.DISK_FAILED,
+            why + ": check its disk, and reboot the machine before the node is started again");
       }
     }
     return new LogStop(Kind.OTHER, why);

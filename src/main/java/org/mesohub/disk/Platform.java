@@ -30,6 +30,7 @@ public final class Platform {
       PosixFilePermissions.fromString("rw-------");
 
   private static final Path LINUX_UPTIME = Path.of("/proc/uptime");
+  private static final Path LINUX_BOOT_ID = Path.of("/proc/sys/kernel/random/boot_id");
 
   private Platform() {}
 
@@ -116,6 +117,15 @@ public final class Platform {
     return file.getFileSystem().supportedFileAttributeViews().contains("unix")
         ? Optional.of((FileTime) Files.getAttribute(file, "unix:ctime"))
         : Optional.empty();
+  }
+
+  /** An id that changes when the machine boots, also seen from a container; only on Linux. */
+  public static Optional<String> bootId() {
+    try {
+      return Optional.of(Files.readString(LINUX_BOOT_ID).strip());
+    } catch (IOException notLinux) {
+      return Optional.empty();
+    }
   }
 
   /**

@@ -12,6 +12,7 @@ import org.mesohub.config.NodeConfig;
 import org.mesohub.node.Shutdown.Step;
 import org.mesohub.node.metrics.NodeRegistry;
 import org.mesohub.node.warmup.ReadWarmup;
+import org.mesohub.recovery.DiskFailure;
 import org.mesohub.retrieval.Retrieval;
 import org.mesohub.store.MongoVerticle;
 
@@ -26,6 +27,7 @@ public final class Node {
   private final NodeServices services;
 
   private Node(NodeConfig config, NodeEnvironment environment) {
+    DiskFailure.requireNone(config.data());
     this.context = NodeContext.of(config, environment);
     this.ports =
         new Ports(context.vertx(), config, context.registry(), environment, context.clock());
@@ -109,6 +111,10 @@ public final class Node {
   /** Null on a standalone node. */
   @Nullable ClusterBus bus() {
     return durable.bus();
+  }
+
+  NodeStore store() {
+    return durable.store();
   }
 
   Retrieval retrieval() {

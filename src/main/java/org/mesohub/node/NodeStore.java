@@ -3,7 +3,6 @@ package org.mesohub.node;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
-import java.nio.channels.ClosedChannelException;
 import java.time.Duration;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -134,7 +133,7 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
     stopped()
         .thenAcceptAsync(
             stop -> {
-              if (stop.kind() == LogStop.Kind.OTHER) {
+              if (stop.kind() == LogStop.Kind.DISK_FAILED) {
                 log.fail(stop.why());
               }
             });
@@ -148,23 +147,7 @@ record NodeStore(@Nullable EmbeddedMongo engine, MongoVerticle mongo) {
   static LogStop stopped(Throwable failure) {
     String message = "the embedded store has closed itself after " + failure;
     LogStop stop = LogStop.of(message, failure);
-    if (stop.kind() != LogStop.Kind.OTHER) {
-      return stop;
-    }
-    return hasDiskFailed(failure)
-        ? new LogStop(
-            LogStop.Kind.OTHER,
-            message + ": check its disk, and restart the machine before the node is started again")
-        : new LogStop(LogStop.Kind.SHUT_DOWN, message);
-  }
-
-  private static boolean hasDiskFailed(Throwable failure) {
-    for (Throwable t = failure; t != null; t = t.getCause()) {
-      if (t instanceof IOException && !(t instanceof ClosedChannelException)) {
-        return true;
-      }
-    }
-    return false;
+    return stop.kind() == LogStop.Kind.OTHER ? new LogStop(LogStop.Kind.SHUT_DOWN, message) : stop;
   }
 
   /** Closes the embedded engine. The verticle is undeployed when Vert.x closes. */

@@ -24,6 +24,7 @@ import org.mesohub.node.Shutdown.Step;
 import org.mesohub.placement.Membership;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.Init;
+import org.mesohub.recovery.DiskFailure;
 import org.mesohub.recovery.FolderOwner;
 import org.mesohub.recovery.LogGuard;
 import org.mesohub.store.Identity;
@@ -79,6 +80,7 @@ final class StoreAndLog {
         .map(
             opened -> {
               store = opened;
+              recordDiskFailure(opened.stopped());
               shutdown.add(Step.DATABASE, opened::close);
               return opened;
             })
@@ -150,7 +152,24 @@ final class StoreAndLog {
     }
     return startup.step(
         membership == null ? "the log to be replayed" : "the join handshake and the log",
-        () -> vertx.deployVerticle(verticle));
+        () ->
+            vertx
+                .deployVerticle(verticle)
+                .andThen(
+                    deployed -> {
+                      if (deployed.succeeded()) {
+                        recordDiskFailure(verticle.log().stopped());
+                      }
+                    }));
+  }
+
+  private void recordDiskFailure(CompletableFuture<LogStop> stopped) {
+    stopped.thenAccept(
+        stop -> {
+          if (stop.kind() == LogStop.Kind.DISK_FAILED) {
+            DiskFailure.record(config.data());
+          }
+        });
   }
 
   /** Whether the store or the bus is still opening, so that no other member can add this node. */

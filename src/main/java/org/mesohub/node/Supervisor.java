@@ -27,6 +27,7 @@ import org.mesohub.node.warmup.JvmWarmup;
 import org.mesohub.node.warmup.ReadWarmup;
 import org.mesohub.placement.Room;
 import org.mesohub.proto.internal.v1.SharedConfiguration;
+import org.mesohub.recovery.DiskFailure;
 import org.mesohub.store.DiskSpace;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -249,10 +250,14 @@ public final class Supervisor {
             });
   }
 
-  private static boolean mayRestart(Node stopped, LogStop stop) {
-    if (stop.kind() == LogStop.Kind.OTHER) {
+  private boolean mayRestart(Node stopped, LogStop stop) {
+    boolean hasDiskFailed = stop.kind() == LogStop.Kind.DISK_FAILED;
+    if (hasDiskFailed || stop.kind() == LogStop.Kind.OTHER) {
       LOG.error("the node will not restart automatically: {}", stop.why());
-      stopped.failLiveness(stop.why());
+      // A failed liveness probe starts another process, which must then find the mark.
+      if (!hasDiskFailed || DiskFailure.record(config.data())) {
+        stopped.failLiveness(stop.why());
+      }
       return false;
     }
     return true;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -62,6 +63,8 @@ class LogStopTest {
   @Test
   void aDiskThatFailedIsSomebodysToLookAt() {
     assertThat(LogStop.of("why", new IOException("Input/output error")).kind())
+        .isEqualTo(Kind.DISK_FAILED);
+    assertThat(LogStop.of("why", new IOException(new AccessDeniedException("log"))).kind())
         .isEqualTo(Kind.OTHER);
     assertThat(LogStop.of("why", null).kind()).isEqualTo(Kind.OTHER);
   }

@@ -14,7 +14,7 @@ class NodeStoreTest {
 
   @Test
   void aStoreWhoseDiskHasFailedStaysClosedUntilSomebodyHasLooked() {
-    assertThat(after(new IOException("Input/output error"))).isEqualTo(Kind.OTHER);
+    assertThat(after(new IOException("Input/output error"))).isEqualTo(Kind.DISK_FAILED);
   }
 
   @Test

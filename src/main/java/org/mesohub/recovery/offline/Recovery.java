@@ -17,6 +17,7 @@ import org.mesohub.cluster.LogBootstrap;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.recovery.CommitMark;
+import org.mesohub.recovery.DiskFailure;
 import org.mesohub.recovery.FolderOwner;
 import org.mesohub.recovery.SetAside;
 import org.mesohub.recovery.offline.RecoveryPlan.StoreAction;
@@ -59,7 +60,8 @@ public final class Recovery implements Closeable {
 
   /**
    * Inspects a node. Fails with IllegalStateException, and says why, for a node that runs, the data
-   * of another node or a later release, and a database that does not respond.
+   * of another node or a later release, a disk that has failed, and a database that does not
+   * respond.
    *
    * @param otherLog a folder {@code raft} to recover from instead; null: none
    */
@@ -74,6 +76,7 @@ public final class Recovery implements Closeable {
   @Internal(shared = true)
   public Recovery(NodeConfig config, @Nullable Path otherLog, boolean trustsClock)
       throws IOException {
+    DiskFailure.requireNone(config.data());
     this.config = config;
     this.lock = LogBootstrap.lock(config.data());
     this.vertx = Vertx.vertx();
