@@ -38,6 +38,7 @@ final class BackupSnapshot implements Backups.Copy {
 
   private final Backups.Header header;
   private final @Nullable DropPlan plan;
+  private final RejectPages rejects;
   private final byte[] catalogue;
   private final Map<ChunkId, Integer> chunks;
   private final ChunkStore store;
@@ -47,7 +48,7 @@ final class BackupSnapshot implements Backups.Copy {
 
   /**
    * Registers that describe rows: whether there are more elsewhere, and who may see them. Of all
-   * others, a backup has only {@link BackedUpSettings}.
+   * others, a backup has only {@link BackedUpSettings} and {@link RejectPages}.
    */
   static final List<String> OF_ROWS =
       List.of(
@@ -77,9 +78,11 @@ final class BackupSnapshot implements Backups.Copy {
       ChunkSource manifests,
       ChunkStore store,
       BackedUpSettings.Saved settings,
+      RejectPages rejects,
       Observer observer) {
     CatalogueState state = plan == null ? source : plan.state();
-    this.catalogue = Snapshots.encode(state.withRegisters(registers(state.registers(), settings)));
+    this.catalogue =
+        Snapshots.encode(state.withRegisters(registers(state.registers(), settings, rejects)));
     if (catalogue.length > Restores.BYTES_MAX) {
       throw ApiException.invalid(
           "the catalogue takes "
@@ -91,6 +94,7 @@ final class BackupSnapshot implements Backups.Copy {
     Inventory inventory = Inventory.of(state, plan == null ? manifests : plan.chunks());
     Map<ChunkId, Integer> chunks = new HashMap<>(inventory.chunkBytes());
     inventory.manifests().forEach(id -> chunks.put(id, 0));
+    rejects.chunks().forEach((id, bytes) -> chunks.put(id, bytes.length));
     this.header =
         new Backups.Header(
             Backups.FORMAT,
@@ -102,6 +106,7 @@ final class BackupSnapshot implements Backups.Copy {
             chunks.values().stream().mapToLong(Integer::longValue).sum(),
             ChunkId.of(catalogue));
     this.plan = plan;
+    this.rejects = rejects;
     this.chunks = Map.copyOf(chunks);
     this.store = store;
     this.observer = observer;
@@ -109,12 +114,14 @@ final class BackupSnapshot implements Backups.Copy {
   }
 
   /** A restore gives every register a new version, so those of a backup carry no meaning. */
-  private static Registers registers(Registers all, BackedUpSettings.Saved settings) {
+  private static Registers registers(
+      Registers all, BackedUpSettings.Saved settings, RejectPages rejects) {
     var kept = new TreeMap<String, Registers.Value>();
     all.only(OF_ROWS)
         .byName()
         .forEach((name, value) -> kept.put(name, new Registers.Value(1, value.bytes())));
     settings.registers().forEach((name, bytes) -> kept.put(name, new Registers.Value(1, bytes)));
+    rejects.registers().forEach((name, bytes) -> kept.put(name, new Registers.Value(1, bytes)));
     return new Registers(1, TreePMap.from(kept));
   }
 
@@ -156,7 +163,7 @@ final class BackupSnapshot implements Backups.Copy {
   }
 
   private Future<byte[]> read(ChunkId id) {
-    byte[] made = plan == null ? null : plan.made().get(id);
+    byte[] made = rejects.chunks().getOrDefault(id, plan == null ? null : plan.made().get(id));
     return made != null
         ? Future.succeededFuture(made)
         : store

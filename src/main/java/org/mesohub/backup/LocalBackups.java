@@ -27,6 +27,8 @@ import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.settings.PausedAccess;
 import org.mesohub.store.ChunkStore;
+import org.mesohub.store.RejectStore;
+import org.mesohub.store.StoreException;
 import org.mesohub.upkeep.damage.DamageMonitor;
 import org.mesohub.upkeep.damage.DropPlan;
 import org.slf4j.Logger;
@@ -153,6 +155,7 @@ public final class LocalBackups implements Backups {
                     parts.chunks,
                     parts.store,
                     BackedUpSettings.of(pinned.state().registers(), service, withSecrets),
+                    rejects(skipDamage),
                     new BackupSnapshot.Observer(
                         givenBytes::add,
                         this::recordBackup,
@@ -160,6 +163,25 @@ public final class LocalBackups implements Backups {
                           pinned.pin().close();
                           copies.decrementAndGet();
                         })));
+  }
+
+  private RejectPages rejects(boolean skipDamage) {
+    var pages = new RejectPages();
+    RejectStore store = service.rejects();
+    try {
+      if (store != null) {
+        pages.read(store);
+      }
+    } catch (StoreException e) {
+      if (!skipDamage) {
+        throw new ApiException(
+            StoreException.isDamage(e) ? Reason.CORRUPT : Reason.UNAVAILABLE,
+            "the rejected rows cannot be read: " + e.getMessage() + BackupSnapshot.SKIP_HINT,
+            e);
+      }
+      LOG.warn("the backup omits rejected rows that cannot be read: {}", e.toString());
+    }
+    return pages;
   }
 
   /** A backup must also succeed on a cluster that can commit nothing more. */

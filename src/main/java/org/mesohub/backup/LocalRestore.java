@@ -237,6 +237,7 @@ final class LocalRestore implements Backups.Restore {
     }
     Inventory inventory = Inventory.of(state, new RestoreChunkSource(parts.chunks(), this::needs));
     needs(inventory.chunkBytes().keySet());
+    RejectPages.restore(state, this::needs, parts.store(), service.rejects());
     return inventory;
   }
 

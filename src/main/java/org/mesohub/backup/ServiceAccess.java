@@ -2,8 +2,10 @@ package org.mesohub.backup;
 
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.TokenSetting;
+import org.mesohub.store.RejectStore;
 
 /** What a backup or a restore must know of a cluster beyond its catalogue. */
 @Internal(shared = true)
@@ -29,6 +31,11 @@ public interface ServiceAccess {
   /** False if the members do not authenticate each other, so that tokens would protect nothing. */
   default boolean canStoreTokens() {
     return true;
+  }
+
+  /** The rejected rows of the cluster; null if it keeps none. */
+  default @Nullable RejectStore rejects() {
+    return null;
   }
 
   /** Blocks until new tokens are in force on the members that respond. */

@@ -353,6 +353,12 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
     return rejects.find(putId, limit);
   }
 
+  @Override
+  @Internal(shared = true)
+  public Future<List<Rejected>> rejectsAfter(String putId, long line) {
+    return rejects.pages().after(putId, line);
+  }
+
   /** Names what prepares this node for leading. */
   public void prepareBy(Supplier<Future<Void>> work) {
     preparing = work;

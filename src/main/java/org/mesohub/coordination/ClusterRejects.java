@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.grpc.NodePeers;
 import org.mesohub.store.RejectStore;
 import org.slf4j.Logger;
@@ -39,6 +40,24 @@ public record ClusterRejects(RejectStore own, NodePeers peers) implements Reject
         .all()
         .forEach((id, peer) -> asked.add(peer.rejects(put, limit).otherwise(e -> none(id, e))));
     return Future.all(asked).map(all -> merged(asked.stream().map(Future::result).toList(), limit));
+  }
+
+  @Override
+  @Internal(shared = true)
+  public Pages pages() {
+    return own.pages();
+  }
+
+  @Override
+  @Internal(shared = true)
+  public List<Pages> byNode() {
+    List<Pages> all = new ArrayList<>(own.byNode());
+    peers
+        .all()
+        .forEach(
+            (id, peer) ->
+                all.add((put, line) -> peer.rejectsAfter(put, line).otherwise(e -> none(id, e))));
+    return all;
   }
 
   private static List<Rejected> none(String id, Throwable failure) {

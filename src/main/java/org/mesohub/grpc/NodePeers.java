@@ -33,6 +33,7 @@ import org.mesohub.proto.internal.v1.ProbeResponse;
 import org.mesohub.proto.internal.v1.ProposalOutcome;
 import org.mesohub.proto.internal.v1.ReadIndexRequest;
 import org.mesohub.proto.internal.v1.ReadIndexResponse;
+import org.mesohub.proto.internal.v1.RejectsAfterRequest;
 import org.mesohub.proto.internal.v1.SharedConfiguration;
 import org.mesohub.proto.v1.Reject;
 import org.mesohub.proto.v1.RejectsRequest;
@@ -169,6 +170,15 @@ public final class NodePeers implements AutoCloseable {
                   .setPutId(putId == null ? "" : putId)
                   .setLimit(limit)
                   .build())
+          .map(reply -> reply.getRejectsList().stream().map(NodePeers::rejected).toList());
+    }
+
+    @Override
+    public Future<List<Rejected>> rejectsAfter(String putId, long line) {
+      return call(
+              REJECTS_TIMEOUT_MS,
+              NodeServiceGrpcClient.RejectsAfter,
+              RejectsAfterRequest.newBuilder().setPutId(putId).setLine(line).build())
           .map(reply -> reply.getRejectsList().stream().map(NodePeers::rejected).toList());
     }
 

@@ -23,6 +23,7 @@ import org.mesohub.proto.internal.v1.ProbeRequest;
 import org.mesohub.proto.internal.v1.ProposalOutcome;
 import org.mesohub.proto.internal.v1.ReadIndexRequest;
 import org.mesohub.proto.internal.v1.ReadIndexResponse;
+import org.mesohub.proto.internal.v1.RejectsAfterRequest;
 import org.mesohub.proto.internal.v1.SharedConfiguration;
 import org.mesohub.proto.v1.RejectsRequest;
 import org.mesohub.proto.v1.RejectsResponse;
@@ -48,6 +49,13 @@ public final class NodeService {
             null,
             RejectsRequest.parser(),
             (principal, request) -> rejects(node, request))
+        .unary(
+            "RejectsAfter",
+            null,
+            RejectsAfterRequest.parser(),
+            (principal, request) ->
+                node.rejectsAfter(request.getPutId(), request.getLine())
+                    .map(ResponseCodec::rejects))
         .unary(
             "Prepare",
             null,

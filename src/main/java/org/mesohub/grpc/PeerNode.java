@@ -36,6 +36,12 @@ public interface PeerNode {
    */
   Future<List<Rejected>> rejects(@Nullable String putId, int limit);
 
+  /** Returns the node's next rejected rows; see {@link org.mesohub.store.RejectStore.Pages}. */
+  @Internal(shared = true)
+  default Future<List<Rejected>> rejectsAfter(String putId, long line) {
+    return Future.succeededFuture(List.of());
+  }
+
   /** Warms the node up before leadership is transferred to it. */
   Future<Void> prepare();
 

@@ -167,7 +167,7 @@ final class NodeServices {
               StoredSite.set(settings, site);
               return Notice.notes("the site's name, units and zone are saved");
             });
-    maintenance.backups.serve(tokens.access(names, clockMicros));
+    maintenance.backups.serve(tokens.access(names, clockMicros, engine.rejects));
     Supplier<Future<?>> join =
         () ->
             node.environment()

@@ -32,6 +32,7 @@ import org.mesohub.service.PublicNetworks;
 import org.mesohub.service.StoredTokens;
 import org.mesohub.settings.Names;
 import org.mesohub.settings.StoredAccess;
+import org.mesohub.store.RejectStore;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -106,9 +107,14 @@ record TokenModule(
         });
   }
 
-  /** The name and the tokens of this cluster, for backups and restores. */
-  ServiceAccess access(Supplier<Names> names, LongSupplier clockMicros) {
+  /** The name, the tokens and the rejected rows of this cluster, for backups and restores. */
+  ServiceAccess access(Supplier<Names> names, LongSupplier clockMicros, RejectStore rejects) {
     return new ServiceAccess() {
+      @Override
+      public RejectStore rejects() {
+        return rejects;
+      }
+
       @Override
       public long nowMicros() {
         return clockMicros.getAsLong();

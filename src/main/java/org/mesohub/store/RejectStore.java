@@ -3,6 +3,7 @@ package org.mesohub.store;
 import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 
 /** Rejected input rows, kept for inspection. Same threading and failures as {@link ChunkStore}. */
 public interface RejectStore {
@@ -21,6 +22,25 @@ public interface RejectStore {
    */
   record Rejected(
       String put, String source, long line, String reason, String text, long timeMicros) {}
+
+  /** The rows of one node. */
+  @Internal(shared = true)
+  interface Pages {
+    /** The next rows by put and line, after an empty put the first ones; none at the end. */
+    Future<List<Rejected>> after(String put, long line);
+  }
+
+  /** Reads the rows that this node keeps. */
+  @Internal(shared = true)
+  default Pages pages() {
+    return (put, line) -> Future.succeededFuture(List.of());
+  }
+
+  /** Reads the rows of each node. Those of another node end early if it does not respond. */
+  @Internal(shared = true)
+  default List<Pages> byNode() {
+    return List.of(pages());
+  }
 
   Future<Void> add(List<Rejected> rejects);
 

@@ -71,6 +71,7 @@ class LocalRestoreTest {
               from.chunks,
               from,
               BackedUpSettings.of(from.catalogue.state().registers(), ServiceAccess.NONE, false),
+              new RejectPages(),
               new BackupSnapshot.Observer(bytes -> {}, Future::succeededFuture, () -> {}));
       assertThat(copy.chunks()).isNotEmpty();
       var parts =

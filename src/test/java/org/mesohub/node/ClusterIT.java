@@ -223,6 +223,10 @@ class ClusterIT {
           assertThat(status.getLeader()).isNotEmpty().isNotEqualTo(status.getNode());
           return true;
         });
+    try (var restored = new NodeFixture(folder.resolve("restored"))) {
+      run(leader(), "backup", "--to", "127.0.0.1:" + restored.port());
+      assertThat(run(restored, "get", "--rejects")).contains(bad.getPutId(), "wrong");
+    }
     for (NodeFixture node : nodes) {
       assertThat(run(node, "get", "--rejects")).contains(bad.getPutId()).contains("wrong");
       eventually(

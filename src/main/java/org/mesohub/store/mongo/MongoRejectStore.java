@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.concurrent.Batching;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.store.RejectStore;
@@ -52,6 +53,27 @@ public final class MongoRejectStore implements RejectStore {
         .ids(COLLECTION, "", null, true, keptMax)
         .map(ids -> Batching.of(ids, BATCH_MAX))
         .compose(batches -> Futures.oneByOne(batches, ids -> read(ids).compose(target::add)));
+  }
+
+  @Override
+  @Internal(shared = true)
+  public Pages pages() {
+    return (put, line) -> after(put.isEmpty() ? "" : id(put, line));
+  }
+
+  private Future<List<Rejected>> after(String id) {
+    return database.ids(COLLECTION, id, null, false, BATCH_MAX).compose(this::page);
+  }
+
+  /** The rows of some ids by put and line, or the next rows if all of them were just trimmed. */
+  private Future<List<Rejected>> page(List<String> ids) {
+    return read(ids)
+        .compose(
+            rows ->
+                rows.isEmpty() && !ids.isEmpty()
+                    ? after(ids.get(ids.size() - 1))
+                    : Future.succeededFuture(
+                        rows.stream().sorted(Comparator.comparing(Rejected::put)).toList()));
   }
 
   private Future<Void> trim() {
@@ -130,7 +152,7 @@ public final class MongoRejectStore implements RejectStore {
       throw new IllegalArgumentException("the id of a put has 26 characters: " + reject.put());
     }
     return new JsonObject()
-        .put(MongoCommands.ID, reject.put() + String.format(Locale.ROOT, "%019d", reject.line()))
+        .put(MongoCommands.ID, id(reject.put(), reject.line()))
         .put("source", cut(reject.source()))
         .put("line", reject.line())
         .put("reason", cut(reject.reason()))
@@ -146,6 +168,10 @@ public final class MongoRejectStore implements RejectStore {
         document.getString("reason"),
         document.getString("text"),
         document.getLong("time"));
+  }
+
+  private static String id(String put, long line) {
+    return put + String.format(Locale.ROOT, "%019d", line);
   }
 
   private static String putOf(String id) {

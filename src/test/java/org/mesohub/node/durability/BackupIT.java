@@ -14,6 +14,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -111,6 +112,47 @@ class BackupIT {
     node.compact();
     assertThat(get(other)).isEqualTo(get(node));
     assertThat(get(other, "--history").lines()).hasSameSizeAs(get(node, "--history").split("\n"));
+  }
+
+  private String rejects(NodeFixture of) {
+    assertThat(run(of, "get", "--rejects", "--limit", "4000")).as(err.toString()).isZero();
+    return out.toString();
+  }
+
+  private void putRejected(int rows) {
+    var file = new StringBuilder("network,station,time,air_temperature[Cel]\n");
+    for (int i = 0; i < 4 * rows; i++) {
+      Instant time = Instant.parse("2024-07-01T00:00:00Z").plusSeconds(60L * i);
+      file.append("hill,REJ,%s,%s\n".formatted(time, i % 4 == 1 ? "11,5" : "10"));
+    }
+    assertThat(node.put(file.toString().getBytes(StandardCharsets.UTF_8)).getRejected())
+        .isEqualTo(rows);
+  }
+
+  @Test
+  void rejected_rows_are_restored() throws IOException {
+    putRejected(1);
+    assertThat(rejects(node)).contains("hill,REJ,2024-07-01T00:01:00Z,11,5");
+    for (int put = 0; put < 3; put++) {
+      putRejected(400);
+    }
+    String before = rejects(node);
+    assertThat(before.lines()).hasSizeGreaterThan(1_200);
+
+    assertThat(run(node, "backup", backup())).as(err.toString()).isZero();
+    long files = chunkFiles();
+    assertThat(run(node, "backup", backup(), "--keep", "2")).as(err.toString()).isZero();
+    assertThat(chunkFiles()).isEqualTo(files);
+    assertThat(run(other, "restore", backup())).as(err.toString()).isZero();
+
+    assertThat(rejects(other)).isEqualTo(before);
+  }
+
+  @Test
+  void rejected_rows_are_copied_without_a_folder() {
+    putRejected(1);
+    assertThat(run(node, "backup", "--to", "127.0.0.1:" + other.port())).isZero();
+    assertThat(rejects(other)).isEqualTo(rejects(node)).contains("11,5");
   }
 
   @Test
