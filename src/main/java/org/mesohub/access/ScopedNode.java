@@ -10,7 +10,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
@@ -32,7 +31,6 @@ import org.mesohub.api.SplitRead;
 import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
@@ -244,7 +242,7 @@ public final class ScopedNode implements NodeApi {
             .compose(
                 narrowed ->
                     node.delete(
-                        withIdsOf(selection, narrowed),
+                        narrowed,
                         token == null ? null : token.ofPrincipal(principal),
                         dryRun,
                         principal));
@@ -255,15 +253,7 @@ public final class ScopedNode implements NodeApi {
     return selection.equals(Selection.ALL)
         ? forbidden("all networks")
         : narrow(view(), selection, false, shared.root)
-            .compose(narrowed -> node.erase(withIdsOf(selection, narrowed), dryRun));
-  }
-
-  /** Drops the Unicode forms that narrowing added, since they may be separate stations. */
-  private static Selection withIdsOf(Selection asked, Selection narrowed) {
-    Set<String> ids =
-        asked.stations().stream().map(StationSelector::station).collect(Collectors.toSet());
-    return narrowed.withStations(
-        narrowed.stations().stream().filter(one -> ids.contains(one.station())).toList());
+            .compose(narrowed -> node.erase(narrowed, dryRun));
   }
 
   /** Lists are filtered afterwards: they have no limit, and include networks without rows. */

@@ -129,7 +129,8 @@ public final class EditPlan {
     // A rule is ended by withdrawing it and entering it again, which must keep its meaning.
     boolean entersAgain =
         request.edits().stream().anyMatch(edit -> edit.change() instanceof Change.Withdraw);
-    for (Edit asked : request.edits()) {
+    for (Edit sent : request.edits()) {
+      Edit asked = withStoredForms(sent);
       Edit edit = asked.change() instanceof Change.Withdraw ? asked : asked.of(station(asked));
       if (edit.change() instanceof Change.Rule rule) {
         List<Edit> named = named(edit, entersAgain ? rule : withDays(edit, rule));
@@ -297,12 +298,30 @@ public final class EditPlan {
             .toList();
   }
 
+  /** An edit with its ids in the Unicode forms that the stations have. */
+  private Edit withStoredForms(Edit sent) {
+    if (sent.change() instanceof Change.Withdraw) {
+      return sent;
+    }
+    Edit edit = sent.of(storedForm(sent.station()));
+    // A station may be renamed to another form of its own id.
+    if (edit.change() instanceof Change.Rename rename && !edit.station().hasId(rename.id())) {
+      StationKey id = storedForm(new StationKey(station(edit).network(), rename.id()));
+      return edit.with(new Change.Rename(id.station(), rename.join()));
+    }
+    return edit;
+  }
+
+  private StationKey storedForm(StationKey asked) {
+    return Stream.concat(Stream.of(asked), asked.forms().stream())
+        .filter(form -> created.contains(form) || !matches(form).isEmpty())
+        .findFirst()
+        .orElse(asked);
+  }
+
   private StationKey station(Edit edit) {
     StationKey asked = edit.station();
     List<StationInfo> found = matches(asked);
-    for (String id : StationKey.unicodeForms(asked.station())) {
-      found = found.isEmpty() ? matches(new StationKey(asked.network(), id)) : found;
-    }
     if (found.size() > 1) {
       throw invalid(
           "station '%s' is in several networks; name one of %s"

@@ -101,7 +101,7 @@ public final class WorkbookQuery {
     listed.forEach(
         key -> {
           unknown.remove(key.network());
-          stations.removeIf(id -> id.matches(key));
+          key.forms().forEach(form -> stations.removeIf(id -> id.matches(form)));
         });
     stations.forEach(id -> unknown.add(id.station()));
     return unknown;

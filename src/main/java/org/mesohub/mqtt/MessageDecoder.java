@@ -276,7 +276,7 @@ final class MessageDecoder {
 
   private static void checkStation(ObservationBatch batch, String expected) {
     for (StationKey key : batch.stations()) {
-      if (!key.station().equals(expected)) {
+      if (!key.hasId(expected)) {
         throw new FormatException(
             "the payload names the station %1$s, but the subscription names %2$s; to rename it, use 'stations: {%1$s: %2$s}' instead"
                 .formatted(key.station(), expected),
@@ -311,7 +311,7 @@ final class MessageDecoder {
 
   private static @Nullable String storedId(List<Wanted> wanted, String id) {
     return wanted.stream()
-        .filter(one -> one.ids().matcher(id).matches())
+        .filter(one -> StationKey.unicodeForms(id).stream().anyMatch(one.ids().asMatchPredicate()))
         .map(one -> one.storedAs().isEmpty() ? id : one.storedAs())
         .findFirst()
         .orElse(null);

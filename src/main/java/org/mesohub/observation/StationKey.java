@@ -27,7 +27,11 @@ public record StationKey(String network, String station) implements Comparable<S
         && (length > ID_BYTES_MAX || id.getBytes(StandardCharsets.UTF_8).length > ID_BYTES_MAX);
   }
 
-  /** An id in its composed, its own and its decomposed Unicode form, without duplicates. */
+  /**
+   * An id in its composed, its own and its decomposed Unicode form, without duplicates. They all
+   * name one station. Stored keys, tombstones and edits are compared literally, so an operation
+   * that takes an id from outside applies to each of these forms, or to the one that is stored.
+   */
   @Internal(shared = true)
   public static List<String> unicodeForms(String id) {
     for (int i = 0; i < id.length(); i++) {
@@ -42,6 +46,18 @@ public record StationKey(String network, String station) implements Comparable<S
       }
     }
     return List.of(id);
+  }
+
+  /** This key with each of the {@link #unicodeForms} of its id. */
+  @Internal(shared = true)
+  public List<StationKey> forms() {
+    return unicodeForms(station).stream().map(id -> new StationKey(network, id)).toList();
+  }
+
+  /** Whether an id is one of the {@link #unicodeForms} of this key's. */
+  @Internal(shared = true)
+  public boolean hasId(String id) {
+    return station.equals(id) || unicodeForms(station).contains(id);
   }
 
   /** Orders by network, then station, both by UTF-16 code unit. */

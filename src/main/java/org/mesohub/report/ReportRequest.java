@@ -141,7 +141,7 @@ public record ReportRequest(
       // A stopped copy may still list the id as a former one, after its owner has released it.
       String id = StationSelector.parse(station).station();
       for (ReportStation site : sites) {
-        if (site.key().station().equals(id)) {
+        if (site.key().hasId(id)) {
           return site;
         }
       }

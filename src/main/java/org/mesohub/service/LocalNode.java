@@ -296,8 +296,7 @@ public final class LocalNode implements NodeApi {
     } catch (RuntimeException e) {
       return Future.failedFuture(e);
     }
-    // Not the other Unicode forms of its ids, which may be stored as separate stations.
-    Selection meant = selection.mapNetworks(parts.networks::network);
+    Selection meant = canonical(selection);
     Callable<DeleteOutcome> between =
         () -> parts.deletion.by(principal).between(meant, token, dryRun);
     return translated(
@@ -319,8 +318,7 @@ public final class LocalNode implements NodeApi {
   @Override
   public Future<Erased> erase(Selection selection, boolean dryRun) {
     Future<Erased> erased = Future.succeededFuture(new Erased(0, List.of()));
-    for (Selection rows :
-        parts.deletion.storedRows(selection.mapNetworks(parts.networks::network))) {
+    for (Selection rows : parts.deletion.storedRows(canonical(selection))) {
       erased =
           erased.compose(before -> onContext(parts.upkeep.erase(rows, dryRun)).map(before::plus));
     }

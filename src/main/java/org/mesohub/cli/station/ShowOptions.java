@@ -84,19 +84,15 @@ final class ShowOptions {
 
   private static boolean isFound(
       StationKey key, KnownStation.Found found, List<StationEdit> rules) {
-    return rules.stream().anyMatch(rule -> rule.getStation().equals(key.station()))
+    return rules.stream().anyMatch(rule -> key.hasId(rule.getStation()))
         || found.stations().stream()
             .filter(
                 one ->
                     key.network().isEmpty()
                         || key.network().equalsIgnoreCase(one.key().network())
                         || key.network().equals(QualifiedName.bare(one.key().network())))
-            .anyMatch(
-                one ->
-                    StationKey.unicodeForms(key.station()).contains(one.key().station())
-                        || one.history()
-                            .keys(one.key())
-                            .anyMatch(id -> id.station().equals(key.station())));
+            .flatMap(one -> one.history().keys(one.key()))
+            .anyMatch(id -> key.hasId(id.station()));
   }
 
   private static void add(RecordList list, KnownStation known) {

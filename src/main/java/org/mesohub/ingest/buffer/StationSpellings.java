@@ -68,7 +68,7 @@ public final class StationSpellings {
   private Map<StationKey, StationKey> lookUp(Set<? extends StationKey> keys) {
     List<StationSelector> named =
         keys.stream()
-            .flatMap(key -> forms(key).stream())
+            .flatMap(key -> key.forms().stream())
             .map(key -> new StationSelector(key.network(), key.station()))
             .toList();
     Set<StationKey> stored =
@@ -77,7 +77,7 @@ public final class StationSpellings {
             .collect(Collectors.toSet());
     Map<StationKey, StationKey> found = new HashMap<>();
     for (StationKey key : keys) {
-      List<StationKey> forms = forms(key);
+      List<StationKey> forms = key.forms();
       StationKey spelling =
           stored.contains(key)
               ? key
@@ -90,12 +90,6 @@ public final class StationSpellings {
               : resolved.get(forms.get(0), composed -> keys.contains(composed) ? composed : key));
     }
     return found;
-  }
-
-  private static List<StationKey> forms(StationKey key) {
-    return StationKey.unicodeForms(key.station()).stream()
-        .map(id -> new StationKey(key.network(), id))
-        .toList();
   }
 
   /** Warns of each new id that differs only by case from a known one, or one of the same put. */

@@ -9,14 +9,20 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.PutResponse;
+import org.mesohub.segment.Tombstone;
 
 /** Station lists describe the rows of networks that differ from theirs only by case. */
 class NetworkCaseIT {
@@ -187,15 +193,61 @@ class NetworkCaseIT {
     }
   }
 
+  private static String count(String... selection) {
+    return client.mesohub(("get --count " + String.join(" ", selection)).split(" ")).strip();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "cut1, PEN\u0303A1, cut1/PEÑA1, --yes",
+    "cut2, PEÑA2, cut2/PEN\u0303A2, --yes",
+    "cut3, PEN\u0303A3, PEÑA3, --yes",
+    "cut4, PEN\u0303A4, cut4/PEÑA4, --yes --purge",
+    "cut5, PEN\u0303A5, cut5/PEÑA5, --yes --from 2024-06-01 --to 2024-06-02 --zone station"
+  })
+  void a_deletion_takes_the_rows_that_get_returns(
+      String network, String stored, String typed, String options) {
+    List.of(10, 11, 12).forEach(hour -> node.put(stationRow(network, stored, hour)));
+    node.put(stationRow(network, "PENA", 12));
+    client.mesohub("station", "set", typed, "--time-zone", "Europe/Madrid");
+    assertThat(count("-s", typed)).isEqualTo("3");
+
+    client.mesohub("delete -s %s %s".formatted(typed, options).split(" "));
+
+    assertThat(count("-n", network)).isEqualTo("1");
+  }
+
   @Test
-  void a_deletion_spares_a_separate_station_with_another_form_of_the_id() {
+  void a_station_is_renamed_and_deleted_by_either_form_of_its_ids() {
+    node.put(stationRow("named", "Co\u0301rdoba", 12));
+    client.mesohub("station", "rename", "named/Córdoba", "Ma\u0301laga");
+    node.put(stationRow("named", "Málaga", 13));
+    assertThat(stations("named")).singleElement().asString().contains("Ma\u0301laga");
+    assertThat(count("-s named/Córdoba")).isEqualTo("2");
+
+    client.mesohub("delete", "-s", "named/Málaga", "--yes");
+
+    assertThat(count("-n named")).isEqualTo("0");
+  }
+
+  @Test
+  void a_merge_into_another_form_of_an_id_makes_no_second_station() {
     node.put(stationRow("twins", "Jaén", 12));
     node.put(stationRow("twins", "other", 13));
+
     client.mesohub("station", "rename", "twins/other", "Jae\u0301n");
 
-    client.mesohub("delete", "--station", "twins/Jaén", "--yes");
+    assertThat(stations("twins")).singleElement().asString().contains("Jaén");
+    assertThat(count("-s twins/Jae\u0301n")).isEqualTo("2");
+  }
 
-    assertThat(client.mesohub("get", "-n", "twins", "--count").strip()).isEqualTo("1");
+  @Test
+  void a_stored_tombstone_hides_only_the_form_that_it_names() {
+    var stored =
+        new Tombstone(2, TimeRange.ALL, Set.of(), List.of(new StationSelector("hill", "PEÑA")));
+
+    assertThat(stored.covers(new StationKey("hill", "PEÑA"))).isTrue();
+    assertThat(stored.covers(new StationKey("hill", "PEN\u0303A"))).isFalse();
   }
 
   @Test
