@@ -186,6 +186,12 @@ public interface NodeApi {
     return Future.succeededFuture(Set.of());
   }
 
+  /** Whether a put with a token was committed, in the shared namespace or in any principal's. */
+  @Internal(shared = true)
+  default Future<Boolean> hasPut(PutOptions.Token token) {
+    return Future.succeededFuture(false);
+  }
+
   /** The fingerprints of this cluster's days in a range. */
   default Future<DayFingerprints> fingerprints(TimeRange range) {
     return Future.failedFuture(ApiException.invalid("fingerprints: this node has none"));

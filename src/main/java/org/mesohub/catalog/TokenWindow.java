@@ -1,5 +1,6 @@
 package org.mesohub.catalog;
 
+import org.mesohub.Internal;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -105,6 +106,13 @@ public final class TokenWindow {
       }
     }
     return false;
+  }
+
+  /** Whether a token has its answer here, or has expired. */
+  @Internal(shared = true)
+  public boolean isUsed(String client, long sequence) {
+    Verdict verdict = check(client, sequence, ChunkId.ofHash(new byte[ChunkId.BYTES]));
+    return !(verdict instanceof Verdict.New || verdict instanceof Verdict.Full);
   }
 
   /** Whether a token of the client that has left has this sequence or a higher one. */

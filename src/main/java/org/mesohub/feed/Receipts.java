@@ -33,10 +33,6 @@ public final class Receipts {
   /** The store forgets a token after 31 days. */
   public static final long VALID_MICROS = TimeUnit.DAYS.toMicros(30);
 
-  /** The warning of a feed that may send rows again that the store still has. */
-  public static final String UNDOES_CORRECTIONS =
-      "Rows that are sent again undo their corrections and deletions: repeat those afterwards";
-
   private static final long RENEW_MICROS = TimeUnit.HOURS.toMicros(12);
   private static final long IDLE_CHECK_NANOS = TimeUnit.SECONDS.toNanos(5);
   private static final Pattern LINE = Pattern.compile("([0-9]{1,18}) ([0-9]{1,18}) (\\S{1,64})");
@@ -59,8 +55,11 @@ public final class Receipts {
     /** Commits an empty put with a token. */
     void commit(PutToken token);
 
-    /** Whether a put with this token was committed. */
+    /** Whether a put with this token was committed in the caller's namespace of tokens. */
     boolean knows(PutToken token);
+
+    /** The same for the namespaces of all principals, which is slower. */
+    boolean knowsOfAnyPrincipal(PutToken token);
 
     /** Whether it has no commit; false if the caller may not know. */
     boolean isEmpty();
@@ -139,9 +138,25 @@ public final class Receipts {
   /** Whether the store has every recorded put. */
   public boolean isIntact() {
     checkNanos = System.nanoTime();
-    boolean intact = receipts.isEmpty() || store.knows(receipts.get(receipts.size() - 1).token);
+    boolean intact = receipts.isEmpty() || confirm(receipts.get(receipts.size() - 1).token);
     checkNanos += intact ? IDLE_CHECK_NANOS : 0;
     return intact;
+  }
+
+  /** The receipt of a former principal is followed by one of the present principal. */
+  private boolean confirm(PutToken newest) {
+    if (store.knows(newest)) {
+      return true;
+    }
+    boolean known = store.knowsOfAnyPrincipal(newest);
+    if (known) {
+      renew();
+    }
+    return known;
+  }
+
+  private boolean isStored(PutToken token) {
+    return store.knows(token) || store.knowsOfAnyPrincipal(token);
   }
 
   /** Whether an idle feed should call {@link #reconcile}. */
@@ -168,7 +183,7 @@ public final class Receipts {
       return false;
     }
     int kept = receipts.size() - 1;
-    while (kept > 0 && !store.knows(receipts.get(kept - 1).token)) {
+    while (kept > 0 && !isStored(receipts.get(kept - 1).token)) {
       kept--;
     }
     long micros = kept == 0 ? 0 : receipts.get(kept - 1).micros;

@@ -1,5 +1,6 @@
 package org.mesohub.forward;
 
+import org.mesohub.Internal;
 import com.google.protobuf.Message;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -449,6 +450,12 @@ record FederatedNode(
   @Override
   public Future<Set<String>> networksListedAs(Set<String> names) {
     return local.networksListedAs(names);
+  }
+
+  @Override
+  @Internal(shared = true)
+  public Future<Boolean> hasPut(PutOptions.Token token) {
+    return local.hasPut(token);
   }
 
   @Override

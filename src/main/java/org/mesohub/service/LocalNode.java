@@ -1,5 +1,7 @@
 package org.mesohub.service;
 
+import org.mesohub.proto.internal.v1.CommitRecord;
+import java.util.stream.Stream;
 import static org.mesohub.retrieval.ApiErrors.translated;
 
 import io.vertx.core.Future;
@@ -458,6 +460,24 @@ public final class LocalNode implements NodeApi {
     var networks = new HashSet<String>();
     state.days().values().forEach(day -> networks.addAll(day.networks()));
     return new TreeSet<>(networks);
+  }
+
+  @Override
+  @Internal(shared = true)
+  public Future<Boolean> hasPut(PutOptions.Token token) {
+    return translated(
+        parts
+            .catalogue
+            .linearizable()
+            .compose(state -> parts.vertx.executeBlocking(() -> hasPut(state, token), false)));
+  }
+
+  /** The catalogue has only hashes of namespaces, so the journal supplies their principals. */
+  private static boolean hasPut(CatalogueState state, PutOptions.Token token) {
+    Stream<String> principals =
+        state.retention().journal().all().map(CommitRecord::getPrincipal).distinct();
+    return Stream.concat(Stream.of(token), principals.map(token::ofPrincipal))
+        .anyMatch(one -> state.tokens().isUsed(one.client(), one.sequence()));
   }
 
   @Override

@@ -118,8 +118,7 @@ record FollowRun(
     }
     return receipts.reconcile(
         "the followed files are sent again from there, but not files that were removed,"
-            + " overwritten or rotated out of the followed paths since: put copies of those. "
-            + Receipts.UNDOES_CORRECTIONS,
+            + " overwritten or rotated out of the followed paths since: put copies of those",
         follower::rewind);
   }
 

@@ -39,6 +39,18 @@ record NodeReceipts(NodeClient client) implements Receipts.Store {
     }
   }
 
+  @Override
+  public boolean knowsOfAnyPrincipal(PutToken token) {
+    try {
+      return client.call(ObservationServiceGrpcClient.FindPut, token).getCommitted();
+    } catch (CallException e) {
+      if (e.status().equals("UNIMPLEMENTED")) {
+        return false;
+      }
+      throw e;
+    }
+  }
+
   private PutResponse putNothing(PutToken token, boolean dryRun) {
     PutHeader header =
         PutHeader.newBuilder().setSource(SOURCE).setToken(token).setDryRun(dryRun).build();

@@ -43,8 +43,7 @@ record UrlPoller(
 
   private static final String AFTER_LOSS =
       "the current content is put again, but rows that the URL no longer has cannot be: put them"
-          + " from an archive. "
-          + Receipts.UNDOES_CORRECTIONS;
+          + " from an archive";
 
   int run(List<WebAddress> addresses, int parallel) {
     ExecutorService pool = Executors.newFixedThreadPool(addresses.size());

@@ -34,6 +34,7 @@ public record LeaderMethod(@Nullable Right right, boolean changes, int staleness
       Map.ofEntries(
           change(V1 + "ObservationService/Put", Right.PUT),
           change(V1 + "ObservationService/PutFiles", Right.PUT),
+          read(V1 + "ObservationService/FindPut", Right.PUT),
           change(V1 + "ObservationService/Delete", Right.DELETE),
           change(V1 + "ObservationService/Revert", Right.DELETE),
           read(V1 + "ObservationService/Commits", Right.READ),

@@ -1,5 +1,8 @@
 package org.mesohub.grpc.service;
 
+import org.mesohub.proto.v1.PutToken;
+import org.mesohub.proto.v1.FindPutResponse;
+import java.util.Objects;
 import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
@@ -66,6 +69,7 @@ public final class ObservationApi {
             "Put", Right.PUT, call -> ObservationPut.handle(node.calledBy(call.caller()), call))
         .stream(
             "PutFiles", Right.PUT, call -> PutFilesCall.handle(node.calledBy(call.caller()), call))
+        .unary("FindPut", Right.PUT, PutToken.parser(), api::findPut)
         .unary("Delete", Right.DELETE, DeleteRequest.parser(), api::delete)
         .unary("Commits", Right.READ, CommitsRequest.parser(), api::commits)
         .unary("Revert", Right.DELETE, RevertRequest.parser(), api::revert)
@@ -119,6 +123,11 @@ public final class ObservationApi {
                     .scrub(request.getStart())
                     .map(ResponseCodec::scrub))
         .build();
+  }
+
+  private Future<FindPutResponse> findPut(Principal principal, PutToken token) {
+    return node.hasPut(Objects.requireNonNull(RequestCodec.token("token", token)))
+        .map(found -> FindPutResponse.newBuilder().setCommitted(found).build());
   }
 
   private Future<DeleteResponse> delete(Principal principal, DeleteRequest request) {

@@ -1,5 +1,6 @@
 package org.mesohub.cli.write;
 
+import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -29,6 +30,7 @@ class RestoredFeedsIT {
   @TempDir Path root;
   private NodeFixture node;
   private String printed = "";
+  private String token = "";
 
   @AfterEach
   void stop() {
@@ -37,7 +39,7 @@ class RestoredFeedsIT {
 
   private int run(String... args) {
     var out = new ByteArrayOutputStream();
-    Map<String, String> environment = Map.of("MESOHUB_NODE", "127.0.0.1:" + node.port());
+    Map<String, String> environment = Map.of("MESOHUB_NODE", "127.0.0.1:" + node.port(), "MESOHUB_TOKEN", token);
     var err = new PrintStream(out, true);
     int exitCode =
         Cli.run(
@@ -98,6 +100,55 @@ class RestoredFeedsIT {
     assertThat(printed).doesNotContain("this cluster lacks");
   }
 
+  private String createToken(String principal, String options) {
+    succeed(("token create " + principal + " " + options).split(" "));
+    return printed.lines().filter(line -> line.matches("\\S{20,}")).findFirst().orElseThrow();
+  }
+
+  @Test
+  void aTokenOfAnotherPrincipalRepeatsOnlyWhatARestoreHasLost() throws IOException {
+    node = new NodeFixture(root.resolve("old"));
+    String ops = createToken("ops", "--rights read,put,admin");
+    token = ops;
+    String first = createToken("first", "--rights put --network farm");
+    String second = createToken("second", "--rights put --network farm");
+    Path log = Files.writeString(root.resolve("log.csv"), HEADING);
+    Path drop = Files.createDirectory(root.resolve("drop"));
+    String[] follow = {"watch", "--follow", "--once", "--state", path("state"), log.toString()};
+    String[] watch = {"watch", "--once", "--interval", "10ms", drop.toString()};
+    int minute = 0;
+    for (String next : List.of(ops, first, second, ops, second)) {
+      token = next;
+      succeed(follow);
+      assertThat(printed).isEmpty();
+      succeed(watch);
+      assertThat(printed).isEmpty();
+      Files.writeString(log, row("LOG", minute), StandardOpenOption.APPEND);
+      Files.writeString(drop.resolve(minute + ".csv"), HEADING + row("DROP", minute));
+      minute++;
+      succeed(follow);
+      succeed(watch);
+      if (next.equals(first)) {
+        token = ops;
+        succeed("token", "revoke", "first");
+        succeed("backup", path("backup"));
+      }
+    }
+    node.close();
+
+    node = new NodeFixture(root.resolve("new"));
+    token = "";
+    succeed("restore", path("backup"));
+    token = ops;
+    token = createToken("third", "--rights read,put --network farm");
+    succeed(follow);
+    assertThat(printed).contains("has lost puts of this feed made after");
+    succeed(watch);
+    assertThat(printed).contains("has lost puts of this feed made after");
+    succeed("get", "--format", "csv");
+    assertThat(printed.lines().filter(line -> line.startsWith("farm,"))).hasSize(2 * minute);
+  }
+
   @Test
   void otherDataNeedsMerge() {
     node = new NodeFixture(root.resolve("old"));
@@ -153,7 +204,7 @@ class RestoredFeedsIT {
     Files.delete(drop.resolve(Receipts.FILE)); // as left by an earlier release
     succeed(follow);
     assertThat(printed)
-        .contains("has lost puts", "sending again from line 3 on", "undo their corrections");
+        .contains("has lost puts", "sending again from line 3 on");
     succeed(watch);
     assertThat(printed).contains("has lost puts");
     assertThat(rows()).as("the deleted rows stay deleted").isEqualTo(14);
