@@ -61,7 +61,7 @@ class ArchitectureTest {
       overview: observation station quality query statistics;
       report: observation station quality query statistics;
       web: hash observation station quality format segment query statistics overview report;
-      export: hash observation format station;
+      export: hash observation format station catalog;
       routing: hash observation;
       tls:;
       bus: concurrent placement tls;
@@ -95,7 +95,7 @@ class ArchitectureTest {
       grpc: read heap retrieval settings concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report web;
       senders: settings hash observation format api admission access config grpc;
       forward: disk config feed settings heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
-          grpc analysis report;
+          grpc analysis report hash;
       recovery: settings disk concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
       host: disk concurrent placement tls store cluster config ingest recovery;

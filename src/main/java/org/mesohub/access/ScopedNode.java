@@ -365,6 +365,13 @@ public final class ScopedNode implements NodeApi {
     return node.networksListedAs(names).map(all -> view().visible(all));
   }
 
+  /** Is not limited, because a token belongs to no network and the caller must know it already. */
+  @Override
+  @Internal(shared = true)
+  public Future<Boolean> hasPut(PutOptions.Token token, List<String> principals) {
+    return node.hasPut(token, principals);
+  }
+
   @Override
   @Internal(shared = true)
   public Map<String, String> profiles() {

@@ -118,7 +118,7 @@ final class VisibleDays {
                                                   own.version(),
                                                   own.fingerprint()))));
             })
-        .map(done -> new DayFingerprints(all.cluster(), all.commit(), days));
+        .map(done -> new DayFingerprints(all.cluster(), all.commit(), days, all.restorations()));
   }
 
   private Future<DayContent> content(Key key, Supplier<Future<DayContent>> read) {

@@ -1,6 +1,8 @@
 package org.mesohub.api;
 
 import java.util.List;
+import org.mesohub.Internal;
+import org.mesohub.catalog.Restorations;
 import org.mesohub.observation.Day;
 
 /**
@@ -8,7 +10,19 @@ import org.mesohub.observation.Day;
  *
  * @param days ascending, including those whose rows were deleted
  */
-public record DayFingerprints(String cluster, long commit, List<Entry> days) {
+public record DayFingerprints(
+    String cluster,
+    long commit,
+    List<Entry> days,
+    @Internal(shared = true) Restorations restorations) {
+  @Internal(shared = true)
+  public DayFingerprints {}
+
+  /** Of a cluster that was never restored. */
+  public DayFingerprints(String cluster, long commit, List<Entry> days) {
+    this(cluster, commit, days, Restorations.NONE);
+  }
+
   /**
    * @param version commit of the last change
    * @param fingerprint equal only for equal rows; compaction changes it too

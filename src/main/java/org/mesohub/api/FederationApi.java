@@ -163,6 +163,12 @@ public interface FederationApi {
     return false;
   }
 
+  /** The edits that another cluster has made since a time, for that cluster. */
+  @Internal(shared = true)
+  default Future<List<Edit>> editsOf(String author, long sinceMicros) {
+    return Future.succeededFuture(List.of());
+  }
+
   /** The sharing policies of replicated rows. */
   PassedPolicies policies();
 

@@ -186,9 +186,13 @@ public interface NodeApi {
     return Future.succeededFuture(Set.of());
   }
 
-  /** Whether a put with a token was committed, in the shared namespace or in any principal's. */
+  /**
+   * Whether a put with a token was committed, in the shared namespace or in a principal's.
+   *
+   * @param principals those to try besides the ones of the recorded commits
+   */
   @Internal(shared = true)
-  default Future<Boolean> hasPut(PutOptions.Token token) {
+  default Future<Boolean> hasPut(PutOptions.Token token, List<String> principals) {
     return Future.succeededFuture(false);
   }
 

@@ -27,6 +27,7 @@ import org.mesohub.ingest.RestoreMerge;
 import org.mesohub.ingest.RunUpload;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.proto.internal.v1.Probe;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.retrieval.Blocking;
@@ -59,9 +60,8 @@ final class LocalRestore implements Backups.Restore {
   private Backups.@Nullable Header header;
 
   /** The catalogue, once it is whole. */
-  private byte @Nullable [] snapshot;
-
   private @Nullable CatalogueState copied;
+
   private boolean mergeAllowed;
   private boolean withAccess = true;
 
@@ -145,14 +145,15 @@ final class LocalRestore implements Backups.Restore {
     if (!ChunkId.of(bytes).equals(copy.catalogueId())) {
       throw ApiException.invalid("the catalogue does not match the hash in the header");
     }
+    CatalogueState backup;
     try {
-      copied = Snapshots.decode(bytes);
+      backup = Snapshots.decode(bytes);
     } catch (RuntimeException e) {
       throw new ApiException(
           Reason.INVALID, "the catalogue of the backup cannot be read: " + e.getMessage(), e);
     }
-    requireRestorable(parts.catalogue().state(), copied);
-    snapshot = bytes;
+    requireRestorable(parts.catalogue().state(), backup);
+    copied = backup;
   }
 
   private void requireRestorable(CatalogueState here, CatalogueState backup) {
@@ -178,7 +179,7 @@ final class LocalRestore implements Backups.Restore {
 
   @Override
   public Future<Void> chunks(List<Blob> chunks) {
-    return snapshot == null
+    return copied == null
         ? invalid("the complete catalogue must precede the chunks")
         : blocking(() -> store(chunks));
   }
@@ -202,8 +203,7 @@ final class LocalRestore implements Backups.Restore {
   @Override
   public Future<Backups.Restored> finish() {
     CatalogueState state = copied;
-    byte[] bytes = snapshot;
-    if (state == null || bytes == null) {
+    if (state == null) {
       return invalid("the restore ended before its catalogue was complete");
     }
     synchronized (this) {
@@ -216,7 +216,7 @@ final class LocalRestore implements Backups.Restore {
             parts
                 .vertx()
                 .executeBlocking(() -> named(state), false)
-                .compose(inventory -> replace(state, bytes, inventory, 1))
+                .compose(inventory -> replace(state, inventory, 1))
                 .compose(restored -> awaitTokens().map(restored)))
         .onComplete(ended -> ended(ended.cause()));
   }
@@ -249,15 +249,14 @@ final class LocalRestore implements Backups.Restore {
     }
   }
 
-  private Future<Backups.Restored> replace(
-      CatalogueState state, byte[] bytes, Inventory inventory, int attempt) {
+  private Future<Backups.Restored> replace(CatalogueState state, Inventory inventory, int attempt) {
     return parts
         .vertx()
         .executeBlocking(() -> epochWithAll(inventory), false)
         .compose(
             epoch ->
                 Future.fromCompletionStage(
-                    parts.committer().exclusively(() -> propose(state, bytes, epoch)),
+                    parts.committer().exclusively(() -> propose(state, epoch)),
                     parts.vertx().getOrCreateContext()))
         .compose(
             outcome -> {
@@ -266,7 +265,7 @@ final class LocalRestore implements Backups.Restore {
                 return Future.succeededFuture(restored(outcome.state, inventory));
               }
               if (applied.hasConflict() && attempt < Optimistic.ATTEMPTS_MAX) {
-                return replace(state, bytes, inventory, attempt + 1);
+                return replace(state, inventory, attempt + 1);
               }
               return Future.failedFuture(
                   applied.hasConflict()
@@ -300,8 +299,9 @@ final class LocalRestore implements Backups.Restore {
   private record Outcome(Applied applied, CatalogueState state) {}
 
   /** Runs between two commits, so that the proposed state includes every acknowledged put. */
-  private Outcome propose(CatalogueState backup, byte[] bytes, long epoch) {
-    parts.catalogue().confirmed();
+  private Outcome propose(CatalogueState backup, long epoch) {
+    // The catalogue gets the current time, by which the restore is numbered.
+    parts.catalogue().propose(Entry.newBuilder().setProbe(Probe.getDefaultInstance()));
     try (Pins.Pinned pinned = parts.pins().pin(parts.catalogue()::state)) {
       CatalogueState here = pinned.state();
       requireRestorable(here, backup);
@@ -312,16 +312,15 @@ final class LocalRestore implements Backups.Restore {
       // The tokens precede the rows, which are therefore never open.
       List<Entry.Builder> entries = settings.entries();
       entries.addAll(notes(backup));
-      if (here.commit() == 0) {
-        return new Outcome(propose(entries, bytes, epoch), backup);
-      }
       var merge =
           new RestoreMerge(queries, parts.store(), parts.leases(), parts.catalogue()::state);
       return Leases.releaseAfter(
           () -> {
             CatalogueState merged = merge.merge(here, backup);
             byte[] encoded = Snapshots.encode(merged);
-            entries.add(RestoreOverlay.permit(here, encoded));
+            if (here.commit() > 0) {
+              entries.add(RestoreOverlay.permit(here, encoded));
+            }
             return new Outcome(propose(entries, encoded, epoch), merged);
           },
           merge::release);

@@ -229,6 +229,12 @@ public record CatalogueState(
     return retention.floor();
   }
 
+  /** The restores in this history. */
+  @Internal(shared = true)
+  public Restorations restorations() {
+    return retention.restorations();
+  }
+
   /** Rows in all days. */
   public long rows() {
     return days.values().stream().mapToLong(DayEntry::rows).sum();
@@ -300,7 +306,11 @@ public record CatalogueState(
   public CatalogueState withJournal(List<ByteString> records) {
     return withRetention(
         new Retention(
-            retention.floor(), retention.marks(), Journal.of(records), retention.reversals()));
+            retention.floor(),
+            retention.marks(),
+            Journal.of(records),
+            retention.reversals(),
+            restorations()));
   }
 
   CatalogueState withRetention(Retention newRetention) {

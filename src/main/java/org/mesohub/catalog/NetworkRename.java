@@ -162,7 +162,8 @@ public record NetworkRename(String from, String to, boolean followsOwner) {
     Journal journal = Journal.of(old.journal().all().map(this::record).toList());
     var reversals = new Reversals(map(old.reversals().list(), this::reversal));
     return state
-        .withRetention(new Retention(old.floor(), old.marks(), journal, reversals))
+        .withRetention(
+            new Retention(old.floor(), old.marks(), journal, reversals, old.restorations()))
         .withTombstones(
             map(
                 state.tombstones(),

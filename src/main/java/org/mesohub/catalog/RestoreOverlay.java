@@ -15,13 +15,15 @@ import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
 import org.mesohub.proto.internal.v1.EditsDelta;
 import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.proto.v1.Restoration;
 import org.mesohub.segment.ChunkId;
 import org.pcollections.TreePMap;
 
 /**
- * A restore into a catalogue that has commits. The proposer adds the catalogue's content to the
- * backup as one commit, and names the resulting snapshot and its basis in a register. {@link
- * Restores} then accepts that snapshot for as long as the basis is the last commit.
+ * The commit that a restore adds to its backup, with the content of the catalogue that it replaces.
+ * If that catalogue has commits, the proposer names the resulting snapshot and its basis in a
+ * register. {@link Restores} then accepts that snapshot for as long as the basis is the last
+ * commit.
  */
 @Internal(shared = true)
 public final class RestoreOverlay {
@@ -94,18 +96,22 @@ public final class RestoreOverlay {
   }
 
   /**
-   * The backup with one more commit, whose number exceeds those of both catalogues, and with the
-   * put tokens of both.
+   * The backup with one more commit, and with the put tokens of both catalogues.
+   *
+   * <p>Nothing here knows how many commits followed the backup, or an earlier restore of it. So the
+   * number is the time of {@code here} in milliseconds, which exceeds them unless a cluster has
+   * averaged 1,000 commits a second since it was restored.
    *
    * @param rows the rows of {@code here}, compared with the backup
    * @param stationPages the descriptions of both, and the pages of their edits
    */
   public static CatalogueState of(
       CatalogueState here, CatalogueState backup, CommitRows rows, List<ChunkId> stationPages) {
-    CatalogueState next =
-        backup
-            .at(Math.max(here.timeMicros(), backup.timeMicros()))
-            .committedAs(Math.max(here.commit(), backup.commit()) + 1);
+    long micros = Math.max(here.timeMicros(), backup.timeMicros());
+    long number =
+        Math.max(
+            TimeUnit.MICROSECONDS.toMillis(micros), Math.max(here.commit(), backup.commit()) + 1);
+    CatalogueState next = backup.at(micros).committedAs(number);
     next = Catalogue.withRun(next, rows).withStationPages(stationPages);
     EditsDelta edits = newEdits(here.edits(), backup.edits());
     if (edits.getBatchesCount() > 0) {
@@ -124,15 +130,24 @@ public final class RestoreOverlay {
                     next.commit(), e.runs(), e.rows(), e.networks(), e.superseded(), e.emptied()));
       }
     }
-    Entry entry =
-        Entry.newBuilder()
-            .setCommitRows(rows)
-            .setRecord(CommitRecord.newBuilder().setSource(SOURCE))
+    Entry.Builder entry = Entry.newBuilder().setCommitRows(rows);
+    if (rows.hasBody() || edits.getBatchesCount() > 0) {
+      entry.getRecordBuilder().setSource(SOURCE);
+    } else {
+      entry.getRecordBuilder().setKind(CommitRecord.Kind.RESTORE);
+    }
+    CommitRecord record = CommitRecords.of(entry.build(), number, micros);
+    Restoration restoration =
+        Restoration.newBuilder()
+            .setCluster(backup.clusterId())
+            .setBackupCommit(backup.commit())
+            .setBackupTimeUs(backup.timeMicros())
+            .setCommit(number)
+            .setTimeUs(micros)
             .build();
-    CommitRecord record = CommitRecords.of(entry, next.commit(), next.timeMicros());
     return next.withDays(days)
         .withTokens(next.tokens().expire(next.timeMicros()).plusAbsent(here.tokens()))
-        .withRetention(next.retention().recorded(record));
+        .withRetention(next.retention().recorded(record).restored(restoration));
   }
 
   /** Both have a batch if the catalogue was restored from an earlier generation of the backup. */

@@ -1,10 +1,12 @@
 package org.mesohub.catalog;
 
 import java.util.List;
+import org.mesohub.Internal;
 import org.mesohub.observation.Bisection;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.Repeats;
 import org.mesohub.proto.internal.v1.Reversal;
+import org.mesohub.proto.v1.Restoration;
 import org.pcollections.PVector;
 import org.pcollections.TreePVector;
 
@@ -16,8 +18,14 @@ import org.pcollections.TreePVector;
  * @param marks some commits with their times, ascending; the last is the newest commit
  * @param journal the latest commits in detail
  * @param reversals the reverts above the floor
+ * @param restorations the restores, and the commits that they have lost
  */
-public record Retention(long floor, PVector<Mark> marks, Journal journal, Reversals reversals) {
+public record Retention(
+    long floor,
+    PVector<Mark> marks,
+    Journal journal,
+    Reversals reversals,
+    @Internal(shared = true) Restorations restorations) {
   /**
    * Least time between two marks, microseconds. A floor found by them is that much too low at most;
    * ten years of marks take about half a megabyte.
@@ -28,6 +36,14 @@ public record Retention(long floor, PVector<Mark> marks, Journal journal, Revers
   public record Mark(long commit, long timeMicros) {}
 
   static final Retention EMPTY = new Retention(0, TreePVector.empty());
+
+  @Internal(shared = true)
+  public Retention {}
+
+  /** Without restores. */
+  public Retention(long floor, PVector<Mark> marks, Journal journal, Reversals reversals) {
+    this(floor, marks, journal, reversals, Restorations.NONE);
+  }
 
   /** Without a journal and reverts. */
   public Retention(long floor, PVector<Mark> marks) {
@@ -49,7 +65,8 @@ public record Retention(long floor, PVector<Mark> marks, Journal journal, Revers
         size >= 2
             && marks.get(size - 1).timeMicros - marks.get(size - 2).timeMicros < MARKS_APART_MICROS;
     PVector<Mark> before = close ? marks.minus(size - 1) : marks;
-    return new Retention(floor, before.plus(new Mark(commit, timeMicros)), journal, reversals);
+    return new Retention(
+        floor, before.plus(new Mark(commit, timeMicros)), journal, reversals, restorations);
   }
 
   Retention raised(long newFloor) {
@@ -57,18 +74,23 @@ public record Retention(long floor, PVector<Mark> marks, Journal journal, Revers
     while (left.size() > 1 && left.get(1).commit <= newFloor) {
       left = left.minus(0);
     }
-    return new Retention(newFloor, left, journal, reversals.above(newFloor));
+    return new Retention(newFloor, left, journal, reversals.above(newFloor), restorations);
   }
 
   Retention recorded(CommitRecord record) {
-    return new Retention(floor, marks, journal.plus(record), reversals);
+    return new Retention(floor, marks, journal.plus(record), reversals, restorations);
   }
 
   Retention repeated(List<Repeats> repeats, long commit, long timeMicros) {
-    return new Retention(floor, marks, journal.plus(repeats, commit, timeMicros), reversals);
+    return new Retention(
+        floor, marks, journal.plus(repeats, commit, timeMicros), reversals, restorations);
   }
 
   Retention reverted(Reversal reversal) {
-    return new Retention(floor, marks, journal, reversals.plus(reversal));
+    return new Retention(floor, marks, journal, reversals.plus(reversal), restorations);
+  }
+
+  Retention restored(Restoration restoration) {
+    return new Retention(floor, marks, journal, reversals, restorations.plus(restoration));
   }
 }

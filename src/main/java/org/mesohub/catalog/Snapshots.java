@@ -120,6 +120,7 @@ public final class Snapshots {
             .setFloor(state.floor())
             .addAllJournal(state.retention().journal().records().values())
             .addAllReversals(state.retention().reversals().list())
+            .addAllRestorations(state.restorations().list())
             .setMembersEpoch(state.roster().epoch())
             .addAllMembers(Rosters.toProto(state.roster()))
             .setRegistersEpoch(state.registers().epoch())
@@ -308,6 +309,7 @@ public final class Snapshots {
         snapshot.getFloor(),
         TreePVector.from(marks),
         Journal.of(snapshot.getJournalList()),
-        new Reversals(TreePVector.from(snapshot.getReversalsList())));
+        new Reversals(TreePVector.from(snapshot.getReversalsList())),
+        new Restorations(snapshot.getRestorationsList()));
   }
 }

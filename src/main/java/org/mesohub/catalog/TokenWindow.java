@@ -1,12 +1,12 @@
 package org.mesohub.catalog;
 
-import org.mesohub.Internal;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.Token;
 import org.mesohub.proto.internal.v1.TokenRecord;
 import org.mesohub.segment.ChunkId;
@@ -108,11 +108,22 @@ public final class TokenWindow {
     return false;
   }
 
-  /** Whether a token has its answer here, or has expired. */
+  /**
+   * Whether a token has its answer or its mark here.
+   *
+   * @param orHigher whether the mark of a higher sequence counts
+   */
   @Internal(shared = true)
-  public boolean isUsed(String client, long sequence) {
-    Verdict verdict = check(client, sequence, ChunkId.ofHash(new byte[ChunkId.BYTES]));
-    return !(verdict instanceof Verdict.New || verdict instanceof Verdict.Full);
+  public boolean isUsed(String client, long sequence, boolean orHigher) {
+    TokenKey key = TokenKey.of(client, sequence);
+    for (TokenRun run : runs) {
+      int at = run.find(key);
+      if ((at >= 0 && run.timeMicros(at) > forgotten())
+          || (orHigher && isMarked(run, at < 0 ? -at - 1 : at, key))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Whether a token of the client that has left has this sequence or a higher one. */

@@ -12,18 +12,38 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.mesohub.Internal;
+import org.mesohub.catalog.Restorations;
 import org.mesohub.hash.PartialFingerprint;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 
 /** The days of a cluster at one commit. */
-public record Snapshot(String cluster, long commit, NavigableMap<LocalDate, DayState> days) {
+public record Snapshot(
+    String cluster,
+    long commit,
+    NavigableMap<LocalDate, DayState> days,
+    @Internal(shared = true) Restorations restorations) {
   /**
    * Raise it when equal rows give other types or values in a file. The next run then rewrites all
    * months, since readers cannot combine files of different types.
    */
   private static final int FILE_REVISION = 2;
+
+  @Internal(shared = true)
+  public Snapshot {}
+
+  /** Of a cluster that was never restored. */
+  public Snapshot(String cluster, long commit, NavigableMap<LocalDate, DayState> days) {
+    this(cluster, commit, days, Restorations.NONE);
+  }
+
+  /** The cluster that made a commit, which a restore does not change. */
+  @Internal(shared = true)
+  public String clusterOf(long number) {
+    return restorations.clusterOf(number, cluster);
+  }
 
   /**
    * @param version commit of the last change
@@ -112,7 +132,7 @@ public record Snapshot(String cluster, long commit, NavigableMap<LocalDate, DayS
 
   /** Why this cannot be a later state of the store that a manifest was written from. */
   public Optional<String> conflict(Manifest earlier) {
-    if (!cluster.equals(earlier.cluster())) {
+    if (!clusterOf(earlier.commit()).equals(earlier.cluster())) {
       return Optional.of(
           "it was exported from cluster %s, and this is %s".formatted(earlier.cluster(), cluster));
     }
@@ -120,6 +140,10 @@ public record Snapshot(String cluster, long commit, NavigableMap<LocalDate, DayS
       return Optional.of(
           "it was exported at commit %d, and this cluster is at %d"
               .formatted(earlier.commit(), commit));
+    }
+    if (restorations.hasLost(earlier.commit())) {
+      return Optional.of(
+          "it was exported at commit %d, which a restore has lost".formatted(earlier.commit()));
     }
     if (!earlier.packageFiles().isEmpty()) {
       return Optional.empty(); // see Manifest.reproducible

@@ -1,6 +1,5 @@
 package org.mesohub.forward;
 
-import org.mesohub.Internal;
 import com.google.protobuf.Message;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -18,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Backups;
@@ -454,8 +454,8 @@ record FederatedNode(
 
   @Override
   @Internal(shared = true)
-  public Future<Boolean> hasPut(PutOptions.Token token) {
-    return local.hasPut(token);
+  public Future<Boolean> hasPut(PutOptions.Token token, List<String> principals) {
+    return local.hasPut(token, principals);
   }
 
   @Override

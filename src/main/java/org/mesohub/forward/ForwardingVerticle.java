@@ -178,7 +178,13 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
       LocalCommits commits,
       WorkerExecutor workers) {
     this.settings = settings;
-    this.about = () -> new About(settings.cluster(), identity.get(), settings.claimed());
+    this.about =
+        () ->
+            new About(
+                settings.cluster(),
+                identity.get(),
+                settings.claimed(),
+                commits.now().restorations().skipped());
     this.policies = new SharingPolicies(settings, this::trackers, commits);
     this.guard = new InboundPeerGuard(settings, this::onRequest);
     this.queryHandler = new ForwardedQueryHandler(settings, local, guard, policies);
@@ -392,6 +398,11 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public boolean takeEdits(String from, List<Edit> passed, Sharing sharing) {
     return started(replication).takeEdits(from, passed, sharing);
+  }
+
+  @Override
+  public Future<List<Edit>> editsOf(String author, long sinceMicros) {
+    return started(replication).editsOf(author, sinceMicros);
   }
 
   @Override

@@ -63,6 +63,12 @@ record InboundReplication(
     return edits.take(from, passed, sharing);
   }
 
+  Future<List<Edit>> editsOf(String author, long sinceMicros) {
+    return confirmed
+        .get()
+        .compose(state -> workers.executeBlocking(() -> edits.madeBy(author, sinceMicros), false));
+  }
+
   /** Limits a put that has overflowed from a partner to the joint networks. */
   PutOptions withinJoint(PutOptions put) {
     Partner partner = settings.partners().get().get(put.principal());

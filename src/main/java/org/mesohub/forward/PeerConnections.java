@@ -37,6 +37,7 @@ import org.mesohub.forward.sync.DeletionExchange;
 import org.mesohub.forward.sync.DeletionPush;
 import org.mesohub.forward.sync.EditExchange;
 import org.mesohub.forward.sync.EditPush;
+import org.mesohub.forward.sync.EditReturn;
 import org.mesohub.forward.sync.NativePushTarget;
 import org.mesohub.forward.sync.PartnerCopies;
 import org.mesohub.forward.sync.PeerPull;
@@ -335,7 +336,7 @@ final class PeerConnections implements PeerDirectory {
     return new Subscribed(tracker, client, link, stopReplication);
   }
 
-  /** Starts push, pull and overflow, each on its own connection; returns their stop action. */
+  /** Starts all replication, each kind on its own connection; returns the stop action. */
   private Runnable startReplication(Peer peer, Peer dialled, PeerTracker tracker) {
     List<Runnable> cleanups = new ArrayList<>();
     Choice pushed = peer.push();
@@ -400,6 +401,13 @@ final class PeerConnections implements PeerDirectory {
       tracker.registerPull(pull::state, pull::mirrored);
       pull.start();
       cleanups.add(pull::close);
+      cleanups.add(client::close);
+    }
+    if (peer.dial() != Dial.CONTRACT) {
+      var client = new PeerClient(vertx, dialled, settings.identity());
+      var returns = new EditReturn(vertx, settings, commits, edits, peer, client);
+      returns.start();
+      cleanups.add(returns::close);
       cleanups.add(client::close);
     }
     configureOverflow(peer, dialled, tracker, cleanups);

@@ -112,6 +112,7 @@ public final class FederationCodec {
     return org.mesohub.proto.v1.About.newBuilder()
         .setIdentity(ByteString.copyFrom(HexFormat.of().parseHex(about.identity())))
         .addAllOwned(about.owned())
+        .setSkippedCommits(about.skippedCommits())
         .build();
   }
 
@@ -123,7 +124,8 @@ public final class FederationCodec {
     return new About(
         cluster,
         HexFormat.of().formatHex(about.getIdentity().toByteArray()),
-        Collections.unmodifiableSortedSet(new TreeSet<>(about.getOwnedList())));
+        Collections.unmodifiableSortedSet(new TreeSet<>(about.getOwnedList())),
+        about.getSkippedCommits());
   }
 
   @Internal(shared = true)

@@ -177,7 +177,8 @@ public record GrpcServices(
             guard,
             networks,
             federation == null ? Owners.NONE : federation.owners());
-    services.add(ObservationApi.of(context, contexts, results, alertApi, mqtt, problems));
+    services.add(
+        ObservationApi.of(context, contexts, principals, results, alertApi, mqtt, problems));
     services.add(StationApi.of(context, node, networks, policies));
     services.add(OverviewApi.of(context, contexts));
     services.add(new CheckApi(contexts).service(context));

@@ -317,7 +317,8 @@ public final class Retrieval {
                     ? List.of()
                     : state.daysBetween(range.firstDay(), range.lastDay()).stream()
                         .map(day -> fingerprint(state, day.getKey(), day.getValue()))
-                        .toList()));
+                        .toList(),
+                state.restorations()));
   }
 
   private DayFingerprints.Entry fingerprint(CatalogueState state, Day day, DayEntry entry) {

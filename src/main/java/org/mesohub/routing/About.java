@@ -1,6 +1,7 @@
 package org.mesohub.routing;
 
 import java.util.SortedSet;
+import org.mesohub.Internal;
 
 /**
  * The identity of a cluster and the networks that it owns, as it announces them beside its digest.
@@ -9,5 +10,18 @@ import java.util.SortedSet;
  * @param identity random id, generated once, that distinguishes clusters with the same name; empty
  *     if none was announced
  * @param owned networks that the cluster claims to own
+ * @param skippedCommits how many commit numbers its restores have skipped
  */
-public record About(String cluster, String identity, SortedSet<String> owned) {}
+public record About(
+    String cluster,
+    String identity,
+    SortedSet<String> owned,
+    @Internal(shared = true) long skippedCommits) {
+  @Internal(shared = true)
+  public About {}
+
+  /** Of a cluster that was never restored. */
+  public About(String cluster, String identity, SortedSet<String> owned) {
+    this(cluster, identity, owned, 0);
+  }
+}

@@ -1,7 +1,5 @@
 package org.mesohub.service;
 
-import org.mesohub.proto.internal.v1.CommitRecord;
-import java.util.stream.Stream;
 import static org.mesohub.retrieval.ApiErrors.translated;
 
 import io.vertx.core.Future;
@@ -19,6 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
@@ -48,6 +47,7 @@ import org.mesohub.ingest.NetworkRules;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.Probe;
 import org.mesohub.query.ChunkSource;
@@ -464,20 +464,28 @@ public final class LocalNode implements NodeApi {
 
   @Override
   @Internal(shared = true)
-  public Future<Boolean> hasPut(PutOptions.Token token) {
+  public Future<Boolean> hasPut(PutOptions.Token token, List<String> principals) {
     return translated(
         parts
             .catalogue
             .linearizable()
-            .compose(state -> parts.vertx.executeBlocking(() -> hasPut(state, token), false)));
+            .compose(
+                state ->
+                    parts.vertx.executeBlocking(() -> hasPut(state, token, principals), false)));
   }
 
-  /** The catalogue has only hashes of namespaces, so the journal supplies their principals. */
-  private static boolean hasPut(CatalogueState state, PutOptions.Token token) {
+  /**
+   * The catalogue has only hashes of namespaces, so each principal is tried. A client that can be
+   * guessed, such as a file's name, needs the exact sequence, lest others find out that it exists.
+   */
+  private static boolean hasPut(
+      CatalogueState state, PutOptions.Token token, List<String> holders) {
+    boolean random = token.client().matches(".*\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}");
     Stream<String> principals =
-        state.retention().journal().all().map(CommitRecord::getPrincipal).distinct();
-    return Stream.concat(Stream.of(token), principals.map(token::ofPrincipal))
-        .anyMatch(one -> state.tokens().isUsed(one.client(), one.sequence()));
+        Stream.concat(
+            holders.stream(), state.retention().journal().all().map(CommitRecord::getPrincipal));
+    return Stream.concat(Stream.of(token), principals.distinct().map(token::ofPrincipal))
+        .anyMatch(one -> state.tokens().isUsed(one.client(), one.sequence(), random));
   }
 
   @Override

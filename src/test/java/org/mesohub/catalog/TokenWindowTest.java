@@ -69,6 +69,20 @@ class TokenWindowTest {
   }
 
   @Test
+  void a_mark_stands_for_lower_sequences_only_on_request() {
+    TokenWindow window = TokenWindow.EMPTY.plus(record("a", 5, "x", HOUR));
+    assertThat(window.isUsed("a", 5, false)).isTrue();
+    assertThat(window.isUsed("a", 4, true)).isFalse();
+
+    TokenWindow marked = window.expire(48 * HOUR);
+    assertThat(marked.isUsed("a", 5, false)).isTrue();
+    assertThat(marked.isUsed("a", 4, false)).isFalse();
+    assertThat(marked.isUsed("a", 4, true)).isTrue();
+    assertThat(marked.isUsed("a", 6, true)).isFalse();
+    assertThat(marked.expire(40 * 24 * HOUR).isUsed("a", 5, true)).isFalse();
+  }
+
+  @Test
   void it_says_of_every_token_what_a_list_of_all_of_them_says_restored_or_not() {
     for (int seed = 0; seed < SEEDS; seed++) {
       var random = new Random(seed);

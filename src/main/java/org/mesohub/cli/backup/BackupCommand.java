@@ -441,7 +441,10 @@ public final class BackupCommand extends ClientCommand {
       copy.fetch(copy.chunks().keySet().iterator(), bytesPerSecond, restore::chunk);
       copy.end();
       RestoreResponse restored = RestoreCommand.finish(restore);
-      meter.aside(() -> console.report(RestoreCommand.text(restored, String.valueOf(to))));
+      meter.aside(
+          () ->
+              console.report(
+                  RestoreCommand.text(copy.header().getCommit(), restored, String.valueOf(to))));
       meter.aside(() -> reportLeftOut(copy.header()));
     }
   }

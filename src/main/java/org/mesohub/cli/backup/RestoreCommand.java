@@ -168,7 +168,7 @@ public final class RestoreCommand extends ClientCommand {
         restore.chunk(id, Files.readAllBytes(BackupFolder.chunk(source, id)));
       }
       RestoreResponse restored = finish(restore);
-      meter.aside(() -> console.line(text(restored, client.node().toString())));
+      meter.aside(() -> console.line(text(label.commit(), restored, client.node().toString())));
       if (merge) {
         meter.aside(() -> warnOfOverlaps(client));
       }
@@ -199,9 +199,9 @@ public final class RestoreCommand extends ClientCommand {
     }
   }
 
-  static String text(RestoreResponse restored, String node) {
+  static String text(long backupCommit, RestoreResponse restored, String node) {
     return "commit "
-        + restored.getCommit()
+        + backupCommit
         + " restored: "
         + Numbers.grouped(restored.getRows())
         + " rows on "
@@ -210,6 +210,8 @@ public final class RestoreCommand extends ClientCommand {
         + Numbers.chunks(restored.getChunks(), restored.getBytes())
         + "  "
         + node
+        + "\ncommit numbers continue from "
+        + restored.getCommit()
         + restored.getSettingsList().stream()
             .map(line -> "\n" + line)
             .collect(Collectors.joining());

@@ -54,7 +54,7 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
   @Option(
       names = "--overwrite",
       description =
-          "Rewrite every month, even if DIR was exported from another cluster or before a restore.")
+          "Rewrite every month, even if DIR was exported from another cluster, or at a commit that a restore has lost.")
   boolean overwrite;
 
   @Option(

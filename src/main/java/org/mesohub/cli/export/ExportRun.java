@@ -41,7 +41,7 @@ import org.mesohub.query.Unadjustable;
  * result differs: compaction, or a change outside the selection, costs a read but no write. A
  * package needs all rows, so it reads every month.
  *
- * <p>The basis consists of fingerprints of the content, so a change is noticed even if a restored
+ * <p>The basis consists of fingerprints of the content, so a change is noticed even if a recovered
  * cluster has reused commit numbers. A column that has become DECIMAL(38, 18) stays so until {@code
  * --overwrite}.
  */
@@ -123,7 +123,7 @@ final class ExportRun {
   private Manifest manifest(ExportSchema schema) {
     return new Manifest(
         true,
-        snapshot.cluster(),
+        snapshot.clusterOf(source.commit(snapshot)),
         source.commit(snapshot),
         schema.types(),
         partitions,

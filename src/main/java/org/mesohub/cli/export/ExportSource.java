@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.mesohub.api.RangeCodec;
+import org.mesohub.catalog.Restorations;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
@@ -75,7 +76,8 @@ final class ExportSource {
       throw new ExportException(
           client.node() + " does not identify its days for an export; upgrade the cluster");
     }
-    return new Snapshot(last.getCluster(), last.getCommit(), days);
+    return new Snapshot(
+        last.getCluster(), last.getCommit(), days, new Restorations(last.getRestorationsList()));
   }
 
   /** The other clusters that have named stations or networks, or that could not be queried. */

@@ -9,7 +9,7 @@ import org.mesohub.routing.About;
 
 /**
  * Records which incarnation of a peer a replication cursor refers to. A cluster restored from a
- * backup has its predecessor's name but continues from an earlier commit. Thread-safe.
+ * backup has its predecessor's name but lacks its later commits. Thread-safe.
  *
  * @param register the name of the register that stores the peer's identity
  */

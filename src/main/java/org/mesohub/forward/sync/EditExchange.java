@@ -8,10 +8,13 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.catalog.Edits;
 import org.mesohub.catalog.Registers;
 import org.mesohub.catalog.SharedRows;
 import org.mesohub.forward.FederationSettings;
+import org.mesohub.forward.FederationSettings.Peer;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.forward.peer.EditAuthority;
 import org.mesohub.forward.peer.SharingPolicies;
@@ -19,7 +22,9 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.RulePeriod;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
+import org.mesohub.routing.Grant;
 import org.mesohub.routing.Sharing;
+import org.mesohub.settings.Partner;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 
@@ -76,6 +81,40 @@ public final class EditExchange {
         : commits.editsAfter(after).stream()
             .filter(edit -> isChosen(edit, choice) && !edit.stamp().cluster().equals(to))
             .toList();
+  }
+
+  /** The copies of the edits that another cluster has made since a time. Blocks. */
+  public List<Edit> madeBy(String author, long sinceMicros) {
+    if (author.isEmpty()) { // the stamp of this cluster's own edits
+      throw ApiException.invalid("cluster: expected the name of the calling cluster");
+    }
+    Choice merged = merged(author, Choice.ALL);
+    if (merged == null) {
+      return List.of();
+    }
+    return commits.editsAfter(0).stream()
+        .filter(edit -> edit.stamp().cluster().equals(author))
+        .filter(edit -> edit.stamp().timeMicros() >= sinceMicros)
+        .filter(edit -> merged.has(edit.station().network()))
+        .toList();
+  }
+
+  /** Limits a partner to the joint networks, as others need {@link Reclaim}; null for none. */
+  private @Nullable Choice merged(String peer, Choice choice) {
+    Partner partner = settings.partners().get().get(peer);
+    return partner == null ? choice : choice.within(partner.granted(Grant.JOINT));
+  }
+
+  /** The filters under which a peer gets copies of merged networks, by push or by pull. */
+  List<Choice> copiedTo(Peer peer) {
+    String name = peer.cluster();
+    return Stream.concat(
+            Stream.ofNullable(peer.push()).map(pushed -> policies.replicable(name, pushed)),
+            deletions.pullers().stream()
+                .filter(puller -> puller.cluster().equals(name))
+                .map(puller -> policies.pullable(name, puller.choice())))
+        .flatMap(choice -> Stream.ofNullable(merged(name, choice)))
+        .toList();
   }
 
   /** A record also describes the stations of a restricted network in another letter case. */

@@ -30,6 +30,7 @@ import org.mesohub.proto.v1.GiveRequest;
 import org.mesohub.proto.v1.GivenRows;
 import org.mesohub.proto.v1.PassedPolicies;
 import org.mesohub.proto.v1.PassedRows;
+import org.mesohub.routing.About;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.LinkNames;
@@ -125,7 +126,10 @@ public final class PeerPull implements AutoCloseable {
     }
     long reached = checkpoint.reached(commits.now(), Long.MAX_VALUE, commits.leads());
     long commit = identity.hasChanged(reached > 0) ? 0 : reached;
-    long lag = Math.max(0, tracker.view().version() - commit);
+    About about = tracker.about();
+    // A restore restarts the pull, and no round ends before its commit.
+    long skipped = commit == 0 && about != null ? about.skippedCommits() : 0;
+    long lag = Math.max(0, tracker.view().version() - commit - skipped);
     return new Passed(commit, lag, rows.get(), newRows.get(), loop.lastError());
   }
 

@@ -154,7 +154,7 @@ public final class PeerPush implements AutoCloseable {
         loop.lastError().isEmpty() && commits.leads() ? target.backlogStatus() : loop.lastError();
     return new Passed(
         commit,
-        current.commit() - commit,
+        current.restorations().count(commit, current.commit()),
         rows.get(),
         newRows.get(),
         lastError.isEmpty() ? edits.lastError(session.choice) : lastError);

@@ -32,7 +32,7 @@ final class ReplicationLoop implements AutoCloseable {
 
   /**
    * @param peer the name of the peer
-   * @param operation "push" or "pull", for log messages and the thread's name
+   * @param operation such as "push" or "pull", for log messages and the thread's name
    * @param intervalMs the pause after a successful round
    */
   ReplicationLoop(String peer, String operation, long intervalMs, Round round) {

@@ -90,6 +90,7 @@ public record LeaderMethod(@Nullable Right right, boolean changes, int staleness
           change(V1 + "FederationService/AddPeer", Right.ADMIN),
           change(V1 + "FederationService/RemovePeer", Right.ADMIN),
           read(V1 + "FederationService/Give", Right.PEER),
+          read(V1 + "FederationService/ReturnEdits", Right.PEER),
           change(V1 + "FederationService/Take", Right.PEER),
           change(V1 + "FederationService/Policies", Right.PEER),
           change(V1 + "LinkService/Redeem", null),

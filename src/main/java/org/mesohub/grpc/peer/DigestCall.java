@@ -237,7 +237,7 @@ final class DigestCall {
   private @Nullable About ifChanged(About all) {
     SortedSet<String> owned =
         all.owned().isEmpty() ? all.owned() : federation.shares().to(subscriber).among(all.owned());
-    var about = new About(all.cluster(), all.identity(), owned);
+    var about = new About(all.cluster(), all.identity(), owned, all.skippedCommits());
     return about.equals(sentIdentities.put(about.cluster(), about)) ? null : about;
   }
 }

@@ -2,6 +2,7 @@ package org.mesohub.grpc.peer;
 
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
+import io.vertx.core.buffer.Buffer;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.Service;
 import io.vertx.grpc.server.StatusException;
@@ -20,6 +21,7 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Overflowing;
 import org.mesohub.api.FederationApi.Passed;
 import org.mesohub.api.FederationApi.PeerState;
+import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.Reach;
@@ -36,6 +38,7 @@ import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.VersionCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.ObjectReadLimiter;
+import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.service.ObservationReads;
 import org.mesohub.hash.Sha256;
@@ -61,6 +64,7 @@ import org.mesohub.proto.v1.ReadableNetwork;
 import org.mesohub.proto.v1.RelayedList;
 import org.mesohub.proto.v1.RelayedQuestion;
 import org.mesohub.proto.v1.RemovePeerRequest;
+import org.mesohub.proto.v1.ReturnEditsRequest;
 import org.mesohub.proto.v1.StateTag;
 import org.mesohub.proto.v1.TakenDeletions;
 import org.mesohub.proto.v1.TakenRows;
@@ -68,6 +72,7 @@ import org.mesohub.read.Notices;
 import org.mesohub.read.ReadContext;
 import org.mesohub.routing.Digest;
 import org.mesohub.routing.Scope;
+import org.mesohub.routing.Sharing;
 import org.mesohub.segment.Tombstone;
 
 /** Serves {@code mesohub.v1.FederationService}. */
@@ -122,6 +127,7 @@ public final class FederationService {
             Right.PEER,
             GiveRequest.parser(),
             (call, request) -> PullCall.serve(call, federation, request))
+        .serverStream("ReturnEdits", Right.PEER, ReturnEditsRequest.parser(), service::returnEdits)
         .serverStream("Take", Right.PEER, PassedRows.parser(), service::receiveRows)
         .serverStream(
             "TakeDeletions", Right.PEER, PassedDeletions.parser(), service::receiveDeletions)
@@ -300,6 +306,36 @@ public final class FederationService {
         .days(FederationCodec.read(request), call.principal().authenticatedName(), reach(call))
         .map(new PeerScope(call)::days)
         .onComplete(list -> ObservationReads.writeDays(call, list), call::fail);
+  }
+
+  private void returnEdits(Call call, ReturnEditsRequest request) {
+    requireName(call.principal(), request.getCluster());
+    NetworkScope scope = call.principal().scope();
+    federation
+        .editsOf(request.getCluster(), request.getSinceUs())
+        .compose(
+            edits ->
+                call.vertx()
+                    .executeBlocking(
+                        () ->
+                            PeerEditCodec.messages(
+                                    federation.cluster(),
+                                    edits.stream()
+                                        .filter(edit -> scope.permits(edit.station().network()))
+                                        .toList(),
+                                    Sharing.OPEN)
+                                .iterator(),
+                        false))
+        .onComplete(
+            messages ->
+                Outbound.pumpLater(
+                    call,
+                    () ->
+                        Future.succeededFuture(
+                            messages.hasNext()
+                                ? Buffer.buffer(messages.next().toByteArray())
+                                : null)),
+            call::fail);
   }
 
   private void receiveEdits(Call call, PassedRows message) {

@@ -1,13 +1,11 @@
 package org.mesohub.grpc.service;
 
-import org.mesohub.proto.v1.PutToken;
-import org.mesohub.proto.v1.FindPutResponse;
-import java.util.Objects;
 import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
@@ -26,9 +24,11 @@ import org.mesohub.proto.v1.CompactRequest;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DeleteRequest;
 import org.mesohub.proto.v1.DeleteResponse;
+import org.mesohub.proto.v1.FindPutResponse;
 import org.mesohub.proto.v1.FollowRequest;
 import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.ObservationServiceGrpcService;
+import org.mesohub.proto.v1.PutToken;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.RejectsRequest;
 import org.mesohub.proto.v1.RejectsResponse;
@@ -38,6 +38,7 @@ import org.mesohub.proto.v1.ScrubRequest;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatusRequest;
+import org.mesohub.proto.v1.TokenInfo;
 import org.mesohub.query.Selection;
 
 /** Serves {@code mesohub.v1.ObservationService}. */
@@ -49,21 +50,24 @@ public final class ObservationApi {
   static final int REJECTS_MAX = 4_000;
 
   private final NodeApi node;
+  private final Principals principals;
 
-  private ObservationApi(NodeApi node) {
+  private ObservationApi(NodeApi node, Principals principals) {
     this.node = node;
+    this.principals = principals;
   }
 
   public static Service of(
       ServiceContext context,
       CallContexts contexts,
+      Principals principals,
       ResultCache results,
       AlertApi alerts,
       Supplier<List<String>> mqtt,
       Supplier<List<String>> problems) {
     NodeApi node = contexts.node();
     var stats = new StatsCall(contexts, results);
-    var api = new ObservationApi(node);
+    var api = new ObservationApi(node, principals);
     var reads = new ObservationReads(contexts, results);
     return context.service(ObservationServiceGrpcService.SERVICE_DESCRIPTOR).stream(
             "Put", Right.PUT, call -> ObservationPut.handle(node.calledBy(call.caller()), call))
@@ -126,7 +130,9 @@ public final class ObservationApi {
   }
 
   private Future<FindPutResponse> findPut(Principal principal, PutToken token) {
-    return node.hasPut(Objects.requireNonNull(RequestCodec.token("token", token)))
+    List<String> holders = principals.tokens().stream().map(TokenInfo::getPrincipal).toList();
+    return node.calledBy(principal.caller())
+        .hasPut(Objects.requireNonNull(RequestCodec.token("token", token)), holders)
         .map(found -> FindPutResponse.newBuilder().setCommitted(found).build());
   }
 

@@ -254,6 +254,7 @@ public final class ObservationReads {
             DaysResponse.newBuilder()
                 .setCluster(snapshot.cluster())
                 .setCommit(snapshot.commit())
+                .addAllRestorations(snapshot.restorations().list())
                 .build());
   }
 

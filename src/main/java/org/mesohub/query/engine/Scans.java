@@ -3,6 +3,7 @@ package org.mesohub.query.engine;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
@@ -228,6 +229,12 @@ public record Scans(
     }
     if (asOfCommit != 0 && asOfCommit < at.floor()) {
       throw new HistoryExpiredException(asOfCommit, at.floor());
+    }
+    Optional<String> loss = at.restorations().loss(asOfCommit);
+    if (loss.isPresent()) {
+      throw new InvalidQueryException(
+          "as of commit %d: %s; use one of those, or restore a later backup"
+              .formatted(asOfCommit, loss.get()));
     }
     return asOfCommit == 0 ? at.commit() : asOfCommit;
   }

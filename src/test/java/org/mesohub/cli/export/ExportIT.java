@@ -33,6 +33,7 @@ import org.mesohub.node.ClientPrograms;
 import org.mesohub.node.DamageableNode;
 import org.mesohub.node.DamageableNode.Run;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.RecoveryRig;
 import org.mesohub.proto.v1.QueryRequest;
 
 /** Exports of a real node, read by DuckDB and compared with {@code get}. */
@@ -274,7 +275,7 @@ class ExportIT {
   }
 
   @Test
-  void aRestoredStoreIsRefusedOrComparedByContent() throws Exception {
+  void aFolderOfALostCommitOrAnotherHistoryIsRefused() throws Exception {
     put(THREE_MONTHS);
     node.cli("backup", folder.resolve("backup")).expect(0);
     node.cli("delete", "--yes", "-s", "1/A", "--from", "2018-02-01", "--to", "2018-02-02")
@@ -284,11 +285,7 @@ class ExportIT {
     node = start("restored");
     assertThat(export().expect(4).err()).contains("exported at commit 2", "--overwrite");
     node.cli("restore", folder.resolve("backup")).expect(0);
-    assertThat(export().expect(4).err()).contains("exported at commit 2");
-    // The same commit, day, version and number of rows as in the export, but another row.
-    node.cli("delete", "--yes", "-s", "2/A", "--from", "2018-02-01", "--to", "2018-02-02")
-        .expect(0);
-    assertExport("1 written, 2 unchanged");
+    assertThat(export().expect(4).err()).contains("commit 2, which a restore has lost");
 
     node.close();
     node = start("unrelated");
@@ -298,6 +295,71 @@ class ExportIT {
     assertThat(export().expect(4).err()).contains("another history of 2020-01-01");
     assertThat(export("--overwrite").expect(0).out()).contains("1 written, 0 unchanged, 3 removed");
     assertSameAsGet();
+  }
+
+  /** Replaces the node by one with another cluster id that is restored from a backup. */
+  private void restoreAs(String cluster, String backup) {
+    node.close();
+    node =
+        new DamageableNode(
+            NodeFixture.config(folder.resolve(cluster), cluster, 0, NodeConfig.Federation.NONE));
+    node.cli("restore", folder.resolve(backup)).expect(0);
+  }
+
+  /** The bytes of a new package, by file. */
+  private Map<String, String> packageAsOf(long commit) throws IOException {
+    Path root = Files.createTempDirectory(folder, "package");
+    node.cli("export", root, "--package", "--as-of", commit).expect(0);
+    var files = new TreeMap<String, String>();
+    for (Path file : RecoveryRig.files(root)) {
+      files.put(file.toString(), Files.readString(root.resolve(file), StandardCharsets.ISO_8859_1));
+    }
+    return files;
+  }
+
+  @Test
+  void aCitationSurvivesRestoresAndALostCommitIsRefused() throws Exception {
+    put(THREE_MONTHS);
+    node.cli("flag", "-s", "1/A", "-v", "temp", "--from", "2018", "--as", "bad", "--reason", "ice")
+        .expect(0);
+    Map<String, String> cited = packageAsOf(2);
+    assertThat(cited.get("CITATION.txt")).contains("cluster lab at commit 2");
+    export().expect(0);
+    node.cli("backup", folder.resolve("backup")).expect(0);
+    put(HEADING + "1,A,2018-03-05T00:00:00Z,31\n");
+
+    restoreAs("second", "backup");
+    put(HEADING + "1,A,2018-03-05T00:00:00Z,32\n");
+    long later = node.node.status().getCommit();
+    assertThat(packageAsOf(2)).isEqualTo(cited);
+    assertExport("1 written, 2 unchanged");
+    Map<String, String> citedLater = packageAsOf(later);
+    assertThat(citedLater.get("CITATION.txt")).contains("cluster second at commit " + later);
+    node.cli("backup", folder.resolve("later")).expect(0);
+
+    restoreAs("third", "later");
+    node.node.restart();
+    assertThat(packageAsOf(2)).isEqualTo(cited);
+    assertThat(packageAsOf(later)).isEqualTo(citedLater);
+    assertLost(3);
+
+    restoreAs("fourth", "backup");
+    put(HEADING + "1,A,2018-03-05T00:00:00Z,33\n");
+    assertLost(3);
+    assertLost(later);
+  }
+
+  private void assertLost(long commit) {
+    for (List<Object> command :
+        List.<List<Object>>of(
+            List.of("export", folder.resolve("lost"), "--package"),
+            List.of("export", folder.resolve("lost")),
+            List.of("get"),
+            List.of("latest"),
+            List.of("stats", "-s", "1/A", "-v", "temp"))) {
+      assertThat(cli(command, "--as-of", commit).expect(4).err())
+          .contains("as of commit " + commit + ": it was lost", "from a backup of commit 2;");
+    }
   }
 
   @Test

@@ -1,6 +1,5 @@
 package org.mesohub.cli.write;
 
-import java.util.List;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.ByteArrayOutputStream;
@@ -12,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -19,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.ExitCode;
+import org.mesohub.config.NodeConfig;
 import org.mesohub.feed.Receipts;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.QueryRequest;
@@ -39,7 +40,8 @@ class RestoredFeedsIT {
 
   private int run(String... args) {
     var out = new ByteArrayOutputStream();
-    Map<String, String> environment = Map.of("MESOHUB_NODE", "127.0.0.1:" + node.port(), "MESOHUB_TOKEN", token);
+    Map<String, String> environment =
+        Map.of("MESOHUB_NODE", "127.0.0.1:" + node.port(), "MESOHUB_TOKEN", token);
     var err = new PrintStream(out, true);
     int exitCode =
         Cli.run(
@@ -87,7 +89,7 @@ class RestoredFeedsIT {
     put("logger", row("A", 1).replace("1.5", "3.5"));
     put("logger", row("A", 2));
     succeed("restore", path("backup"));
-    assertThat(printed).contains("commit 4 restored: 4 rows");
+    assertThat(printed).contains("commit 1 restored: 4 rows");
     put("logger", row("A", 8) + row("A", 9));
     assertThat(node.status().getRows()).as("the key index knows the restored rows").isEqualTo(5);
     assertThat(rows()).isEqualTo(5);
@@ -98,6 +100,29 @@ class RestoredFeedsIT {
     assertThat(printed).contains("as after a completed restore");
     succeed("backup", path("backup"));
     assertThat(printed).doesNotContain("this cluster lacks");
+  }
+
+  @Test
+  void theBackupOfALostCommitOutlivesTheNextOneOfAClusterWithTheSameId() {
+    node =
+        new NodeFixture(
+            NodeFixture.config(root.resolve("old"), "lab", 0, NodeConfig.Federation.NONE));
+    put("old", row("A", 0));
+    succeed("backup", path("early"));
+    put("old", row("A", 1));
+    succeed("backup", path("late"));
+    node.close();
+
+    node =
+        new NodeFixture(
+            NodeFixture.config(root.resolve("new"), "lab", 0, NodeConfig.Federation.NONE));
+    succeed("restore", path("early"));
+    assertThat(printed).contains("commit numbers continue from " + node.status().getCommit());
+    succeed("backup", path("late"));
+    assertThat(printed).contains("stays as generation 1");
+    assertThat(run("revert", "--commit", "2", "--yes"))
+        .as(() -> printed)
+        .isEqualTo(ExitCode.REFUSED);
   }
 
   private String createToken(String principal, String options) {
@@ -116,6 +141,7 @@ class RestoredFeedsIT {
     Path drop = Files.createDirectory(root.resolve("drop"));
     String[] follow = {"watch", "--follow", "--once", "--state", path("state"), log.toString()};
     String[] watch = {"watch", "--once", "--interval", "10ms", drop.toString()};
+    succeed(follow);
     int minute = 0;
     for (String next : List.of(ops, first, second, ops, second)) {
       token = next;
@@ -147,6 +173,26 @@ class RestoredFeedsIT {
     assertThat(printed).contains("has lost puts of this feed made after");
     succeed("get", "--format", "csv");
     assertThat(printed.lines().filter(line -> line.startsWith("farm,"))).hasSize(2 * minute);
+  }
+
+  @Test
+  void aCorrectionOutlastsPrincipalsThatHaveMadeNoCommit() throws IOException {
+    node = new NodeFixture(root.resolve("old"));
+    token = createToken("ops", "--rights read,put,admin");
+    String ops = token;
+    Path log = Files.writeString(root.resolve("log.csv"), HEADING + row("LOG", 0));
+    String[] follow = {"watch", "--follow", "--once", "--state", path("state"), log.toString()};
+    succeed(follow);
+    Files.writeString(root.resolve("fix.csv"), HEADING + row("LOG", 0).replace("1.5", "9.5"));
+    succeed("put", path("fix.csv"));
+    for (String principal : List.of("first", "second", "third")) {
+      token = createToken(principal, "--rights read,put --network farm");
+      succeed(follow);
+      assertThat(printed).isEmpty();
+      token = ops;
+    }
+    succeed("get", "--format", "csv");
+    assertThat(printed).contains("9.5");
   }
 
   @Test
@@ -203,8 +249,7 @@ class RestoredFeedsIT {
     }
     Files.delete(drop.resolve(Receipts.FILE)); // as left by an earlier release
     succeed(follow);
-    assertThat(printed)
-        .contains("has lost puts", "sending again from line 3 on");
+    assertThat(printed).contains("has lost puts", "sending again from line 3 on");
     succeed(watch);
     assertThat(printed).contains("has lost puts");
     assertThat(rows()).as("the deleted rows stay deleted").isEqualTo(14);

@@ -103,13 +103,14 @@ class UndoIT {
     }
     try (var node = start("restored")) {
       ops(node, "restore " + folder.resolve("backup"));
-      assertThat(ops(node, "commits")).isEqualTo(commits);
+      assertThat(ops(node, "commits").replaceFirst(".*,restore,.*\\R", "")).isEqualTo(commits);
       ops(node, "revert --commit 5 -y");
       assertThat(reads(node)).isEqualTo(wrong);
 
       ops(node, "put --replace " + file("bad.csv", "C 09 1"));
-      assertThat(ops(node, "commits --commit 8")).contains(",replace,ops,bad.csv,");
-      ops(node, "revert --commit 8 -y");
+      String last = ops(node, "commits --limit 1").lines().toList().get(1);
+      assertThat(last).contains(",replace,ops,bad.csv,");
+      ops(node, "revert -y --commit " + last.split(",", 2)[0]);
       assertThat(reads(node)).isEqualTo(wrong);
     }
   }

@@ -105,8 +105,9 @@ class BackupIT {
     assertThat(answers(other)).isEqualTo(answers);
     assertThat(other.put(file("A", 10, 20, "4.5"), 5)).isEqualTo(put);
     assertThat(put.getReplayed()).isTrue();
-    assertThat(other.put(file("A", 0, 100, "9.5"), 6).toBuilder().setPutId("").build())
-        .isEqualTo(next.toBuilder().setPutId("").build());
+    assertThat(
+            other.put(file("A", 0, 100, "9.5"), 6).toBuilder().clearPutId().clearCommit().build())
+        .isEqualTo(next.toBuilder().clearPutId().clearCommit().build());
     other.compact();
     node.compact();
     assertThat(get(other)).isEqualTo(get(node));
@@ -410,7 +411,7 @@ class BackupIT {
   void an_empty_cluster_is_copied_too() {
     assertThat(run(node, "backup", backup())).as(err.toString()).isZero();
     assertThat(run(other, "restore", backup())).as(err.toString()).isZero();
-    assertThat(other.status().getCommit()).isZero();
+    assertThat(other.status().getRows()).isZero();
     assertThat(other.put(file("E", 0, 1, "1.5")).getStored()).isOne();
   }
 
@@ -478,9 +479,13 @@ class BackupIT {
     Map<String, String> answers = new TreeMap<>();
     answers.put("get", get(of));
     answers.put("history", get(of, "--history"));
-    for (long commit = 1; commit <= of.status().getCommit(); commit++) {
-      answers.put("as of " + commit, get(of, "--as-of", "" + commit));
-    }
+    assertThat(run(of, "commits", "--format", "csv")).as(err.toString()).isZero();
+    out.toString()
+        .lines()
+        .skip(1)
+        .filter(line -> !line.contains(",restore,"))
+        .map(line -> line.split(",", 2)[0])
+        .forEach(commit -> answers.put("as of " + commit, get(of, "--as-of", commit)));
     for (String command : List.of("latest", "stations", "days")) {
       assertThat(run(of, command)).as(err.toString()).isZero();
       answers.put(command, out.toString());
