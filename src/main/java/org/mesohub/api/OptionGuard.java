@@ -15,11 +15,6 @@ public final class OptionGuard {
 
   private OptionGuard() {}
 
-  /** The format to send with a replacement that keeps other networks. */
-  public static String markNetworks(String format) {
-    return format + NETWORKS_MARK;
-  }
-
   /** The format to send with answers for every table. */
   public static String markColumns(String format) {
     return format + COLUMNS_MARK;

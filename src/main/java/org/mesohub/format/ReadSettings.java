@@ -11,8 +11,9 @@ import org.mesohub.Internal;
  * @param intervalSeconds interval of a logger table's averages and totals; 0 to detect it
  * @param contextBytes length of the leading input that was stored before, and is sent again only
  *     for its header
- * @param replace whether the input replaces everything that its source stored before
+ * @param replace whether the input replaces what earlier puts of its file stored
  * @param sheets names of the sheets to read, separated by {@code /}; empty for all visible ones
+ * @param replaceAll whether a replacement takes every put of the source for one of this file
  */
 public record ReadSettings(
     String station,
@@ -21,7 +22,8 @@ public record ReadSettings(
     int intervalSeconds,
     long contextBytes,
     boolean replace,
-    @Internal(shared = true) String sheets) {
+    @Internal(shared = true) String sheets,
+    @Internal(shared = true) boolean replaceAll) {
   public static final ReadSettings NONE = new ReadSettings("", "", "", 0, 0, false);
 
   @Internal(shared = true)
@@ -35,29 +37,31 @@ public record ReadSettings(
       int intervalSeconds,
       long contextBytes,
       boolean replace) {
-    this(station, timeFormat, decimal, intervalSeconds, contextBytes, replace, "");
+    this(station, timeFormat, decimal, intervalSeconds, contextBytes, replace, "", false);
   }
 
   public ReadSettings withStation(String id) {
     return new ReadSettings(
-        id, timeFormat, decimal, intervalSeconds, contextBytes, replace, sheets);
+        id, timeFormat, decimal, intervalSeconds, contextBytes, replace, sheets, replaceAll);
   }
 
   public ReadSettings withTimeFormat(String pattern) {
     return new ReadSettings(
-        station, pattern, decimal, intervalSeconds, contextBytes, replace, sheets);
+        station, pattern, decimal, intervalSeconds, contextBytes, replace, sheets, replaceAll);
   }
 
   public ReadSettings withDecimal(String mark) {
     return new ReadSettings(
-        station, timeFormat, mark, intervalSeconds, contextBytes, replace, sheets);
+        station, timeFormat, mark, intervalSeconds, contextBytes, replace, sheets, replaceAll);
   }
 
   public ReadSettings withInterval(int seconds) {
-    return new ReadSettings(station, timeFormat, decimal, seconds, contextBytes, replace, sheets);
+    return new ReadSettings(
+        station, timeFormat, decimal, seconds, contextBytes, replace, sheets, replaceAll);
   }
 
   public ReadSettings withContextBytes(long bytes) {
-    return new ReadSettings(station, timeFormat, decimal, intervalSeconds, bytes, replace, sheets);
+    return new ReadSettings(
+        station, timeFormat, decimal, intervalSeconds, bytes, replace, sheets, replaceAll);
   }
 }

@@ -268,7 +268,7 @@ public final class Ingest implements AutoCloseable {
     this.spellings = new SpellingCheck(catalogue::state);
     this.committer =
         new Committer(
-            new PutGroupCommit(catalogue, preparer, pins, rejects, space),
+            new PutGroupCommit(catalogue, preparer, pins, rejects, space, clockMicros),
             settings.limits.waitingPutsMax());
     this.editWriter =
         new EditWriter(catalogue, stations, store, leases, pins, committer::featureLevel);
@@ -283,7 +283,9 @@ public final class Ingest implements AutoCloseable {
     Supplier<RunUpload> uploads = () -> new RunUpload(store, leases, catalogue::state, encoders);
     this.reverter = new Reverter(catalogue, engine, pins, uploads, committer, space);
     var cleanup = new SourceCleanup(catalogue, engine, pins, uploads);
-    this.replacing = new ReplacingPut(this::put, cleanup, committer, spilledPreparers);
+    this.replacing =
+        new ReplacingPut(
+            this::put, cleanup, new FileNames(editWriter), committer, spilledPreparers);
   }
 
   /** Sets the clusters that store puts when this one is full. Call it once, before any put. */
@@ -564,14 +566,15 @@ public final class Ingest implements AutoCloseable {
 
   private final class Target implements PutTarget {
     @Override
-    public CompletableFuture<PutOutcome> commit(PutInfo info, PutRows rows, List<Edit> stations) {
+    public CompletableFuture<PutOutcome> commit(
+        PutInfo info, PutRows rows, List<Edit> stations, List<EarlierReading> begun) {
       if (info.options().hints().settings().replace()) {
         if (!stations.isEmpty()) {
           rows.close();
           return CompletableFuture.failedFuture(
               ReplacingPut.refusal("does not apply to station lists; put the list without it"));
         }
-        return replacing.put(info, rows);
+        return replacing.put(info, rows, begun);
       }
       if (stations.isEmpty()) {
         return put(info, rows);

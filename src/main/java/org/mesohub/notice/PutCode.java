@@ -334,9 +334,15 @@ public enum PutCode implements Code {
           "if that was wrong, first undo that upload on the History page or ask a manager to, or the wrong values stay")),
   ROWS_CONTRADICT(
       Severity.WARNING,
-      "{finding}; the later value is kept",
+      "{finding}; the later values are stored, and {kept} are kept as rejected rows",
       Remedy.of(
           "check the stations, times and --zone, or put the parts separately{sheets}",
+          "check the stations, times and “Time zone”, or upload the parts separately")),
+  TOO_MANY_ROWS_CONTRADICT(
+      Severity.ERROR,
+      "{finding}, which is more than can be kept as rejected rows",
+      Remedy.of(
+          "nothing was stored: check the stations, times and --zone, or put the parts separately{sheets}",
           "check the stations, times and “Time zone”, or upload the parts separately")),
   VALUES_LOOK_ADJUSTED(
       Severity.ERROR,
@@ -368,6 +374,8 @@ public enum PutCode implements Code {
       Remedy.of(
           "move them with 'mesohub sensors set' and --apply",
           "move them with “Sensors” on the station's page")),
+  ROWS_EXTENDED(
+      Severity.NOTE, "some of the new values were added to rows that already exist", Remedy.NONE),
   COUNTER_BESIDE_AMOUNTS(
       Severity.WARNING,
       "a rain counter was stored in existing rows, and any amounts in them still count in totals",
@@ -438,16 +446,16 @@ public enum PutCode implements Code {
       Severity.NOTE,
       "replacing source {source} would delete {deleted} {deleted_noun} and withdraw cells of {changed} {changed_noun}",
       Remedy.NONE),
-  REPLACEMENT_AFFECTS_OTHERS(
-      Severity.WARNING,
-      "replacing {tense} values that files named {source} stored for stations that are not in this one ({count}; networks: {networks}): {stations}",
+  REPLACEMENT_UNCLEAR(
+      Severity.ERROR,
+      "it is unclear whether this file or another one named {source} stored the values of {stations} from {first} to {last}",
       Remedy.of(
-          "if those are right, {step}, and undo only the wrong put with 'mesohub revert --put ID' before you put the file again",
-          "")),
-  REPLACEMENT_AFFECTS_NETWORKS(
+          "nothing was stored or removed: to remove all that was stored under this name, pass --replace-all; otherwise put the file without --replace, after you have undone any wrong put with 'mesohub revert --put ID'",
+          "undo the wrong upload on the History page, and store this one")),
+  REPLACEMENT_SPARES_OTHERS(
       Severity.NOTE,
-      "replacing would remove values that files named {source} stored in networks that are not in this one: {networks}",
-      Remedy.NONE),
+      "other files named {source} keep their values of {stations} from {first} to {last}",
+      Remedy.of("--replace-all would remove them too", "")),
   REPLACEMENT_INCOMPLETE(
       Severity.ERROR,
       "the rows were stored, but earlier rows of source {source} may remain ({cause})",

@@ -1,9 +1,11 @@
 package org.mesohub.segment;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.diff.DiffState;
 import org.mesohub.segment.diff.StoredJoin;
@@ -21,8 +23,22 @@ import org.mesohub.segment.vector.StationUnion;
  * would cover the whole day.
  */
 public final class PutDiff {
-  /** Counts of one put. */
-  public record Counts(long stored, long unchanged, long corrected) {}
+  /**
+   * Counts of one put.
+   *
+   * @param stored rows with a new key
+   * @param corrected rows that change a stored one
+   * @param extended those of the corrected rows that only add cells to it
+   */
+  public record Counts(
+      long stored, long unchanged, long corrected, @Internal(shared = true) long extended) {
+    @Internal(shared = true)
+    public Counts {}
+
+    public Counts(long stored, long unchanged, long corrected) {
+      this(stored, unchanged, corrected, 0);
+    }
+  }
 
   /**
    * What is to be written.
@@ -39,6 +55,21 @@ public final class PutDiff {
       return changed == null || other.changed == null
           ? changed == null && other.changed == null
           : Batches.haveSameCells(changed, other.changed);
+    }
+
+    /**
+     * Limits the extended rows to those of an earlier diff of the same rows. A row still corrects a
+     * value that this diff was made to ignore.
+     */
+    @Internal(shared = true)
+    public Result extendingAtMost(Result earlier) {
+      List<Counts> limited = new ArrayList<>();
+      for (int put = 0; put < counts.size(); put++) {
+        Counts own = counts.get(put);
+        long extended = Math.min(own.extended, earlier.counts.get(put).extended);
+        limited.add(new Counts(own.stored, own.unchanged, own.corrected, extended));
+      }
+      return new Result(changed, created, limited);
     }
   }
 

@@ -8,7 +8,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -24,7 +26,7 @@ import org.mesohub.segment.diff.Revision;
  * Finds what a source stored and its new input lacks, in one pass over both in key order.
  *
  * <p>A row that only this source stored is to be deleted. In any other row, its cells are
- * corrected: to what another source had there before, or else to missing.
+ * {@linkplain WithdrawnCells withdrawn}, and what another source had there before is restored.
  */
 public final class SourceRemoval {
   /** Receives every stored key and the keys of the input before it, in order. */
@@ -32,7 +34,11 @@ public final class SourceRemoval {
     void accept(RowKey key, boolean deleted);
   }
 
-  private record Cell(ColumnVector cells, int version) {}
+  private record Cell(ColumnVector cells, int version, Origin origin) {
+    long timeMicros() {
+      return origin.originTimeMicros();
+    }
+  }
 
   private final String source;
   private final long lastCommit;
@@ -44,6 +50,7 @@ public final class SourceRemoval {
   private @Nullable Revision window;
 
   private Set<StationKey> renamed = Set.of();
+  private LongPredicate commits = commit -> true;
   private int nextGroup;
   private long correctedRows;
 
@@ -71,7 +78,7 @@ public final class SourceRemoval {
   }
 
   /**
-   * Makes corrections under some ids rank like the cells that they replace, and not above later
+   * Makes restored values under some ids rank like the cells that they replace, and not above later
    * puts under the station's other ids.
    */
   @Internal(shared = true)
@@ -80,11 +87,19 @@ public final class SourceRemoval {
     return this;
   }
 
+  /** Makes the source's versions of other commits count as another source's. */
+  @Internal(shared = true)
+  public SourceRemoval withCommits(LongPredicate replaced) {
+    commits = replaced;
+    return this;
+  }
+
   /** Whether versions of an origin are replaced. */
   public boolean isReplaced(Origin origin) {
     return origin.cluster().isEmpty()
         && origin.source().equals(source)
-        && origin.commit() <= lastCommit;
+        && origin.commit() <= lastCommit
+        && commits.test(origin.commit());
   }
 
   /** Number of rows that stay, and had cells corrected so far. */
@@ -99,70 +114,104 @@ public final class SourceRemoval {
    * @return the corrections to be written, in key order; null for none
    */
   public @Nullable VersionBatch next(VersionBatch stored, Keys keys) {
-    int[] kept =
-        IntStream.range(0, stored.rows().rows())
-            .filter(row -> !isReplaced(stored.originAt(row)))
-            .toArray();
+    VersionBatch left = WithdrawnCells.without(stored);
     var all = new ShownCells(stored, rank);
-    var others = new ShownCells(Batches.gather(stored, kept, kept.length), rank);
+    ShownCells replaced = shown(left, true);
+    ShownCells others = shown(left, false);
     var corrections = new Corrections();
-    int next = 0;
+    int nextOwn = 0;
+    int nextOther = 0;
     for (int key = 0; key < all.keys(); key++) {
       RowKey rowKey = all.key(key);
-      int other = next < others.keys() && others.key(next).equals(rowKey) ? next++ : NONE;
+      int own = has(replaced, nextOwn, rowKey) ? nextOwn++ : NONE;
+      int other = has(others, nextOther, rowKey) ? nextOther++ : NONE;
       int group = inputGroup(rowKey, keys);
-      boolean included = networks.test(rowKey.station().network());
+      boolean included = own != NONE && networks.test(rowKey.station().network());
       boolean deleted = included && group < 0 && other == NONE;
       keys.accept(rowKey, deleted);
       if (included && !deleted) {
-        correct(new Row(all, key, others, other, group), corrections);
+        correct(new Row(all, key, replaced, own, others, other, group), corrections);
       }
     }
     return corrections.build();
   }
 
+  private ShownCells shown(VersionBatch versions, boolean replaced) {
+    int[] rows =
+        IntStream.range(0, versions.rows().rows())
+            .filter(row -> isReplaced(versions.originAt(row)) == replaced)
+            .toArray();
+    return new ShownCells(Batches.gather(versions, rows, rows.length), rank);
+  }
+
+  private static boolean has(ShownCells versions, int position, RowKey key) {
+    return position < versions.keys() && versions.key(position).equals(key);
+  }
+
   /**
-   * A key in three places.
+   * A key in four places.
    *
+   * @param own its number among the replaced versions
    * @param other its number among the versions of other sources, or {@link ShownCells#NONE}
    * @param group its rows in the input window; negative for none
    */
-  private record Row(ShownCells all, int key, ShownCells others, int other, int group) {}
+  private record Row(
+      ShownCells all,
+      int key,
+      ShownCells replaced,
+      int own,
+      ShownCells others,
+      int other,
+      int group) {}
 
   private void correct(Row row, Corrections corrections) {
-    List<Cell> stale = new ArrayList<>();
-    for (int c = 0; c < row.all.columns().size(); c++) {
-      ColumnVector cells = row.all.columns().get(c);
-      int version = row.all.version(c, row.key);
-      // In a row of the input, a missing mark may be what this very put has withdrawn.
-      if (version != NONE
-          && isReplaced(row.all.origin(version))
-          && (row.group < 0 || cells.isPresent(version))
-          && !isInInput(row.group, cells.column())) {
-        stale.add(new Cell(cells, version));
+    List<Cell> withdrawn = new ArrayList<>();
+    List<Cell> shown = new ArrayList<>();
+    for (int c = 0; c < row.replaced.columns().size(); c++) {
+      ColumnVector cells = row.replaced.columns().get(c);
+      int version = row.replaced.version(c, row.own);
+      // In a row of the input, a missing mark may be what an earlier attempt has withdrawn.
+      if (version == NONE
+          || (row.group >= 0 && !cells.isPresent(version))
+          || isInInput(row.group, cells.column())) {
+        continue;
+      }
+      var cell = new Cell(cells, version, row.replaced.origin(version));
+      int winner = row.all.version(row.all.position(cells.column()), row.key);
+      if (winner != NONE && row.all.origin(winner).equals(cell.origin)) {
+        shown.add(cell);
+        withdrawn.add(cell);
+      } else if (!wouldHide(cell, row)) {
+        // Otherwise it would return when the cell above it is removed.
+        withdrawn.add(cell);
       }
     }
-    if (stale.isEmpty()) {
+    if (withdrawn.isEmpty()) {
       return;
     }
+    correctedRows++;
     RowKey key = row.all.key(row.key);
     long time =
         renamed.contains(key.station())
-            ? stale.stream()
-                .mapToLong(cell -> row.all.origin(cell.version).originTimeMicros())
-                .max()
-                .orElseThrow()
+            ? shown.stream().mapToLong(Cell::timeMicros).max().orElse(0)
             : 0;
-    List<Cell> restored = restored(row, stale);
-    stale.removeIf(
-        cell ->
-            !cell.cells.isPresent(cell.version)
-                || restored.stream().anyMatch(back -> hides(back, cell.cells.column())));
-    correctedRows += stale.isEmpty() && restored.isEmpty() ? 0 : 1;
-    byOrigin(row.all, stale, time)
+    byOrigin(withdrawn, Cell::timeMicros)
         .forEach((origin, cells) -> corrections.add(key, origin, cells, false));
-    byOrigin(row.others, restored, time)
+    byOrigin(restored(row, shown), cell -> time)
         .forEach((origin, cells) -> corrections.add(key, origin, cells, true));
+  }
+
+  /** Whether the mark for a hidden cell would outrank the shown one, as while a clock stands. */
+  private static boolean wouldHide(Cell hidden, Row row) {
+    for (int c = 0; c < row.all.columns().size(); c++) {
+      int version = row.all.version(c, row.key);
+      if (version != NONE
+          && hides(hidden, row.all.columns().get(c).column())
+          && row.all.origin(version).originTimeMicros() <= hidden.timeMicros()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private boolean isInInput(int group, Column column) {
@@ -182,7 +231,7 @@ public final class SourceRemoval {
       if (version != NONE
           && stale.stream().anyMatch(cell -> hides(cell, cells.column()))
           && !(rows != null && row.group >= 0 && rows.covers(row.group, cells.column()))) {
-        restored.add(new Cell(cells, version));
+        restored.add(new Cell(cells, version, row.others.origin(version)));
       }
     }
     restored.sort(Comparator.comparing(cell -> cell.cells.column().kind() == ValueKind.TEXT));
@@ -195,10 +244,11 @@ public final class SourceRemoval {
 
   /** Corrections keep the source and licence of the cells that they withdraw or restore. */
   private static Map<Origin, List<Cell>> byOrigin(
-      ShownCells versions, List<Cell> cells, long originTimeMicros) {
+      List<Cell> cells, ToLongFunction<Cell> originTime) {
     Map<Origin, List<Cell>> byOrigin = new LinkedHashMap<>();
     for (Cell cell : cells) {
-      Origin origin = versions.origin(cell.version);
+      Origin origin = cell.origin;
+      long originTimeMicros = originTime.applyAsLong(cell);
       byOrigin
           .computeIfAbsent(
               new Origin(

@@ -14,7 +14,7 @@ public interface RejectStore {
    *
    * @param put id of the put, 26 characters, ascending with time
    * @param source what the client named as its source
-   * @param line 1-based line (or record) number in the source
+   * @param line 1-based line (or record) number in the source; 0 if it is not known
    * @param reason why, in words for the sender
    * @param text the row, cut to 512 characters
    * @param timeMicros when it was rejected

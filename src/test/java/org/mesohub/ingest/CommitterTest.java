@@ -82,6 +82,7 @@ class CommitterTest {
   /** Only jobs without rows are given to it, so that it needs nothing to commit with. */
   @SuppressWarnings("NullAway")
   private static Committer committer(int waitingMax) {
-    return new Committer(new PutGroupCommit(null, null, null, null, Space.UNLIMITED), waitingMax);
+    return new Committer(
+        new PutGroupCommit(null, null, null, null, Space.UNLIMITED, () -> 0), waitingMax);
   }
 }

@@ -101,7 +101,8 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
         new CommitPreparer(
             engine, this, leases, pins, machine::state, Runnable::run, Map::of, () -> NOON);
     committer =
-        new Committer(new PutGroupCommit(catalogue, drafter, pins, this, () -> shortage), 4_096);
+        new Committer(
+            new PutGroupCommit(catalogue, drafter, pins, this, () -> shortage, () -> 0), 4_096);
   }
 
   public CatalogueState state() {

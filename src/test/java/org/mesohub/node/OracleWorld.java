@@ -51,6 +51,8 @@ public final class OracleWorld {
         stored++;
       } else if (old.equals(merged)) {
         unchanged++;
+      } else if (merged.entrySet().containsAll(old.entrySet())) {
+        stored++;
       } else {
         corrected++;
       }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -18,6 +19,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.ValueKind;
 
 @Tag("long")
 class PutDiffTest {
@@ -67,7 +69,8 @@ class PutDiffTest {
     }
 
     private void layOver() {
-      var tally = new long[puts][3];
+      var tally = new long[puts][4];
+      var everHad = new TreeMap<RowKey, Set<Column>>();
       var brought = new TreeMap<RowKey, TreeMap<Column, Object>>();
       before.forEach((key, cells) -> after.put(key, new TreeMap<>(cells)));
       for (int row = 0; row < incoming.size(); row++) {
@@ -77,6 +80,18 @@ class PutDiffTest {
         var news = new TreeMap<Column, Object>(version.cells());
         news.entrySet().removeIf(cell -> Version.says(state, cell.getKey(), cell.getValue()));
         tally[putOf[row]][!known ? 0 : news.isEmpty() ? 1 : 2]++;
+        Set<Column> had =
+            everHad.computeIfAbsent(version.key(), k -> new HashSet<>(state.keySet()));
+        boolean overwrites =
+            news.keySet().stream()
+                .anyMatch(
+                    column ->
+                        had.contains(column)
+                            || had.stream()
+                                .filter(old -> old.kind() != ValueKind.TEXT)
+                                .anyMatch(old -> Version.replaces(column, old)));
+        had.addAll(version.cells().keySet());
+        tally[putOf[row]][3] += known && !news.isEmpty() && !overwrites ? 1 : 0;
         version.cells().keySet().stream()
             .filter(column -> news.keySet().stream().anyMatch(c -> Version.replaces(c, column)))
             .toList()
@@ -86,7 +101,7 @@ class PutDiffTest {
         told.addAll(version.cells().keySet());
       }
       for (long[] put : tally) {
-        counts.add(new PutDiff.Counts(put[0], put[1], put[2]));
+        counts.add(new PutDiff.Counts(put[0], put[1], put[2], put[3]));
       }
       brought.forEach(
           (key, cells) -> {

@@ -87,7 +87,7 @@ final class FollowDestination implements FeedTarget {
   }
 
   private static String remedy(Upload upload) {
-    return "restart watch with a --mapping, and put the whole file with it and --source '%s' --replace, which also removes what other files of that name stored, including rotated ones"
+    return "restart watch with a --mapping, and put the whole file with it and --source '%s' --replace"
         .formatted(upload.source());
   }
 

@@ -318,7 +318,7 @@ public final class PutCommand extends ClientCommand {
       String source = options.header(name).getSource();
       if (!sources.add(source)) {
         throw CliException.usage(
-            "--replace: several inputs have the source name %s and would replace each other; put the first with --replace and the others without"
+            "--replace: several inputs have the source name %s and might replace each other; put each in a command of its own"
                 .formatted(source));
       }
     }

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.mesohub.api.OptionGuard;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
@@ -17,6 +16,7 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ConfirmationPrompt;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ProgressMeter;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.proto.v1.Preview;
 import org.mesohub.proto.v1.Preview.Question;
@@ -39,7 +39,7 @@ final class PutDialog {
   /** The notices of a put that has departed from a record. */
   private static final Set<String> CHANGES = Set.of("record_differs", "setting_differs");
 
-  private static final String AFFECTS_NETWORKS = "replacement_affects_networks";
+  private static final String UNCLEAR_REPLACEMENT = "replacement_unclear";
 
   /** What a question is about, whatever cells its reason quotes. */
   private record Topic(List<String> headings, String option, String column, List<String> detail) {
@@ -73,33 +73,24 @@ final class PutDialog {
         .addAllAnswers(lines);
   }
 
-  /** Puts a file, and a replacement only after a dry run. The header gains the answers. */
+  /** Puts a file. The header gains the answers. */
   PutResponse put(String file, PutHeader.Builder header, Function<PutHeader, PutResponse> send) {
-    if (header.getReplace() && !header.getDryRun()) {
-      PutResponse plan =
-          sendAsking(
-              file,
-              header,
-              one -> send.apply(one.toBuilder().setDryRun(true).clearToken().build()));
-      if (!plan.getPreview().getRefusal().isEmpty()) {
-        return plan;
+    try {
+      return sendAsking(file, header, send);
+    } catch (CallException e) {
+      Notice doubt = e.notice();
+      if (header.getDryRun() || doubt == null || !doubt.code().id().equals(UNCLEAR_REPLACEMENT)) {
+        throw e;
       }
-      plan.getTypedNoticesList().stream()
-          .filter(one -> one.getCode().equals(AFFECTS_NETWORKS))
-          .findFirst()
-          .ifPresent(one -> meter.aside(() -> askAboutNetworks(file, one.getStatement(), header)));
+      meter.aside(
+          () -> {
+            console.message(file + ": " + doubt.statement());
+            header.setReplaceAll(confirm("replace those values too?"));
+          });
+      if (!header.getReplaceAll()) {
+        throw e;
+      }
       return send.apply(header.build());
-    }
-    return sendAsking(file, header, send);
-  }
-
-  /** Fails unless the person chooses where to replace. */
-  private void askAboutNetworks(String file, String loss, PutHeader.Builder header) {
-    console.message(file + ": " + loss);
-    if (confirm("keep those, and replace only in the networks of this file?")) {
-      header.setKeepOtherNetworks(true).setFormat(OptionGuard.markNetworks(header.getFormat()));
-    } else if (!confirm("remove them?")) {
-      throw CliException.refused("nothing was stored or removed");
     }
   }
 

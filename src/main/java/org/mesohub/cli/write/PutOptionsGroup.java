@@ -120,9 +120,16 @@ final class PutOptionsGroup {
   @Option(
       names = "--replace",
       description =
-          "With put: also remove what earlier puts of the same source stored and the file lacks."
+          "With put: also remove what earlier puts of this file stored and it now lacks."
               + " Needs the delete right; try it with --dry-run.")
   boolean replace;
+
+  @Option(
+      names = "--replace-all",
+      description =
+          "Like --replace, but also remove what other files with this source name stored, in any"
+              + " network.")
+  boolean replaceAll;
 
   @Option(
       names = "--accept",
@@ -142,14 +149,15 @@ final class PutOptionsGroup {
    * @param fileName used as source when none was given
    */
   PutHeader.Builder header(String fileName) {
-    if (replace && (command == null || !command.name().equals("put"))) {
+    if ((replace || replaceAll) && (command == null || !command.name().equals("put"))) {
       throw CliException.usage("--replace works only with put, which reads whole files");
     }
     String sheet = String.join("/", sheets);
     PutHeader.Builder header =
         PutHeader.newBuilder()
             .setSource(source.isEmpty() ? fileName : source)
-            .setReplace(replace)
+            .setReplace(replace || replaceAll)
+            .setReplaceAll(replaceAll)
             .setLicence(licence)
             .setDefaultNetwork(network)
             .setFormat(OptionGuard.mark(format, sheet, accept || remember))

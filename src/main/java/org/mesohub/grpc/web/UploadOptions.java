@@ -58,6 +58,7 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
           "remember",
           "strict",
           "replace",
+          "replace-all",
           "column",
           "units");
 
@@ -96,7 +97,8 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
     Map<String, String> given = parameters(query == null ? "" : query);
     String name = name(path);
     String source = text(given, "source").isEmpty() ? name : text(given, "source");
-    if (source.isEmpty() && flag(given, "replace")) {
+    boolean replace = flag(given, "replace") || flag(given, "replace-all");
+    if (source.isEmpty() && replace) {
       throw invalid("replace: name the source to replace, with source=NAME or /observations/NAME");
     }
     boolean accept = flag(given, "accept");
@@ -121,7 +123,8 @@ record UploadOptions(PutHeader header, String file, boolean strict) {
             .setIntervalS(interval(text(given, "table-interval")))
             .setDryRun(flag(given, "dry-run") || flag(given, "preview"))
             .setPreview(flag(given, "preview"))
-            .setReplace(flag(given, "replace"));
+            .setReplace(replace)
+            .setReplaceAll(flag(given, "replace-all"));
     try {
       GivenColumns.addTo(header, text(given, "column").lines().toList(), text(given, "units"));
     } catch (IllegalArgumentException e) {

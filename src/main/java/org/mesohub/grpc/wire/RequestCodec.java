@@ -340,7 +340,8 @@ public final class RequestCodec {
         header.getIntervalS(),
         header.getContextBytes(),
         header.getReplace(),
-        header.getSheet());
+        header.getSheet(),
+        header.getReplaceAll());
   }
 
   public static PutOptions.@Nullable Token token(String field, PutToken token) {

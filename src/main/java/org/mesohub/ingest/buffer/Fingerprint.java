@@ -43,18 +43,24 @@ public final class Fingerprint {
     return List.of(fileName(put.source()), network, put.hints().settings().sheets()).hashCode();
   }
 
-  /** Prepares {@link #differsFrom}; must precede the input. */
+  /** Prepares {@link #beginsWith} and {@link #differsFrom}; must precede the input. */
   public void compareWith(TableReading earlier) {
     contentByBytes.put(earlier.getBytes(), -1L);
     readingByRows.put(earlier.getRows(), -1L);
   }
 
-  /** Whether the input begins with an earlier file, and that part is now read differently. */
+  /** Whether the input is an earlier file, or has grown from it. */
+  public boolean beginsWith(TableReading earlier) {
+    return Objects.equals(contentByBytes.get(earlier.getBytes()), earlier.getContentHash());
+  }
+
+  /** Whether the input begins with an earlier table, and that part is now read differently. */
   public boolean differsFrom(TableReading earlier) {
     long now =
         earlier.getBytes() == bytes ? reading : readingByRows.getOrDefault(earlier.getRows(), -1L);
     return !columns.isEmpty()
-        && Objects.equals(contentByBytes.get(earlier.getBytes()), earlier.getContentHash())
+        && earlier.getRows() > 0
+        && beginsWith(earlier)
         && now != earlier.getReadingHash();
   }
 
@@ -72,11 +78,9 @@ public final class Fingerprint {
 
   /** Whether a table with the same hash, perhaps of another file, was read differently. */
   public boolean conflicts(TableReading now, TableReading earlier) {
-    boolean isSameFile =
-        Objects.equals(contentByBytes.get(earlier.getBytes()), earlier.getContentHash());
     return outline != null
         && outline.conflicts(now, earlier)
-        && (isSameFile ? differsFrom(earlier) : reading != earlier.getReadingHash());
+        && (beginsWith(earlier) ? differsFrom(earlier) : reading != earlier.getReadingHash());
   }
 
   void startTable(Supplier<InputTable> table) {
@@ -121,16 +125,18 @@ public final class Fingerprint {
     }
   }
 
-  /** The record for the journal; empty unless the input is a table with values. */
+  /** The record for the journal; empty unless the input is a file. */
   public TableReading toProto(PutOptions put) {
-    if (outline == null || columns.isEmpty()) {
+    if (bytes == 0) {
       return TableReading.getDefaultInstance();
     }
     var record = TableReading.newBuilder().setNameHash(nameHash(put, put.defaultNetwork()));
     if (put.hints().settings().contextBytes() == 0) {
       record.setBytes(bytes).setContentHash(content.getValue());
-      record.setRows(rows).setReadingHash(reading);
-      outline.addTo(record, put.hints().zone());
+      if (outline != null && !columns.isEmpty()) {
+        record.setRows(rows).setReadingHash(reading);
+        outline.addTo(record, put.hints().zone());
+      }
     }
     return record.setReplaces(put.hints().settings().replace()).build();
   }

@@ -514,7 +514,7 @@ public final class CommitPreparer {
               putOf,
               (warning, put) -> tallies[put] = tallies[put].warned(warning));
       repeats.add(revised == null ? incoming : revised, putOf, diff);
-      return diff;
+      return diff.extendingAtMost(plain);
     }
 
     private @Nullable VersionBatch revised(VersionBatch incoming, PutDiff.Result plain) {

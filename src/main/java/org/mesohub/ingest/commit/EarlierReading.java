@@ -6,10 +6,11 @@ import org.mesohub.notice.PutCode;
 import org.mesohub.proto.internal.v1.TableReading;
 
 /**
- * A recorded put of a table.
+ * A recorded put of a file.
  *
  * @param revertSuffices false if a revert would leave other puts of the file, or restore a reading
  *     that this put replaced
+ * @param isReplaced whether a later put has replaced it, which leaves only values that both have
  */
 public record EarlierReading(
     String putId,
@@ -17,9 +18,21 @@ public record EarlierReading(
     String source,
     List<String> networks,
     TableReading reading,
-    boolean revertSuffices) {
+    boolean revertSuffices,
+    boolean isReplaced) {
   public EarlierReading withUnlistedPuts() {
-    return new EarlierReading(putId, commit, source, networks, reading, false);
+    return new EarlierReading(putId, commit, source, networks, reading, false, isReplaced);
+  }
+
+  public EarlierReading replaced() {
+    return new EarlierReading(putId, commit, source, networks, reading, revertSuffices, true);
+  }
+
+  /** Whether this put has replaced an earlier one of its name. */
+  public boolean replaces(EarlierReading earlier) {
+    return reading.getReplaces()
+        && earlier.commit < commit
+        && !reading.getSparedCommitsList().contains(earlier.commit);
   }
 
   /** The ids of the puts; empty if reverting them does not remove their reading. */
@@ -36,7 +49,7 @@ public record EarlierReading(
 
   private static String undoing(List<String> puts) {
     if (puts.isEmpty()) {
-      return "put the file with --replace, which also removes what other files of the same name stored, in any network";
+      return "put the file with --replace";
     }
     return puts.size() == 1
         ? "run 'mesohub revert --put %s --yes' and repeat this put".formatted(puts.get(0))

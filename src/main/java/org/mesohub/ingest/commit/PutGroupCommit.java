@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -47,6 +48,7 @@ public final class PutGroupCommit {
   private final Pins pins;
   private final RejectStore rejects;
   private final Space space;
+  private final LongSupplier clockMicros;
   private final RepeatSelection repeats = new RepeatSelection();
   private boolean recordsRepeats;
 
@@ -55,7 +57,9 @@ public final class PutGroupCommit {
       CommitPreparer preparer,
       Pins pins,
       RejectStore rejects,
-      Space space) {
+      Space space,
+      LongSupplier clockMicros) {
+    this.clockMicros = clockMicros;
     this.catalogue = catalogue;
     this.preparer = preparer;
     this.pins = pins;
@@ -228,7 +232,7 @@ public final class PutGroupCommit {
       return List.of();
     }
     if (attempt == 0) {
-      storeRejects(jobs);
+      storeRejects(jobs, prepared);
     }
     Applied applied =
         submit(jobs, prepared, recordsRepeats ? repeats.of(jobs, prepared) : List.of());
@@ -292,7 +296,7 @@ public final class PutGroupCommit {
       if (!RepeatSelection.isComplete(repeated)) {
         return false;
       }
-      storeRejects(jobs);
+      storeRejects(jobs, prepared);
       return submit(jobs, prepared, repeated).hasDone();
     }
   }
@@ -303,7 +307,11 @@ public final class PutGroupCommit {
 
   private static @Nullable ApiException refusal(
       List<PutJob> jobs, PreparedCommit prepared, int put) {
-    return prepared.tallies().get(put).adjusted().refusal(jobs.get(put).info().format());
+    String format = jobs.get(put).info().format();
+    ApiException adjusted = prepared.tallies().get(put).adjusted().refusal(format);
+    return adjusted != null
+        ? adjusted
+        : ConflictReport.refusal(format, prepared.conflicts().get(put));
   }
 
   private static boolean hasToken(CatalogueState state, PutJob job) {
@@ -384,8 +392,14 @@ public final class PutGroupCommit {
         : null;
   }
 
-  private void storeRejects(List<PutJob> jobs) {
-    List<Rejected> all = jobs.stream().flatMap(job -> job.info().firstRejects().stream()).toList();
+  private void storeRejects(List<PutJob> jobs, PreparedCommit prepared) {
+    List<Rejected> all = new ArrayList<>();
+    for (int i = 0; i < jobs.size(); i++) {
+      PutInfo info = jobs.get(i).info();
+      all.addAll(info.firstRejects());
+      all.addAll(
+          ConflictReport.rejects(info, prepared.conflicts().get(i), clockMicros.getAsLong()));
+    }
     if (!all.isEmpty()) {
       Blocking.await(rejects.add(all), REJECTS_TIMEOUT_MS, "the store");
     }

@@ -3,6 +3,7 @@ package org.mesohub.ingest.commit;
 import java.util.List;
 import java.util.stream.Stream;
 import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.segment.PutDiff;
@@ -11,7 +12,8 @@ import org.mesohub.station.Renames;
 /**
  * The row counts of one put, by outcome.
  *
- * @param remarks distinct warnings about its rows
+ * @param stored new rows, and those that only add cells to a stored one
+ * @param remarks distinct notices about its rows
  */
 public record PutTally(
     long stored,
@@ -33,13 +35,15 @@ public record PutTally(
   }
 
   PutTally plus(PutDiff.Counts counts, long moreFuture) {
-    return new PutTally(
-        stored + counts.stored(),
-        unchanged + counts.unchanged(),
-        corrected + counts.corrected(),
-        future + moreFuture,
-        adjusted,
-        remarks);
+    var sum =
+        new PutTally(
+            stored + counts.stored() + counts.extended(),
+            unchanged + counts.unchanged(),
+            corrected + counts.corrected() - counts.extended(),
+            future + moreFuture,
+            adjusted,
+            remarks);
+    return counts.extended() == 0 ? sum : sum.warned(PutCode.ROWS_EXTENDED.of());
   }
 
   /**
@@ -63,13 +67,13 @@ public record PutTally(
 
   /** Returns this tally with the earlier counts of some rows replaced by their new counts. */
   PutTally recounted(PutDiff.Counts before, PutDiff.Counts after) {
-    return new PutTally(
-        stored - before.stored() + after.stored(),
-        unchanged - before.unchanged() + after.unchanged(),
-        corrected - before.corrected() + after.corrected(),
-        future,
-        adjusted,
-        remarks);
+    return plus(
+        new PutDiff.Counts(
+            after.stored() - before.stored(),
+            after.unchanged() - before.unchanged(),
+            after.corrected() - before.corrected(),
+            after.extended() - before.extended()),
+        0);
   }
 
   /**

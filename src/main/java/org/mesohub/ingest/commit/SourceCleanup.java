@@ -2,12 +2,10 @@ package org.mesohub.ingest.commit;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -47,9 +45,9 @@ import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 
 /**
- * Removes what a source stored and its new input lacks: one commit corrects cells, then a tombstone
- * deletes each range of rows. Every commit is conditional on the days that were examined, and a
- * retry resumes where an earlier attempt stopped. Blocks.
+ * Removes what a file's earlier puts stored and its new input lacks: one commit corrects cells,
+ * then a tombstone deletes each range of rows. Every commit is conditional on the days that were
+ * examined, and a retry resumes where an earlier attempt stopped. Blocks.
  */
 public record SourceCleanup(
     CatalogueLog catalogue, QueryEngine engine, Pins pins, Supplier<RunUpload> uploads) {
@@ -61,11 +59,10 @@ public record SourceCleanup(
   /**
    * What a replacement has to remove.
    *
-   * @param days the days with versions of the source
-   * @param others the stations that lose values and are not in the input, in order
+   * @param dropped the stations that lose rows and are not in the input
    */
   public record Survey(
-      Set<Day> days, long deletedRows, long correctedRows, List<StationKey> others) {
+      OwnPuts puts, long deletedRows, long correctedRows, Set<StationKey> dropped) {
     public boolean isEmpty() {
       return deletedRows + correctedRows == 0;
     }
@@ -74,40 +71,36 @@ public record SourceCleanup(
   private record Plan(
       Survey survey, DayTally corrected, SortedMap<TimeRange, List<StationKey>> deleted) {}
 
-  /** Returns the latest commit, after confirming leadership. */
-  public long confirmedCommit() {
-    catalogue.check(Entry.newBuilder().setCommitRows(CommitRows.getDefaultInstance()));
-    return catalogue.state().commit();
-  }
-
   /**
-   * Searches all days for the source, and changes nothing.
+   * Confirms leadership, searches all days for the source, and changes nothing.
    *
-   * @throws ApiException if the removal would need too many tombstones
+   * @param begun the recorded puts whose bytes the input begins with
+   * @throws ApiException if it is unclear which puts are the file's, or if the removal would need
+   *     too many tombstones
    */
-  public Survey survey(PutOptions put, PutRows input) {
+  public Survey survey(PutOptions put, PutRows input, List<EarlierReading> begun) {
+    catalogue.check(Entry.newBuilder().setCommitRows(CommitRows.getDefaultInstance()));
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
-      return plan(pinned.state(), put, Long.MAX_VALUE, input, null, null).survey;
+      OwnPuts puts = OwnPuts.find(new StoredVersions(engine, pinned.state()), put, input, begun);
+      return plan(pinned.state(), put.source(), input, puts, null).survey;
     }
   }
 
   /**
-   * Removes the source's obsolete values up to a commit from the surveyed days.
+   * Removes the obsolete values of the surveyed puts.
    *
    * @return the last commit that it made, 0 for none; null after a write conflict
    */
-  public @Nullable Long tryRemove(PutInfo put, long lastCommit, PutRows input, Survey survey) {
+  public @Nullable Long tryRemove(PutInfo put, PutRows input, Survey survey) {
     RunUpload upload = uploads.get();
-    return Leases.releaseAfter(
-        () -> remove(put, lastCommit, input, survey, upload), upload::release);
+    return Leases.releaseAfter(() -> remove(put, input, survey, upload), upload::release);
   }
 
-  private @Nullable Long remove(
-      PutInfo put, long lastCommit, PutRows input, Survey survey, RunUpload upload) {
+  private @Nullable Long remove(PutInfo put, PutRows input, Survey survey, RunUpload upload) {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       CatalogueState basis = pinned.state();
       NetworkRules.requireCurrent(basis, input.networks());
-      Plan plan = plan(basis, put.options(), lastCommit, input, survey.days, upload);
+      Plan plan = plan(basis, put.options().source(), input, survey.puts, upload);
       var commits = new Commits(basis, put);
       RunRef.Body body = upload.finish(0);
       if (body != null && !commits.correct(body, plan.corrected, plan.survey.correctedRows)) {
@@ -123,51 +116,31 @@ public record SourceCleanup(
   }
 
   /**
-   * @param only the days to examine; null to search all
    * @param upload takes the corrections; null to count them only
    */
   private Plan plan(
       CatalogueState state,
-      PutOptions put,
-      long lastCommit,
+      String source,
       PutRows input,
-      @Nullable Set<Day> only,
+      OwnPuts puts,
       @Nullable RunUpload upload) {
-    String source = put.source();
     var stored = new StoredVersions(engine, state);
     var ranges = new DeletionRanges(TOMBSTONES_MAX, SELECTORS_MAX);
     var corrected = new DayTally();
-    Set<Day> days = new HashSet<>();
-    Set<StationKey> affected = new HashSet<>();
     try (VersionCursor windows = input.windows(Origin.local(source, ""))) {
-      Set<StationKey> inInput = new HashSet<>();
-      VersionCursor noting =
-          () -> {
-            VersionBatch window = windows.next();
-            for (int row = 0; window != null && row < window.rows().rows(); row++) {
-              inInput.add(window.rows().stationAt(row));
-            }
-            return window;
-          };
-      Predicate<String> networks =
-          put.keepOtherNetworks() ? input.networks()::contains : network -> true;
       var removal =
-          new SourceRemoval(
-                  source, lastCommit, noting, stored.rank(), networks.and(put.scope()::permits))
+          new SourceRemoval(source, Long.MAX_VALUE, windows, stored.rank(), puts::hasNetwork)
+              .withCommits(puts::hasCommit)
               .withRenamed(state.edits().ledger().renames().renamed());
       for (Map.Entry<Day, DayEntry> entry : state.days().entrySet()) {
         Day day = entry.getKey();
-        if (only == null ? !stored.mayHave(day, removal::isReplaced) : !only.contains(day)) {
+        if (!puts.hasDay(day)) {
           ranges.skipDay();
           continue;
         }
-        days.add(day);
         try (VersionCursor versions = stored.of(day, entry.getValue())) {
           for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
             VersionBatch corrections = removal.next(batch, ranges);
-            if (corrections != null) {
-              affected.addAll(corrections.rows().stations());
-            }
             if (corrections != null && upload != null) {
               corrected.changed(corrections.rows(), new boolean[corrections.rows().rows()]);
               upload.add(corrections);
@@ -181,14 +154,13 @@ public record SourceCleanup(
             PutCode.REPLACED_ROWS_SCATTERED.of(
                 ranges.rows(), source, TOMBSTONES_MAX, SELECTORS_MAX));
       }
-      deleted.values().forEach(affected::addAll);
-      while (!affected.isEmpty() && noting.next() != null) {
-        // The rest of the input may have further stations.
-      }
-      affected.removeAll(inInput);
-      List<StationKey> others = affected.stream().sorted().toList();
+      Set<StationKey> dropped =
+          deleted.values().stream()
+              .flatMap(List::stream)
+              .filter(station -> !puts.isInFile(station))
+              .collect(Collectors.toSet());
       return new Plan(
-          new Survey(days, ranges.rows(), removal.correctedRows(), others), corrected, deleted);
+          new Survey(puts, ranges.rows(), removal.correctedRows(), dropped), corrected, deleted);
     }
   }
 

@@ -41,8 +41,11 @@ record EarlierColumns(Set<String> networks, Set<Column> columns, Set<Column> for
           own,
           PutCode.EARLIER_ROWS_UNDER_OWN_NAME.of(new Argument.Variable(ColumnLabels.write(own))));
     }
+    boolean changesRows =
+        outcome.corrected() > 0
+            || outcome.findings().notices().contains(PutCode.ROWS_EXTENDED.of());
     for (Column column : columns) {
-      if (outcome.corrected() > 0 && COUNTERS.contains(column.variable())) {
+      if (changesRows && COUNTERS.contains(column.variable())) {
         suspects.put(
             column.withVariable(PlainNames.PRECIPITATION), PutCode.COUNTER_BESIDE_AMOUNTS.of());
       }

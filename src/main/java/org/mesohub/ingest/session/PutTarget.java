@@ -17,8 +17,10 @@ public interface PutTarget {
    * Commits a put and closes its rows.
    *
    * @param stations the entries of a station list; empty for a put of rows
+   * @param begun the recorded puts whose bytes the input begins with
    */
-  CompletableFuture<PutOutcome> commit(PutInfo info, PutRows rows, List<Edit> stations);
+  CompletableFuture<PutOutcome> commit(
+      PutInfo info, PutRows rows, List<Edit> stations, List<EarlierReading> begun);
 
   /** Throws unless there is space to receive a put that may spill to disk. */
   void requireSpace(PutOptions options);
@@ -26,7 +28,7 @@ public interface PutTarget {
   /** Whether an outcome is recorded under an idempotency key. */
   boolean hasOutcome(PutOptions.Token token);
 
-  /** The puts of tables with the same name, newest first. Not for an event loop. */
+  /** The puts of files with the same name, newest first. Not for an event loop. */
   List<EarlierReading> earlierReadings(PutOptions options);
 
   /**

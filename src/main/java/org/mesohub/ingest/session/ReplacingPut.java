@@ -3,7 +3,6 @@ package org.mesohub.ingest.session;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -15,17 +14,20 @@ import org.mesohub.concurrent.Optimistic;
 import org.mesohub.ingest.Committer;
 import org.mesohub.ingest.buffer.PutCollector;
 import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.ingest.commit.EarlierReading;
+import org.mesohub.ingest.commit.OwnPuts;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.ingest.commit.SourceCleanup;
 import org.mesohub.ingest.commit.SourceCleanup.Survey;
+import org.mesohub.ingest.station.FileNames;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.PutCode;
-import org.mesohub.observation.StationKey;
+import org.mesohub.retrieval.ApiErrors;
 
 /**
- * A put that replaces what its source stored before. It is not one commit: the rows are stored
- * first and obsolete values are removed afterwards, so no correct value is ever absent, and
- * repeating an interrupted put completes it.
+ * A put that replaces what {@linkplain OwnPuts its file's earlier puts} stored. It is not one
+ * commit: the rows are stored first and obsolete values are removed afterwards, so no correct value
+ * is ever absent, and repeating an interrupted put completes it.
  *
  * @param puts commits an ordinary put
  * @param workers threads that may block for minutes
@@ -33,38 +35,74 @@ import org.mesohub.observation.StationKey;
 public record ReplacingPut(
     BiFunction<PutInfo, PutRows, CompletableFuture<PutOutcome>> puts,
     SourceCleanup cleanup,
+    FileNames names,
     Committer committer,
     Executor workers) {
   /** Attempts that run concurrently with other commits, before falling back to excluding them. */
   private static final int CONCURRENT_ATTEMPTS = 3;
 
-  private static final int NAMES_MAX = 10;
+  /** Most commits of other files in a put's record; as many as are recognized under one name. */
+  private static final int SPARED_MAX = 100;
 
-  /** Stores the rows, removes the source's obsolete values and closes the rows. */
-  public CompletableFuture<PutOutcome> put(PutInfo info, PutRows rows) {
+  /**
+   * Stores the rows, removes the file's obsolete values and closes the rows.
+   *
+   * @param begun the recorded puts whose bytes the input begins with
+   */
+  public CompletableFuture<PutOutcome> put(PutInfo info, PutRows rows, List<EarlierReading> begun) {
     return CompletableFuture.completedFuture(info)
-        .thenComposeAsync(ignored -> surveyAndPut(info, rows), workers)
+        .thenComposeAsync(ignored -> surveyAndPut(info, rows, begun), workers)
         .whenComplete((outcome, failure) -> rows.close());
   }
 
-  private CompletableFuture<PutOutcome> surveyAndPut(PutInfo info, PutRows rows) {
-    check(info, rows);
-    PutOptions options = info.options();
-    long before = cleanup.confirmedCommit();
-    Survey survey = cleanup.survey(options, rows);
-    Set<String> networks = rows.networks();
+  private CompletableFuture<PutOutcome> surveyAndPut(
+      PutInfo given, PutRows rows, List<EarlierReading> begun) {
+    check(given, rows);
+    PutOptions options = given.options();
+    Survey survey = cleanup.survey(options, rows, begun);
+    PutInfo info = sparing(given, survey.puts());
     return puts.apply(info, rows.borrow())
         .thenComposeAsync(
-            stored -> {
-              if (options.dryRun() || survey.isEmpty()) {
-                return CompletableFuture.completedFuture(
-                    reported(stored, options, survey, networks, 0));
-              }
-              long lastCommit = stored.commit() == 0 ? before : stored.commit();
-              return remove(info, lastCommit, rows, survey)
-                  .thenApply(commit -> reported(stored, options, survey, networks, commit));
-            },
+            stored ->
+                options.dryRun() || survey.isEmpty()
+                    ? CompletableFuture.completedFuture(reported(stored, options, survey, 0))
+                    : remove(info, rows, survey)
+                        .thenApply(commit -> reported(stored, options, survey, commit))
+                        .thenApplyAsync(done -> unlist(survey, options, done), workers),
             workers);
+  }
+
+  private static PutInfo sparing(PutInfo info, OwnPuts own) {
+    return new PutInfo(
+        info.putId(),
+        info.options(),
+        info.content(),
+        info.format(),
+        info.rejected(),
+        info.firstRejects(),
+        info.withoutPosition(),
+        info.stations(),
+        info.days(),
+        info.span(),
+        info.findings(),
+        info.reading().toBuilder()
+            .addAllSparedCommits(own.others().stream().limit(SPARED_MAX).toList())
+            .build());
+  }
+
+  /** The rows are replaced, so a failure must not fail the put. */
+  private PutOutcome unlist(Survey survey, PutOptions options, PutOutcome done) {
+    try {
+      names.followReplacement(survey.dropped(), cleanup.engine(), options.principal());
+      return done;
+    } catch (RuntimeException e) {
+      return done.with(
+          done.findings()
+              .with(
+                  Notice.warning(
+                      "the rows are replaced, but stations without rows may stay listed: "
+                          + ApiErrors.toApi(e).getMessage())));
+    }
   }
 
   private static void check(PutInfo info, PutRows rows) {
@@ -86,16 +124,15 @@ public record ReplacingPut(
     return ApiException.invalid("nothing was stored or removed: --replace " + why);
   }
 
-  private CompletableFuture<Long> remove(
-      PutInfo info, long lastCommit, PutRows rows, Survey survey) {
+  private CompletableFuture<Long> remove(PutInfo info, PutRows rows, Survey survey) {
     return CompletableFuture.completedFuture(survey)
-        .thenApply(days -> attempt(CONCURRENT_ATTEMPTS, info, lastCommit, rows, survey))
+        .thenApply(days -> attempt(CONCURRENT_ATTEMPTS, info, rows, survey))
         .thenCompose(
             result ->
                 result.isPresent()
                     ? CompletableFuture.completedFuture(result)
                     : committer.exclusively(
-                        () -> attempt(Optimistic.ATTEMPTS_MAX, info, lastCommit, rows, survey)))
+                        () -> attempt(Optimistic.ATTEMPTS_MAX, info, rows, survey)))
         .handle(
             (commit, failure) -> {
               if (failure == null && commit.isPresent()) {
@@ -114,17 +151,16 @@ public record ReplacingPut(
             });
   }
 
-  private Optional<Long> attempt(
-      int attempts, PutInfo info, long lastCommit, PutRows rows, Survey survey) {
-    return Optimistic.retry(attempts, number -> cleanup.tryRemove(info, lastCommit, rows, survey));
+  private Optional<Long> attempt(int attempts, PutInfo info, PutRows rows, Survey survey) {
+    return Optimistic.retry(attempts, number -> cleanup.tryRemove(info, rows, survey));
   }
 
   private static PutOutcome reported(
-      PutOutcome put, PutOptions options, Survey survey, Set<String> networks, long commit) {
+      PutOutcome put, PutOptions options, Survey survey, long commit) {
     List<Notice> notices = new ArrayList<>(put.findings().notices());
     long deleted = survey.deletedRows();
     long changed = survey.correctedRows();
-    if (survey.days().isEmpty()) {
+    if (survey.puts().isEmpty()) {
       notices.add(
           Notice.warning("nothing to replace: no stored row has the source " + options.source()));
     } else if (options.dryRun()) {
@@ -137,19 +173,7 @@ public record ReplacingPut(
               "replaced source %s: deleted %d %s and withdrew cells of %d %s"
                   .formatted(options.source(), deleted, noun(deleted), changed, noun(changed))));
     }
-    if (!survey.others().isEmpty() && (options.dryRun() || commit > 0)) {
-      notices.add(0, otherStations(options, survey.others(), commit));
-    }
-    List<String> otherNetworks =
-        survey.others().stream()
-            .map(StationKey::network)
-            .distinct()
-            .filter(name -> !networks.contains(name))
-            .toList();
-    // Only for a sender that asks a person before it replaces.
-    if (!otherNetworks.isEmpty() && options.dryRun() && options.answering().report()) {
-      notices.add(PutCode.REPLACEMENT_AFFECTS_NETWORKS.of(options.source(), some(otherNetworks)));
-    }
+    notices.addAll(survey.puts().notes());
     return new PutOutcome(
         put.stored(),
         put.unchanged(),
@@ -169,24 +193,6 @@ public record ReplacingPut(
         put.findings()
             .withNotices(notices)
             .with(null, List.of(), List.of(), put.findings().variables()));
-  }
-
-  private static Notice otherStations(PutOptions options, List<StationKey> others, long commit) {
-    return PutCode.REPLACEMENT_AFFECTS_OTHERS.of(
-        options.dryRun() ? "would remove" : "removed",
-        options.source(),
-        others.size(),
-        some(others.stream().map(StationKey::network).distinct().toList()),
-        some(others.stream().map(StationKey::toString).toList()),
-        options.dryRun()
-            ? "omit --replace"
-            : "run 'mesohub revert --commit %d --yes'".formatted(commit));
-  }
-
-  private static String some(List<String> names) {
-    return names.size() > NAMES_MAX
-        ? String.join(", ", names.subList(0, NAMES_MAX)) + ", ..."
-        : String.join(", ", names);
   }
 
   private static String noun(long count) {

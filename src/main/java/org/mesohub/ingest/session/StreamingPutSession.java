@@ -385,8 +385,11 @@ public final class StreamingPutSession implements PutSession {
   }
 
   private Future<PutOutcome> commitLocally(Prepared prepared) {
+    List<EarlierReading> begun =
+        earlier.stream().filter(one -> collector.fingerprint().beginsWith(one.reading())).toList();
     return Future.fromCompletionStage(
-        shared.target.commit(prepared.info, prepared.rows, collector.stationEdits()), context());
+        shared.target.commit(prepared.info, prepared.rows, collector.stationEdits(), begun),
+        context());
   }
 
   private boolean replaces() {
@@ -507,12 +510,13 @@ public final class StreamingPutSession implements PutSession {
     List<EarlierReading> others =
         uncorrected(
             earlier.stream()
+                .filter(one -> !replaces() && !one.isReplaced())
                 .filter(one -> collector.fingerprint().differsFrom(one.reading()))
                 .toList());
     if (!others.isEmpty()) {
       otherReadings = EarlierReading.toRevert(others);
       info = info.with(List.of(EarlierReading.warning(others)));
-    } else if (info.reading().getBytes() > 0 && !replaces() && rows.rows() > 0) {
+    } else if (info.reading().getRows() > 0 && !replaces() && rows.rows() > 0) {
       earlierColumns = EarlierColumns.of(rows, options.answering());
       others =
           uncorrected(
@@ -540,7 +544,7 @@ public final class StreamingPutSession implements PutSession {
         guard.received(bytes.length());
         if (reader == null) {
           reader = FormatReaders.detect(readerOptions(), guard);
-          if (!replaces() && options.hints().settings().contextBytes() == 0) {
+          if (options.hints().settings().contextBytes() == 0) {
             earlier = shared.target.earlierReadings(options);
             earlier.forEach(one -> collector.fingerprint().compareWith(one.reading()));
           }

@@ -1,33 +1,43 @@
 package org.mesohub.ingest.station;
 
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.EditBatch;
 import org.mesohub.catalog.Journal;
 import org.mesohub.catalog.Reversals;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
 import org.mesohub.proto.internal.v1.RecordedPut;
 import org.mesohub.proto.internal.v1.Reversal;
+import org.mesohub.query.Query;
+import org.mesohub.query.QueryEngine;
+import org.mesohub.query.Selection;
 import org.mesohub.retrieval.DescribedStations;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Description.Field;
 import org.mesohub.station.Edit;
+import org.mesohub.station.Stamp;
 
 /**
  * Gives stations that have no name the one in their file. That is a commit of its own, which is
- * withdrawn when the put is reverted. Blocks.
+ * withdrawn when the put is reverted. The upload page likewise gives new stations their time zone.
+ * Neither keeps a station listed whose rows were all reverted or replaced. Blocks.
  */
 public record FileNames(EditWriter writer) {
   private static final String SOURCE = "names in put ";
+
+  /** The source of the upload page's list of zones is this, the name of the file and ".csv". */
+  private static final String ZONES_SOURCE = "named in ";
 
   /** Returns the number of stations that it has named. */
   public int store(Map<StationKey, String> names, String putId, String principal) {
@@ -71,39 +81,74 @@ public record FileNames(EditWriter writer) {
         });
   }
 
-  /** After a revert: withdraws the names of the puts that it has undone. */
-  public void followRevert(long revert, String principal) {
+  /** After a revert: withdraws the names of the puts that it has undone, and unused zones. */
+  public void followRevert(long revert, QueryEngine engine, String principal) {
     CatalogueState state = writer.catalogue().state();
     Reversal reversal = state.retention().reversals().get(revert);
-    Map<String, Long> commits = new HashMap<>();
-    state.edits().batches().stream()
-        .map(EditBatch::stamp)
-        .filter(stamp -> stamp.cluster().isEmpty() && stamp.source().startsWith(SOURCE))
-        .forEach(stamp -> commits.put(stamp.source().substring(SOURCE.length()), stamp.commit()));
-    if (reversal == null || commits.isEmpty()) {
+    List<Stamp> stamps = stamps(state);
+    if (reversal == null || stamps.isEmpty()) {
       return;
     }
+    Set<String> undone = new HashSet<>();
     state
         .retention()
         .journal()
         .all()
         .forEach(
-            record ->
-                record.getPutsList().stream()
-                    .filter(
-                        put ->
-                            commits.containsKey(put.getId())
-                                && Reversals.undoes(
-                                    reversal,
-                                    record.getCommit(),
-                                    Journal.source(record, put),
-                                    put.getId()))
-                    .forEach(
-                        put ->
-                            new EditReverts(writer)
-                                .follow(
-                                    Objects.requireNonNull(commits.get(put.getId())),
-                                    true,
-                                    principal)));
+            record -> {
+              for (RecordedPut put : record.getPutsList()) {
+                String source = Journal.source(record, put);
+                if (Reversals.undoes(reversal, record.getCommit(), source, put.getId())) {
+                  undone.add(SOURCE + put.getId());
+                  undone.add(ZONES_SOURCE + source + ".csv");
+                }
+              }
+            });
+    for (Stamp stamp : stamps) {
+      if (undone.contains(stamp.source())
+          && (stamp.source().startsWith(SOURCE)
+              || isUnused(
+                  stamp, id -> reversal.getNetworksList().contains(id.network()), engine))) {
+        new EditReverts(writer).follow(stamp.commit(), true, principal);
+      }
+    }
+  }
+
+  /** After a replacement: withdraws the names and zones of some stations, if they have no rows. */
+  public void followReplacement(Set<StationKey> stations, QueryEngine engine, String principal) {
+    for (Stamp stamp : stations.isEmpty() ? List.<Stamp>of() : stamps(writer.catalogue().state())) {
+      if (isUnused(stamp, stations::contains, engine)) {
+        new EditReverts(writer).follow(stamp.commit(), true, principal);
+      }
+    }
+  }
+
+  private static List<Stamp> stamps(CatalogueState state) {
+    return state.edits().batches().stream()
+        .map(EditBatch::stamp)
+        .filter(stamp -> stamp.cluster().isEmpty())
+        .filter(
+            stamp -> stamp.source().startsWith(SOURCE) || stamp.source().startsWith(ZONES_SOURCE))
+        .toList();
+  }
+
+  /** Whether a batch describes only some stations, and none of them has a row. */
+  private boolean isUnused(Stamp batch, Predicate<StationKey> among, QueryEngine engine) {
+    return writer.retrying(
+        state -> {
+          List<StationKey> stations =
+              writer.ledger(state, batch::equals).all().stream()
+                  .filter(edit -> edit.stamp().equals(batch))
+                  .map(Edit::station)
+                  .distinct()
+                  .toList();
+          if (stations.isEmpty() || !stations.stream().allMatch(among)) {
+            return false;
+          }
+          List<StationSelector> selectors =
+              stations.stream().map(id -> new StationSelector(id.network(), id.station())).toList();
+          var rows = new Selection(TimeRange.ALL, selectors, Set.of(), null, List.of());
+          return engine.count(state, Query.of(rows)) == 0;
+        });
   }
 }

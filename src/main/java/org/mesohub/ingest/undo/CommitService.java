@@ -64,7 +64,8 @@ public record CommitService(
     Reverted reverted = revertAll(request);
     if (!request.dryRun()) {
       sensors.followReverts(request.principal());
-      new FileNames(edits.writer()).followRevert(reverted.commit(), request.principal());
+      new FileNames(edits.writer())
+          .followRevert(reverted.commit(), reverter.engine(), request.principal());
     }
     return endsCorrection ? reverted.endingCorrection() : reverted;
   }

@@ -21,13 +21,15 @@ import org.mesohub.ingest.commit.EarlierReading;
 import org.mesohub.ingest.commit.PutShares;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.RecordedPut;
+import org.mesohub.proto.internal.v1.Reversal;
 import org.mesohub.proto.internal.v1.TableReading;
 
 /**
- * Finds the puts in the journal that read a table of the same name or headings. Thread-safe.
+ * Finds the puts in the journal that read a file of the same name, or a table of the same headings.
+ * Thread-safe.
  *
- * <p>A table is recognized by the hashes that the journal records for its put, because the name of
- * a source would also match other files.
+ * <p>A file is recognized by the hashes that the journal records for its put, because the name of a
+ * source would also match other files.
  */
 public final class OtherReadings {
   private static final int PUTS_MAX = 20_000;
@@ -57,18 +59,16 @@ public final class OtherReadings {
                     puts.getOrDefault(Fingerprint.nameHash(put, name), new ArrayDeque<>()).stream())
             .sorted(Comparator.comparingLong(EarlierReading::commit).reversed())
             .toList();
-    long replaced =
-        named.stream()
-            .filter(one -> one.reading().getReplaces())
-            .mapToLong(EarlierReading::commit)
-            .max()
-            .orElse(0);
+    List<EarlierReading> replacing =
+        named.stream().filter(one -> one.reading().getReplaces()).toList();
+    List<Reversal> reverts = state.retention().reversals().active();
     return named.stream()
-        .filter(one -> one.commit() >= replaced)
+        .map(
+            one -> replacing.stream().anyMatch(later -> later.replaces(one)) ? one.replaced() : one)
         .filter(
             one -> Fingerprint.fileName(one.source()).equals(Fingerprint.fileName(put.source())))
         .filter(one -> one.networks().stream().map(current).allMatch(put.scope()::permits))
-        .filter(one -> isInForce(one, state))
+        .filter(one -> isInForce(one, reverts))
         .toList();
   }
 
@@ -83,12 +83,12 @@ public final class OtherReadings {
         .filter(one -> table.conflicts(now, one.reading()))
         .filter(one -> one.networks().stream().map(current).anyMatch(networks::contains))
         .filter(one -> one.networks().stream().map(current).allMatch(put.scope()::permits))
-        .filter(one -> isInForce(one, state))
+        .filter(one -> isInForce(one, state.retention().reversals().active()))
         .toList();
   }
 
-  private static boolean isInForce(EarlierReading put, CatalogueState state) {
-    return state.retention().reversals().active().stream()
+  private static boolean isInForce(EarlierReading put, List<Reversal> reverts) {
+    return reverts.stream()
         .noneMatch(revert -> Reversals.undoes(revert, put.commit(), put.source(), put.putId()));
   }
 
@@ -107,23 +107,27 @@ public final class OtherReadings {
     TableReading reading = put.getReading();
     Deque<EarlierReading> named =
         puts.computeIfAbsent(reading.getNameHash(), any -> new ArrayDeque<>(1));
-    count -= named.size();
-    if (reading.getReplaces()) {
-      named.forEach(this::forget);
-      named.clear();
+    if (!named.isEmpty() && named.getFirst().putId().equals(put.getId())) {
+      return; // a further commit of a replacement
     }
+    count -= named.size();
     if (reading.getBytes() > 0) {
-      named.addFirst(
+      var added =
           new EarlierReading(
               put.getId(),
               record.getCommit(),
               Journal.source(record, put),
               PutShares.networks(record, put),
               reading,
-              !reading.getReplaces()));
-      byTable
-          .computeIfAbsent(reading.getTableHash(), any -> new LinkedHashMap<>(2))
-          .put(put.getId(), named.getFirst());
+              !reading.getReplaces(),
+              false);
+      named.stream().filter(added::replaces).forEach(this::forget);
+      named.addFirst(added);
+      if (reading.getRows() > 0) {
+        byTable
+            .computeIfAbsent(reading.getTableHash(), any -> new LinkedHashMap<>(2))
+            .put(put.getId(), added);
+      }
     } else if (!named.isEmpty()) {
       named.addFirst(named.removeFirst().withUnlistedPuts());
     }

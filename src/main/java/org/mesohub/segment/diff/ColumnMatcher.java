@@ -61,6 +61,20 @@ public final class ColumnMatcher {
     return isSame || isToldOtherwise(column, inRow, row);
   }
 
+  /** Whether a row has a value or a missing mark for an incoming column, in any unit. */
+  boolean hasCell(int column, int row) {
+    ColumnVector there = same[column];
+    if (there != null && there.states()[row] != CellState.ABSENT) {
+      return true;
+    }
+    for (OtherUnit other : others.get(column)) {
+      if (other.vector.states()[row] != CellState.ABSENT) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private boolean isToldOtherwise(int column, int inRow, int row) {
     ColumnVector there = same[column];
     if (there == null || there.states()[row] == CellState.ABSENT) {

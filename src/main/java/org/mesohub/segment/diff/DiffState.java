@@ -41,6 +41,9 @@ public final class DiffState {
   /** Per row whether a cell of it differed from the state before it. */
   private final boolean[] isChanged;
 
+  /** Per row whether such a cell took the place of another. */
+  private final boolean[] overwrites;
+
   public DiffState(VersionBatch incoming, KeyGroups groups) {
     this.incoming = incoming;
     this.groups = groups;
@@ -49,6 +52,7 @@ public final class DiffState {
     this.among = new ColumnMatcher(columns, columns);
     this.isStored = new boolean[groups.count()];
     this.isChanged = new boolean[incoming.rows().rows()];
+    this.overwrites = new boolean[isChanged.length];
     var first = new int[groups.count()];
     for (int group = 0; group < first.length; group++) {
       first[group] = groups.start(group);
@@ -85,6 +89,7 @@ public final class DiffState {
       for (int i = 0; i < singles; i++) {
         if (differs[i]) {
           isChanged[inRow[i]] = true;
+          overwrites[inRow[i]] |= there.hasCell(c, storedRow[i]);
         } else {
           written[c][group[i]] = NONE;
         }
@@ -123,6 +128,7 @@ public final class DiffState {
             group -> {
               isStored[group] = false;
               Arrays.fill(isChanged, groups.start(group), groups.end(group), false);
+              Arrays.fill(overwrites, groups.start(group), groups.end(group), false);
               for (int[] column : written) {
                 column[group] = groups.start(group);
               }
@@ -157,6 +163,8 @@ public final class DiffState {
                     ? stored.isSame(c, row, storedRow)
                     : among.isSame(c, row, current[c]));
         isChanged[row] |= differs[c];
+        overwrites[row] |=
+            differs[c] && (stored.hasCell(c, storedRow) || hasEarlierCell(c, group, row));
       }
       for (int c = 0; c < current.length; c++) {
         if (differs[c] || isAny(superseding[c], differs)) {
@@ -179,6 +187,15 @@ public final class DiffState {
     }
   }
 
+  private boolean hasEarlierCell(int column, int group, int row) {
+    for (int earlier = row - 1; earlier >= groups.start(group); earlier--) {
+      if (among.hasCell(column, earlier)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private static boolean isAny(int[] some, boolean[] marked) {
     for (int i : some) {
       if (marked[i]) {
@@ -193,12 +210,14 @@ public final class DiffState {
     var stored = new long[puts];
     var unchanged = new long[puts];
     var corrected = new long[puts];
+    var extended = new long[puts];
     for (int group = 0; group < groups.count(); group++) {
       for (int row = groups.start(group); row < groups.end(group); row++) {
         if (!isStored[group] && row == groups.start(group)) {
           stored[putOf[row]]++;
         } else if (isChanged[row]) {
           corrected[putOf[row]]++;
+          extended[putOf[row]] += overwrites[row] ? 0 : 1;
         } else {
           unchanged[putOf[row]]++;
         }
@@ -206,7 +225,7 @@ public final class DiffState {
     }
     var counts = new ArrayList<PutDiff.Counts>(puts);
     for (int put = 0; put < puts; put++) {
-      counts.add(new PutDiff.Counts(stored[put], unchanged[put], corrected[put]));
+      counts.add(new PutDiff.Counts(stored[put], unchanged[put], corrected[put], extended[put]));
     }
     return counts;
   }

@@ -2,10 +2,12 @@ package org.mesohub.store.mongo;
 
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.concurrent.Batching;
 import org.mesohub.concurrent.Futures;
@@ -13,7 +15,7 @@ import org.mesohub.store.RejectStore;
 
 /**
  * Rejected rows as documents whose {@code _id} is the put followed by the line in 19 digits, so
- * that ids sort by time, then line.
+ * that ids sort by time, then line. Rows without a line are told apart by a hash of their text.
  */
 public final class MongoRejectStore implements RejectStore {
   static final String COLLECTION = "rejects";
@@ -130,12 +132,19 @@ public final class MongoRejectStore implements RejectStore {
       throw new IllegalArgumentException("the id of a put has 26 characters: " + reject.put());
     }
     return new JsonObject()
-        .put(MongoCommands.ID, reject.put() + String.format(Locale.ROOT, "%019d", reject.line()))
+        .put(MongoCommands.ID, id(reject))
         .put("source", cut(reject.source()))
         .put("line", reject.line())
         .put("reason", cut(reject.reason()))
         .put("text", cut(reject.text()))
         .put("time", reject.timeMicros());
+  }
+
+  private static String id(Rejected reject) {
+    String id = reject.put() + String.format(Locale.ROOT, "%019d", reject.line());
+    return reject.line() != 0
+        ? id
+        : id + UUID.nameUUIDFromBytes(cut(reject.text()).getBytes(StandardCharsets.UTF_8));
   }
 
   private static Rejected rejected(JsonObject document) {

@@ -299,25 +299,7 @@ class PutQuestionsIT {
   }
 
   @Test
-  void replacingNamesOtherStationsAndTheCommandThatRestoresThem() throws IOException {
-    write("shared.csv", RAIN);
-    String put = "put @shared.csv --zone UTC --network ";
-    script(put + "theirs --station B");
-    script(put + "ours --station A");
-    write("shared.csv", RAIN.replace("-02-", "-03-"));
-
-    assertThat(script(put + "ours --station A --replace --dry-run").err)
-        .contains("would remove", "theirs/B");
-    String warning = script(put + "ours --station A --replace").err;
-    assertThat(warning).contains("theirs/B").doesNotContain("ours/A");
-    assertThat(rows("theirs")).doesNotContain("2024");
-
-    script(warning.replaceFirst("(?s).*run 'mesohub (.*?)'.*", "$1"));
-    assertThat(rows("theirs")).hasLineCount(3);
-  }
-
-  @Test
-  void aTerminalAsksBeforeReplacingInOtherNetworks() throws IOException {
+  void aTerminalAsksBeforeReplacingWhatMayBeAnotherFile() throws IOException {
     write("both.csv", RAIN);
     String put = "put @both.csv --zone UTC --station A --network ";
     script(put + "far");
@@ -325,24 +307,21 @@ class PutQuestionsIT {
     write("both.csv", RAIN.replace("-02-", "-03-"));
     String replace = put + "near --replace";
 
-    for (String typed : List.of("", "n\nn\n")) {
+    for (String typed : List.of("", "n\n")) {
       Run declined = terminal(typed, replace);
       assertThat(declined.code).isNotZero();
-      assertThat(declined.err).contains("not in this one: far", "nothing was stored or removed");
+      assertThat(declined.err).contains("far/A, near/A", "nothing was stored or removed");
       assertThat(rows("near")).contains("2024-02").doesNotContain("2024-03");
     }
 
-    Run limited = terminal("y\n", replace);
-    assertThat(limited.code).as(limited.err).isZero();
+    Run confirmed = terminal("y\n", replace);
+    assertThat(confirmed.code).as(confirmed.err).isZero();
     assertThat(rows("near")).contains("2024-03").doesNotContain("2024-02");
-    assertThat(rows("far")).hasLineCount(3);
-
-    assertThat(terminal("n\ny\n", replace).code).isZero();
     assertThat(rows("far")).doesNotContain("2024");
   }
 
   @Test
-  void aTerminalReplacesWithinTheNetworksOfTheFileUnasked() throws IOException {
+  void aTerminalReplacesTheSameFileUnasked() throws IOException {
     write("alone.csv", RAIN);
     String put = "put @alone.csv --zone UTC --network alone --station ";
     script(put + "A");

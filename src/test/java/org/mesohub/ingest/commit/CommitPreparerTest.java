@@ -129,7 +129,7 @@ class CommitPreparerTest {
           .asString()
           .contains("1 row contradicts");
     }
-    var one = new Conflicts(1, "example");
+    var one = new Conflicts(1, "example", List.of("lost"));
     assertThat(ConflictReport.addTo(PutFindings.NONE, "metar+table", one).warnings()).hasSize(1);
     assertThat(ConflictReport.addTo(PutFindings.NONE, "metar", one).warnings()).isEmpty();
     assertThat(ConflictReport.addTo(PutFindings.NONE, "metar", one).notes())

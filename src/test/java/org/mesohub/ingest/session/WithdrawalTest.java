@@ -479,8 +479,11 @@ class WithdrawalTest {
     return builder.build();
   }
 
+  /** A replacement takes every put of its source; {@code ReplacementIT} tells files apart. */
   private static PutOptions options(String source, boolean replace, boolean dryRun) {
-    var hints = new PutOptions.Hints(DATE, null, "", new ReadSettings("", "", "", 0, 0, replace));
+    var hints =
+        new PutOptions.Hints(
+            DATE, null, "", new ReadSettings("", "", "", 0, 0, replace, "", replace));
     return new PutOptions(null, source, "", "", "", dryRun, "somebody", hints);
   }
 

@@ -244,7 +244,8 @@ class NetworkScopeIT {
       assertThat(all.ok("get" + DAYS)).isEqualTo(before);
 
       limited.ok(
-          "put - --source=mixed --replace", HEADER + "mine,A,2018-03-01T12:00:00Z,40,-111,49\n");
+          "put - --source=mixed --replace-all",
+          HEADER + "mine,A,2018-03-01T12:00:00Z,40,-111,49\n");
       assertThat(limited.ok("get --count" + DAYS).strip()).isEqualTo("1");
       limited.ok("delete --yes" + DAYS);
       assertThat(all.ok("get" + DAYS)).isEqualTo(secret);

@@ -107,7 +107,7 @@ class UndoIT {
       ops(node, "revert --commit 5 -y");
       assertThat(reads(node)).isEqualTo(wrong);
 
-      ops(node, "put --replace " + file("bad.csv", "C 09 1"));
+      ops(node, "put --replace-all " + file("bad.csv", "C 09 1"));
       assertThat(ops(node, "commits --commit 8")).contains(",replace,ops,bad.csv,");
       ops(node, "revert --commit 8 -y");
       assertThat(reads(node)).isEqualTo(wrong);

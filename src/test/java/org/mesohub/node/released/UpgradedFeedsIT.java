@@ -68,7 +68,7 @@ class UpgradedFeedsIT {
   private static String putAgain(NodeFixture node, Input input, Reading before) throws IOException {
     assertThat(Content.of(node)).as("what %s stored", RELEASE).isEqualTo(before.content());
     // A replacing put leaves only its own cells, so a column that it does not continue is gone.
-    if (!input.put(new HttpProbe(node.port()), Input.join(before.options(), "replace=true"))) {
+    if (!input.put(new HttpProbe(node.port()), Input.join(before.options(), "replace-all=true"))) {
       return "refused";
     }
     Content after = Content.of(node);

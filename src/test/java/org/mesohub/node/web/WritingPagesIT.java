@@ -208,7 +208,9 @@ class WritingPagesIT {
           .sees("which network")
           .press("east")
           .sees("Unchanged 1");
-      user.press("Replace…").sees("2 rows will be removed", "west/TWIN").look("upload-replace");
+      user.press("Replace…")
+          .sees("1 row will be removed", "keep their values of west/TWIN")
+          .look("upload-replace");
       user.press("Replace").sees("Stored twin.csv");
 
       send(open, "observations/console?network=east", table.replace(",4", ",6"));

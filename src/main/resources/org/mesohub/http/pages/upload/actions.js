@@ -25,7 +25,7 @@ import { h } from "../common/words.js";
  * @property {HTMLElement} result
  * @property {() => unknown} preview
  * @property {() => Promise<void>} settle ends when the current answers have been previewed
- * @property {(report: Report, previewed: Report) => void} stored
+ * @property {(report: Report, previewed: Report, zoned: Replacement["zoned"]) => void} stored
  */
 
 export class Actions {
@@ -172,7 +172,7 @@ export class Actions {
         for (const putId of replacement?.puts ?? []) await revert({ putId }, false);
         const report = await send(file, replacement?.options ?? options, { ...how, key });
         if (report.error) throw new Refused(422, report.error);
-        this.subject.stored(report, previewed);
+        this.subject.stored(report, previewed, replacement?.zoned ?? []);
       },
       (failure, cancelled) => {
         isUnknown = cancelled || (failure instanceof Refused && (failure.status === 0 || failure.status >= 500));

@@ -29,7 +29,7 @@ export async function storeZones(source, { zone, created }) {
   if (!changed.length) return null;
   const list = new File(
     ["network,station,timezone\n", ...changed.map((one) => line([one.network, one.ids[0], zone]))],
-    `named in ${source}.csv`,
+    `named in ${source}.csv`, // by this name the node withdraws the list once its stations have lost their rows
   );
   const report = await send(list, {}, { signal: new AbortController().signal, onProgress() {}, key: newKey() });
   if (report.error) throw new Error(report.error);

@@ -507,9 +507,13 @@ class Upload {
     );
   }
 
-  /** @type {(report: Report, previewed: Report) => void} */
-  stored(report, previewed) {
-    this.onStored(receipt(this.file.name, report, previewed, this.zoning, this.nextTime));
+  /** @type {import("./actions.js").Subject["stored"]} */
+  stored(report, previewed, zoned) {
+    const zoning = {
+      zone: this.zoning.zone || (zoned[0]?.timeZone ?? ""),
+      created: [...this.zoning.created, ...zoned.map(({ network, ids }) => `${network}/${ids[0]}`)],
+    };
+    this.onStored(receipt(this.file.name, report, previewed, zoning, this.nextTime));
   }
 }
 

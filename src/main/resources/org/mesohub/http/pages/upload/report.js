@@ -48,7 +48,7 @@ export const counts = (report) =>
     [
       "Corrected",
       count(report.corrected),
-      report.corrected ? "add to or change rows that are stored, or earlier in this file" : "",
+      report.corrected ? "change values that are stored, or earlier in this file" : "",
     ],
     ["Unchanged", count(report.unchanged)],
     [

@@ -287,7 +287,7 @@ public class WorkbookTest {
   }
 
   private static Collected read(byte[] input, String station, String sheets) {
-    var settings = new ReadSettings(station, "", "", 0, 0, false, sheets);
+    var settings = new ReadSettings(station, "", "", 0, 0, false, sheets, false);
     return Collected.of(
         ReaderOptions.DEFAULTS.withHints(SourceHints.NONE.withSettings(settings)),
         reader -> reader.feed(input, 0, input.length));
