@@ -198,7 +198,7 @@ public final class OwnPuts {
         for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
           VersionBatch left = WithdrawnCells.without(batch);
           for (int row = 0; row < left.rows().rows(); row++) {
-            Origin origin = left.originAt(row);
+            Origin origin = left.origins().get(left.origin()[row]);
             if (isOfSource(origin) && networks.test(left.rows().stationAt(row).network())) {
               visitor.accept(origin.commit(), left.rows(), row);
             }

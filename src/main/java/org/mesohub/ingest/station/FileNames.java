@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -81,43 +82,71 @@ public record FileNames(EditWriter writer) {
         });
   }
 
-  /** After a revert: withdraws the names of the puts that it has undone, and unused zones. */
+  /**
+   * After a revert: withdraws the names of the puts that it has undone, and unused zones. Zones
+   * return with the rows of a reverted revert or replacement.
+   */
   public void followRevert(long revert, QueryEngine engine, String principal) {
     CatalogueState state = writer.catalogue().state();
-    Reversal reversal = state.retention().reversals().get(revert);
+    Reversals reversals = state.retention().reversals();
+    Reversal reversal = reversals.get(revert);
     List<Stamp> stamps = stamps(state);
     if (reversal == null || stamps.isEmpty()) {
       return;
     }
-    Set<String> undone = new HashSet<>();
+    Set<String> undone = sources(state, reversal, record -> true);
+    Set<String> returned =
+        sources(state, reversal, record -> record.getKind() == CommitRecord.Kind.REPLACE);
+    reversal.getTarget().getCommitsList().stream()
+        .map(reversals::get)
+        .filter(Objects::nonNull)
+        .forEach(earlier -> returned.addAll(sources(state, earlier, record -> true)));
+    var reverts = new EditReverts(writer);
+    for (Stamp stamp : stamps) {
+      String source = stamp.source();
+      if (source.startsWith(SOURCE)) {
+        if (undone.contains(source)) {
+          reverts.follow(stamp.commit(), true, principal);
+        }
+      } else if (undone.contains(source) || returned.contains(source)) {
+        List<StationKey> stations = stations(stamp);
+        if (stations.stream().allMatch(id -> reversal.getNetworksList().contains(id.network()))) {
+          boolean isUnused = !hasRows(stations, engine);
+          if (isUnused || returned.contains(source)) {
+            reverts.follow(stamp.commit(), isUnused, principal);
+          }
+        }
+      }
+    }
+  }
+
+  /** The sources of the names and zones of the puts that a revert undoes in some commits. */
+  private static Set<String> sources(
+      CatalogueState state, Reversal reversal, Predicate<CommitRecord> commits) {
+    Set<String> sources = new HashSet<>();
     state
         .retention()
         .journal()
         .all()
+        .filter(commits)
         .forEach(
             record -> {
               for (RecordedPut put : record.getPutsList()) {
                 String source = Journal.source(record, put);
                 if (Reversals.undoes(reversal, record.getCommit(), source, put.getId())) {
-                  undone.add(SOURCE + put.getId());
-                  undone.add(ZONES_SOURCE + source + ".csv");
+                  sources.add(SOURCE + put.getId());
+                  sources.add(ZONES_SOURCE + source + ".csv");
                 }
               }
             });
-    for (Stamp stamp : stamps) {
-      if (undone.contains(stamp.source())
-          && (stamp.source().startsWith(SOURCE)
-              || isUnused(
-                  stamp, id -> reversal.getNetworksList().contains(id.network()), engine))) {
-        new EditReverts(writer).follow(stamp.commit(), true, principal);
-      }
-    }
+    return sources;
   }
 
   /** After a replacement: withdraws the names and zones of some stations, if they have no rows. */
-  public void followReplacement(Set<StationKey> stations, QueryEngine engine, String principal) {
-    for (Stamp stamp : stations.isEmpty() ? List.<Stamp>of() : stamps(writer.catalogue().state())) {
-      if (isUnused(stamp, stations::contains, engine)) {
+  public void followReplacement(Set<StationKey> dropped, QueryEngine engine, String principal) {
+    for (Stamp stamp : dropped.isEmpty() ? List.<Stamp>of() : stamps(writer.catalogue().state())) {
+      List<StationKey> stations = stations(stamp);
+      if (!stations.isEmpty() && dropped.containsAll(stations) && !hasRows(stations, engine)) {
         new EditReverts(writer).follow(stamp.commit(), true, principal);
       }
     }
@@ -132,23 +161,20 @@ public record FileNames(EditWriter writer) {
         .toList();
   }
 
-  /** Whether a batch describes only some stations, and none of them has a row. */
-  private boolean isUnused(Stamp batch, Predicate<StationKey> among, QueryEngine engine) {
+  private List<StationKey> stations(Stamp batch) {
     return writer.retrying(
-        state -> {
-          List<StationKey> stations =
-              writer.ledger(state, batch::equals).all().stream()
-                  .filter(edit -> edit.stamp().equals(batch))
-                  .map(Edit::station)
-                  .distinct()
-                  .toList();
-          if (stations.isEmpty() || !stations.stream().allMatch(among)) {
-            return false;
-          }
-          List<StationSelector> selectors =
-              stations.stream().map(id -> new StationSelector(id.network(), id.station())).toList();
-          var rows = new Selection(TimeRange.ALL, selectors, Set.of(), null, List.of());
-          return engine.count(state, Query.of(rows)) == 0;
-        });
+        state ->
+            writer.ledger(state, batch::equals).all().stream()
+                .filter(edit -> edit.stamp().equals(batch))
+                .map(Edit::station)
+                .distinct()
+                .toList());
+  }
+
+  private boolean hasRows(List<StationKey> stations, QueryEngine engine) {
+    List<StationSelector> selectors =
+        stations.stream().map(id -> new StationSelector(id.network(), id.station())).toList();
+    var rows = new Selection(TimeRange.ALL, selectors, Set.of(), null, List.of());
+    return writer.retrying(state -> engine.count(state, Query.of(rows)) > 0);
   }
 }

@@ -5,7 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -14,6 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.Seeds;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
 import org.mesohub.node.RecoveryRig.Ran;
@@ -102,6 +108,35 @@ class ReplacementIT {
     assertThat(rows()).containsExactly("SWAP 2024-07-01T06 1", "SWAP 2024-07-01T07 2");
   }
 
+  /** The oracle lays the puts that are not replaced over each other. All values differ. */
+  @Test
+  void replacements_in_any_order_leave_the_values_of_the_remaining_puts() throws IOException {
+    record Put(String file, Map<String, Integer> values) {}
+    for (int seed = 0; seed < Seeds.count(3, 12); seed++) {
+      var random = new Random(seed);
+      List<Put> remaining = new ArrayList<>();
+      for (int value = 0; value < 25; value++) {
+        var put = new Put("%d-%d.csv".formatted(seed, random.nextInt(3)), new TreeMap<>());
+        for (int hour : random.ints(2, 0, 4).toArray()) {
+          put.values.put("A 2024-07-01T0" + hour, value);
+        }
+        boolean replaces = random.nextBoolean();
+        remaining.removeIf(earlier -> replaces && earlier.file.equals(put.file));
+        remaining.add(put);
+        ok(put(put.file, lines(put.values)) + (replaces ? " --replace-all" : ""));
+
+        Map<String, Integer> expected = new TreeMap<>();
+        remaining.forEach(one -> expected.putAll(one.values));
+        assertThat(rows()).as("seed %d, put %d", seed, value).containsExactly(lines(expected));
+      }
+      ok("delete --network hill --yes");
+    }
+  }
+
+  private static String[] lines(Map<String, Integer> values) {
+    return values.keySet().stream().map(key -> key + " " + values.get(key)).toArray(String[]::new);
+  }
+
   @Test
   void a_grown_file_is_recognized_under_another_station_after_a_restart() throws IOException {
     Path file = folder.resolve("log.csv");
@@ -121,7 +156,7 @@ class ReplacementIT {
   /** The upload page replaces by a revert if it can. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
-  void the_zone_of_an_upload_keeps_no_emptied_station_listed(boolean reverts) throws IOException {
+  void the_zone_of_an_upload_leaves_and_returns_with_its_rows(boolean reverts) throws IOException {
     Path file = Files.writeString(folder.resolve("log.csv"), "time,temp_c\n2024-07-01T00:00Z,1\n");
     Path zones =
         Files.writeString(
@@ -137,6 +172,17 @@ class ReplacementIT {
     ok(put + (reverts ? "SHED" : "SHED --replace"));
 
     assertThat(ok("stations").out()).contains("SHED").doesNotContain("SHDE");
+
+    String removal = reverts ? ",revert," : ",replace,";
+    String line =
+        ok("commits")
+            .out()
+            .lines()
+            .filter(one -> one.contains(removal))
+            .min(Comparator.naturalOrder())
+            .orElseThrow();
+    ok("revert --yes --commit " + line.split(",", -1)[0]);
+    assertThat(ok("stations").out()).contains("SHDE", "America/Denver");
   }
 
   /** Writes rows of station, hour and temperature, and returns the command that puts them. */

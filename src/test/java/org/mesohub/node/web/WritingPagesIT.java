@@ -23,6 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.proto.v1.QueryRequest;
 
 /** Pages that write: their tokens, and that no other origin can drive them. */
 @Tag("long")
@@ -189,6 +190,46 @@ class WritingPagesIT {
       browser.click("nav a[href='#/upload']");
       browser.awaitText(".receipt", "Stored roof.csv");
       assertThat(browser.text(".receipt")).doesNotContain("Undo");
+    }
+  }
+
+  @Test
+  void replacingAWrongStationLeavesNoneBehind() throws Exception {
+    Path file =
+        Files.writeString(folder.resolve("shed.csv"), "Time,Temp (degC)\n2024-02-01 10:00,4\n");
+    try (var node = new NodeFixture(folder.resolve("shed"));
+        var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {
+      user.browser().open(root(node) + "#/upload");
+      answer(user, file, "SHDE").press("Store").sees("Stored shed.csv", "America/Denver");
+
+      answer(user, file, "SHED").press("Replace…").sees("1 row will be removed");
+      user.press("Replace").sees("Stored shed.csv", "America/Denver");
+
+      assertThat(send(node, "mesohub.v1.ObservationService/Stations", "{}"))
+          .contains("SHED", "America/Denver")
+          .doesNotContain("SHDE");
+    }
+  }
+
+  private static User answer(User user, Path file, String station) throws Exception {
+    user.chooseFile(UploadTasks.PICKER, file).fill("Network", "hill").fill("Station", station);
+    user.fill("Time zone", "America/Denver").browser().press("Enter");
+    return user.sees("hill/" + station + " 2024-02-01 17:00");
+  }
+
+  @Test
+  void replacingSaysWhatMayBeAnotherFile() throws Exception {
+    String table = "station,time,Temp (degC)\nYEAR,2023-02-01T10:00Z,4\n";
+    Path file = Files.writeString(folder.resolve("year.csv"), table.replace("2023", "2024"));
+    try (var node = new NodeFixture(folder.resolve("year"));
+        var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {
+      send(node, "observations/year.csv?network=hill", table);
+      user.browser().open(root(node) + "#/upload");
+      user.chooseFile(UploadTasks.PICKER, file).sees("hill/YEAR", "New 1").press("Replace…");
+      user.sees("It is unclear whether", "2023-02-01", "1 row will be removed").press("Replace");
+      user.sees("Stored year.csv");
+
+      assertThat(node.count(QueryRequest.newBuilder())).isEqualTo(1);
     }
   }
 
