@@ -157,6 +157,18 @@ sensors() {
   mesohub put held.lp --network lab
 }
 
+# Values that were read by different factors, a correction by hand and a rejected row, after a restore.
+meanings() {
+  printf 'time,tips\n2024-02-01T00:00Z,1\n2024-02-01T01:00Z,1\n2024-02-01T02:00Z,1\nnever,1\n' >logger.csv
+  mesohub put logger.csv --network lab --station A --column 'tips=rain mm * 0.2'
+  printf 'time,lwe_thickness_of_precipitation_amount[mm]\n2024-02-01T01:00Z,9.5\n' | mesohub put - --network lab --station A
+  mesohub sensors set lab/A 'tips=*0.5' --from 2024-02-01T02:00Z --apply
+  mesohub backup before-restore
+  stop TERM
+  start 'data: restored'
+  mesohub restore before-restore
+}
+
 # Three days of a running total, a flag of the second, and a declared wrap in the third.
 days() {
   local hour
@@ -241,6 +253,9 @@ if commands | grep '^  sensors ' >/dev/null; then
   separate_backup sensors
   separate_backup days
   separate_backup service
+fi
+if mesohub put --help | grep -e --replace-all >/dev/null; then
+  separate_backup meanings
 fi
 rm -f fixture/*/spare fixture/*/raft/*/in_use.lock # ballast, and the name of this machine
 

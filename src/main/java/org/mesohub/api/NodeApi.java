@@ -186,6 +186,16 @@ public interface NodeApi {
     return Future.succeededFuture(Set.of());
   }
 
+  /**
+   * Whether a put with a token was committed, in the shared namespace or in a principal's.
+   *
+   * @param principals those to try besides the ones of the recorded commits
+   */
+  @Internal(shared = true)
+  default Future<Boolean> hasPut(PutOptions.Token token, List<String> principals) {
+    return Future.succeededFuture(false);
+  }
+
   /** The fingerprints of this cluster's days in a range. */
   default Future<DayFingerprints> fingerprints(TimeRange range) {
     return Future.failedFuture(ApiException.invalid("fingerprints: this node has none"));

@@ -8,6 +8,7 @@ import java.util.UUID;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.format.ReadMeanings;
 import org.mesohub.format.ReadSettings;
 
 /**
@@ -31,6 +32,8 @@ import org.mesohub.format.ReadSettings;
  * @param ownerCheck throws for a qualified network that must not be written here; null for none
  * @param answering how the questions about the input are treated
  * @param keepOtherNetworks whether a replacement is limited to the networks of the input
+ * @param keepsDeletions whether deleted rows stay deleted where the source repeats them
+ * @param meanings how the rows were read, once that is known
  */
 public record PutOptions(
     @Nullable Token token,
@@ -48,7 +51,9 @@ public record PutOptions(
     @Internal(shared = true) @Nullable Series series,
     @Internal(shared = true) @Nullable Consumer<String> ownerCheck,
     @Internal(shared = true) Answering answering,
-    @Internal(shared = true) boolean keepOtherNetworks) {
+    @Internal(shared = true) boolean keepOtherNetworks,
+    @Internal(shared = true) boolean keepsDeletions,
+    @Internal(shared = true) ReadMeanings meanings) {
   @Internal
   public PutOptions {}
 
@@ -107,7 +112,9 @@ public record PutOptions(
         null,
         null,
         Answering.DEFAULT,
-        false);
+        false,
+        false,
+        ReadMeanings.NONE);
   }
 
   /** For any network. */
@@ -190,6 +197,8 @@ public record PutOptions(
         .series(series)
         .ownerCheck(ownerCheck)
         .answering(answering)
+        .keepsDeletions(keepsDeletions)
+        .meanings(meanings)
         .keepOtherNetworks(keepOtherNetworks);
   }
 
@@ -221,6 +230,8 @@ public record PutOptions(
     private @Nullable Series series;
     private @Nullable Consumer<String> ownerCheck;
     private Answering answering = Answering.DEFAULT;
+    private boolean keepsDeletions;
+    private ReadMeanings meanings = ReadMeanings.NONE;
     private boolean keepOtherNetworks;
 
     private Builder(String principal) {
@@ -302,6 +313,18 @@ public record PutOptions(
     }
 
     @Internal(shared = true)
+    public Builder keepsDeletions(boolean keeps) {
+      this.keepsDeletions = keeps;
+      return this;
+    }
+
+    @Internal(shared = true)
+    public Builder meanings(ReadMeanings meanings) {
+      this.meanings = meanings;
+      return this;
+    }
+
+    @Internal(shared = true)
     public Builder answering(Answering answering) {
       this.answering = answering;
       return this;
@@ -330,7 +353,9 @@ public record PutOptions(
           series,
           ownerCheck,
           answering,
-          keepOtherNetworks);
+          keepOtherNetworks,
+          keepsDeletions,
+          meanings);
     }
   }
 

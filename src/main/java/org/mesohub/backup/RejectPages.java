@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -52,13 +51,13 @@ final class RejectPages {
   void read(RejectStore store) {
     List<RejectStore.Pages> nodes = store.byNode();
     // Asked together, so that the timeouts of silent nodes do not add up.
-    List<Future<List<Rejected>>> first = nodes.stream().map(node -> node.after("", 0)).toList();
+    List<Future<List<Rejected>>> first = nodes.stream().map(node -> node.after("")).toList();
     for (int i = 0; i < nodes.size(); i++) {
       List<Rejected> rows = await(first.get(i));
       while (!rows.isEmpty()) {
         rows.forEach(this::add);
         Rejected last = rows.get(rows.size() - 1);
-        rows = await(nodes.get(i).after(last.put(), last.line()));
+        rows = await(nodes.get(i).after(last.key()));
       }
       endPage();
     }
@@ -76,7 +75,7 @@ final class RejectPages {
             .build();
     open.addRejects(message);
     openBytes += message.getSerializedSize();
-    if (openBytes >= BYTES_FULL || Objects.hash(row.put(), row.line()) % ROWS_MEAN == 0) {
+    if (openBytes >= BYTES_FULL || row.key().hashCode() % ROWS_MEAN == 0) {
       endPage();
     }
   }

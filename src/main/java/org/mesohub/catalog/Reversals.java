@@ -5,6 +5,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
+import org.mesohub.proto.internal.v1.Repeats;
 import org.mesohub.proto.internal.v1.Reversal;
 import org.mesohub.segment.Retraction;
 import org.mesohub.segment.Tombstone;
@@ -84,5 +86,20 @@ public record Reversals(PVector<Reversal> list) {
   Reversals above(long floor) {
     return new Reversals(
         TreePVector.from(list.stream().filter(one -> one.getCommit() > floor).toList()));
+  }
+
+  /**
+   * Whether none of some active reverts undoes a put. A put that changed nothing has no commit, and
+   * is reverted only with its source.
+   */
+  @Internal(shared = true)
+  public static boolean isInEffect(List<Reversal> active, Repeats put) {
+    return active.stream()
+        .noneMatch(
+            revert ->
+                put.getChanged()
+                    ? undoes(revert, put.getCommit(), put.getSource(), put.getPutId())
+                    : put.getCommit() <= revert.getTarget().getSourceUpTo()
+                        && put.getSource().equals(revert.getTarget().getSource()));
   }
 }

@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.Token;
 import org.mesohub.proto.internal.v1.TokenRecord;
 import org.mesohub.segment.ChunkId;
@@ -101,6 +102,24 @@ public final class TokenWindow {
     for (TokenRun run : runs) {
       int at = run.find(key);
       if (at >= 0 && run.timeMicros(at) > cut) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /**
+   * Whether a token has its answer or its mark here.
+   *
+   * @param orHigher whether the mark of a higher sequence counts
+   */
+  @Internal(shared = true)
+  public boolean isUsed(String client, long sequence, boolean orHigher) {
+    TokenKey key = TokenKey.of(client, sequence);
+    for (TokenRun run : runs) {
+      int at = run.find(key);
+      if ((at >= 0 && run.timeMicros(at) > forgotten())
+          || (orHigher && isMarked(run, at < 0 ? -at - 1 : at, key))) {
         return true;
       }
     }

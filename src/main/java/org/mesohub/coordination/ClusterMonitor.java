@@ -355,8 +355,8 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
 
   @Override
   @Internal(shared = true)
-  public Future<List<Rejected>> rejectsAfter(String putId, long line) {
-    return rejects.pages().after(putId, line);
+  public Future<List<Rejected>> rejectsAfter(String key) {
+    return rejects.pages().after(key);
   }
 
   /** Names what prepares this node for leading. */

@@ -54,9 +54,7 @@ public record ClusterRejects(RejectStore own, NodePeers peers) implements Reject
     List<Pages> all = new ArrayList<>(own.byNode());
     peers
         .all()
-        .forEach(
-            (id, peer) ->
-                all.add((put, line) -> peer.rejectsAfter(put, line).otherwise(e -> none(id, e))));
+        .forEach((id, peer) -> all.add(key -> peer.rejectsAfter(key).otherwise(e -> none(id, e))));
     return all;
   }
 

@@ -7,6 +7,7 @@ import java.time.Instant;
 import java.time.LocalDateTime;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.format.FieldChanges.UnitSource;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.format.table.layout.columns.LoneHeading;
@@ -27,6 +29,8 @@ import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.ClockReading;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.FieldMeaning;
+import org.mesohub.observation.Meanings;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
@@ -37,11 +41,13 @@ import org.mesohub.observation.VariableDictionary;
  * One report of a weather console, in the protocol of Weather Underground, Ecowitt or Ambient.
  *
  * @param row the report; without columns if it names no value
+ * @param meanings how it was read
  * @param usesArrival whether the row has the time of its arrival
  * @param hasWrongClock whether that is because the report's time is impossible
  */
 @Internal(shared = true)
-public record ConsoleReport(ObservationBatch row, boolean usesArrival, boolean hasWrongClock) {
+public record ConsoleReport(
+    ObservationBatch row, ReadMeanings meanings, boolean usesArrival, boolean hasWrongClock) {
   private static final String CONSOLE = "console";
   private static final String STATION_PRESSURE = "surface_air_pressure";
   private static final String SEA_LEVEL_PRESSURE = "air_pressure_at_mean_sea_level";
@@ -85,17 +91,17 @@ public record ConsoleReport(ObservationBatch row, boolean usesArrival, boolean h
     var batch = new BatchBuilder(1);
     long time = (isPossible ? micros : now.micros()) / step * step;
     batch.addRow(batch.station(station), time);
+    SensorRecords.Version version = records.version();
     FieldChanges changes = records.fields(station.network()).at(station.station(), time);
     Map<Column, Optional<Decimal>> stored = new TreeMap<>();
+    Map<Column, List<FieldMeaning>> meanings = new HashMap<>();
     values(fields)
         .forEach(
             (column, cell) -> {
               Column named = ofSensor(column, fields);
-              SensorRecord sensor =
-                  changes.resolve(
-                      answered(
-                          cell.name, named, records.consoleAnswer(station.network(), cell.name)),
-                      true);
+              SensorRecord read =
+                  answered(cell.name, named, records.consoleAnswer(station.network(), cell.name));
+              SensorRecord sensor = changes.resolve(read, UnitSource.PROTOCOL);
               Column target = sensor.column();
               Optional<Decimal> value =
                   cell.value.map(
@@ -107,6 +113,7 @@ public record ConsoleReport(ObservationBatch row, boolean usesArrival, boolean h
                       || stored.keySet().stream().noneMatch(target::supersedes))) {
                 stored.keySet().removeIf(target::supersedes);
                 stored.put(target, value);
+                meanings.put(target, changes.meanings(read, sensor));
               }
             });
     stored.forEach(
@@ -116,7 +123,13 @@ public record ConsoleReport(ObservationBatch row, boolean usesArrival, boolean h
               number -> batch.decimal(index, number.unscaled(), number.state()),
               () -> batch.missing(index));
         });
-    return new ConsoleReport(batch.build(), !isPossible, !isNow && !isPossible);
+    meanings.keySet().retainAll(stored.keySet());
+    Meanings all = Meanings.of(meanings.values().stream().flatMap(List::stream).toList());
+    return new ConsoleReport(
+        batch.build(),
+        ReadMeanings.of(all, version.of(Set.of(station.network()), all.fields())),
+        !isPossible,
+        !isNow && !isPossible);
   }
 
   /** A field under the network's answer. The protocol's unit goes before the answer's. */

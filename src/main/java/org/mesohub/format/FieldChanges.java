@@ -4,12 +4,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.TimeRange;
 
 /**
@@ -38,7 +40,20 @@ public record FieldChanges(List<Change> changes, UnaryOperator<String> current) 
       return names(name) || (isOfColumn() && Objects.equals(sensor.former(), read));
     }
 
-    boolean names(String name) {
+    /** Whether it concerns stored values. A name may have a sender's tag before it. */
+    public boolean concerns(FieldMeaning stored) {
+      return concerns(stored.heading(), stored.column()) || qualifies(stored);
+    }
+
+    /**
+     * Whether it names a field for one sensor of a sender, whose values are in its former column.
+     */
+    public boolean qualifies(FieldMeaning stored) {
+      return stored.column().equals(sensor.former())
+          && sensor.heading().endsWith("." + stored.heading());
+    }
+
+    public boolean names(String name) {
       String heading = sensor.heading();
       return heading.equalsIgnoreCase(name)
           || (sensor.isName() && heading.contains("*") && Glob.matches(heading, name));
@@ -86,31 +101,88 @@ public record FieldChanges(List<Change> changes, UnaryOperator<String> current) 
     return new FieldChanges(found, current);
   }
 
+  /** Who says in which unit a field is. */
+  @Internal(shared = true)
+  public enum UnitSource {
+    /** Nobody, so the unit of a change applies. */
+    NONE,
+    /** A sender's protocol, which yields to a change of that unit by the field or by its column. */
+    PROTOCOL,
+    /** A table, which yields only to a change of that unit by the heading. */
+    TABLE
+  }
+
   /**
-   * The reading of a field under the last change that concerns it. A unit that the input states
-   * stays, unless a curator has corrected just that unit of this field.
+   * The reading of a field under the last change that concerns it. It is no longer a curator's if a
+   * stated unit goes before that of the change.
    *
    * @param read by the sender's format, an answer or detection
-   * @param statesUnit whether the input gives the unit of that reading
    */
-  public SensorRecord resolve(SensorRecord read, boolean statesUnit) {
+  public SensorRecord resolve(SensorRecord read, UnitSource unit) {
+    Change change = last(read);
+    if (change == null) {
+      return read;
+    }
     Column column = read.column();
+    SensorRecord set = change.sensor;
+    Column former = set.former();
+    if (change.isOfColumn()) {
+      set = set.withMeaning(set.untimed(), set.scale().multiply(read.scale()));
+    } else if (column != null) {
+      set = set.withTableSeconds(column.intervalSeconds());
+    }
+    boolean correctsUnit =
+        change.isOfColumn()
+            ? unit == UnitSource.PROTOCOL
+            : former == null || (column != null && former.unit().equals(column.unit()));
+    return unit != UnitSource.NONE && column != null && !correctsUnit
+        ? set.inUnit(column.unit())
+        : set;
+  }
+
+  private @Nullable Change last(SensorRecord read) {
     for (int i = changes.size() - 1; i >= 0; i--) {
-      Change change = changes.get(i);
-      if (change.concerns(read.heading(), column)) {
-        SensorRecord set = change.sensor;
-        Column former = set.former();
-        if (change.isOfColumn()) {
-          set = set.withMeaning(set.untimed(), set.scale().multiply(read.scale()));
-        } else if (column != null) {
-          set = set.withTableSeconds(column.intervalSeconds());
-        }
-        boolean correctsUnit =
-            !change.isOfColumn()
-                && (former == null || (column != null && former.unit().equals(column.unit())));
-        return statesUnit && column != null && !correctsUnit ? set.inUnit(column.unit()) : set;
+      if (changes.get(i).concerns(read.heading(), read.column())) {
+        return changes.get(i);
       }
     }
-    return read;
+    return null;
+  }
+
+  /**
+   * What the values of a field keep of their reading. Under a change of their column, they keep its
+   * factor beside that of the field.
+   *
+   * @param resolved what {@link #resolve} has made of the reading
+   */
+  public List<FieldMeaning> meanings(SensorRecord read, SensorRecord resolved) {
+    Change change = last(read);
+    Column column = resolved.column();
+    if (change == null || column == null || !change.isOfColumn()) {
+      return resolved.meaning();
+    }
+    boolean isCurated = resolved.basis() == SensorRecord.Basis.SET;
+    return List.of(
+        new FieldMeaning(column, read.heading(), read.unitCell(), resolved.scale(), isCurated),
+        new FieldMeaning(
+            column,
+            resolved.heading(),
+            "",
+            isCurated ? change.sensor.scale() : resolved.scale(),
+            isCurated));
+  }
+
+  /**
+   * A field that is read under these changes.
+   *
+   * @param meanings under those that apply to a row
+   */
+  public ReadField field(
+      String station, FieldMeaning planned, Function<FieldChanges, List<FieldMeaning>> meanings) {
+    return new ReadField(
+        station,
+        planned,
+        changes.stream().map(one -> new ReadField.Rows(one.station, one.period)).toList(),
+        (id, micros) -> meanings.apply(at(id, micros)));
   }
 }

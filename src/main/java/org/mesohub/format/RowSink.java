@@ -36,6 +36,10 @@ public interface RowSink {
   @Internal(shared = true)
   default void sensors(TableSensors table) {}
 
+  /** How a heading or field is read, before its rows. It may be reported repeatedly. */
+  @Internal(shared = true)
+  default void reads(ReadField field) {}
+
   /** A field whose values hold. It may be reported repeatedly. */
   @Internal(shared = true)
   default void held(HeldField field) {}

@@ -1,11 +1,13 @@
 package org.mesohub.format;
 
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.Units;
 
 /**
@@ -69,6 +71,14 @@ public record SensorRecord(
         : untimed.withInterval(tableSeconds);
   }
 
+  /** What a value that is read by this record keeps of it; nothing if it is not stored. */
+  public List<FieldMeaning> meaning() {
+    Column column = column();
+    return column == null
+        ? List.of()
+        : List.of(new FieldMeaning(column, heading, unitCell, scale, basis == Basis.SET));
+  }
+
   public boolean isScaled() {
     return scale.compareTo(BigDecimal.ONE) != 0;
   }
@@ -103,13 +113,17 @@ public record SensorRecord(
         heading, unitCell, isName, untimed, scale, tableSeconds, basis, isProvisional, column);
   }
 
-  /** The same record in a unit that goes before its own, if that is one of its quantity. */
+  /**
+   * The same record in a unit that goes before its own, if that is one of its quantity. No curator
+   * has said that.
+   */
   public SensorRecord inUnit(String unit) {
     return untimed == null
             || unit.isEmpty()
             || !Units.convertible(unit, untimed.unit())
             || Units.conversion(unit, untimed.unit()).isIdentity()
         ? this
-        : withMeaning(untimed.withUnit(unit), BigDecimal.ONE);
+        : withMeaning(untimed.withUnit(unit), BigDecimal.ONE)
+            .withBasis(basis == Basis.SET ? Basis.DEFINED : basis, isProvisional);
   }
 }

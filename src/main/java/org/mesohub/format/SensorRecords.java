@@ -1,7 +1,9 @@
 package org.mesohub.format;
 
 import java.util.List;
+import java.util.Set;
 import org.mesohub.Internal;
+import org.mesohub.observation.FieldMeaning;
 
 /** The sensor records that readers may consult. */
 @Internal(shared = true)
@@ -18,7 +20,21 @@ public interface SensorRecords {
   @Internal(shared = true)
   record TableKey(String network, List<String> stations, List<String> headings, String profile) {}
 
+  /** What curators had said at one moment. Immutable. */
+  @Internal(shared = true)
+  interface Version {
+    Version NONE = (networks, fields) -> 0;
+
+    /** A hash of the changes that concern some fields, equal on all members; 0 for none. */
+    long of(Set<String> networks, List<FieldMeaning> fields);
+  }
+
   Recall table(TableKey table);
+
+  /** Take it before the records are consulted. */
+  default Version version() {
+    return Version.NONE;
+  }
 
   /** What curators have said about the fields of a network. */
   default FieldChanges fields(String network) {

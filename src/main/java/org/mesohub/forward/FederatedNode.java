@@ -17,6 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Backups;
@@ -449,6 +450,12 @@ record FederatedNode(
   @Override
   public Future<Set<String>> networksListedAs(Set<String> names) {
     return local.networksListedAs(names);
+  }
+
+  @Override
+  @Internal(shared = true)
+  public Future<Boolean> hasPut(PutOptions.Token token, List<String> principals) {
+    return local.hasPut(token, principals);
   }
 
   @Override

@@ -3,10 +3,13 @@ package org.mesohub.forward;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.observation.FieldMeaning;
+import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.SetRegister;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.segment.Tombstone;
@@ -55,6 +58,21 @@ public interface LocalCommits {
    * @param rows in any order; commits of their origins are {@link org.mesohub.segment.Origin#OWN}
    */
   Future<PutOutcome> take(VersionBatch rows, String principal);
+
+  /**
+   * The corrections among taken rows that a source has undone meanwhile by repeating itself, dated
+   * anew; null for none. Blocks.
+   */
+  @Internal(shared = true)
+  default @Nullable VersionBatch undoneCorrections(VersionBatch taken) {
+    return null;
+  }
+
+  /** Whether the sensor records have the meaning that a curator has given to a stored value. */
+  @Internal(shared = true)
+  default boolean isRecorded(StationKey station, FieldMeaning stored) {
+    return true;
+  }
 
   /**
    * Applies another cluster's deletion to the copies stored here; blocks. Idempotent. Fails as

@@ -4,21 +4,22 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutSession;
+import org.mesohub.format.ConsoleReport;
 import org.mesohub.grpc.proxy.LeaderProxy;
 import org.mesohub.grpc.proxy.ProxiedPut;
-import org.mesohub.observation.ObservationBatch;
 import org.mesohub.placement.Member;
 
 /**
- * Puts a few rows at the current leader, for a listener that authenticates its clients itself.
- * Equal rows change nothing, so a put is retried while no leader is available. Confined to the
- * {@link Context} that creates it.
+ * Puts a console's report at the current leader, for a listener that authenticates its clients
+ * itself. Equal rows change nothing, so a put is retried while no leader is available. Confined to
+ * the {@link Context} that creates it.
  */
 @Internal(shared = true)
 public final class LeaderPuts {
@@ -44,12 +45,13 @@ public final class LeaderPuts {
    * Succeeds once the rows are committed.
    *
    * @param address the client's address, for the audit log
+   * @param report reads the report by the current sensor records
    */
   public Future<Void> put(
-      Principal principal, String address, String source, ObservationBatch rows) {
+      Principal principal, String address, String source, Supplier<ConsoleReport> report) {
     long deadlineNanos =
         System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(LeaderProxy.LEADER_WAIT_MS);
-    return putBefore(deadlineNanos, principal, address, source, rows);
+    return putBefore(deadlineNanos, principal, address, source, report);
   }
 
   private Future<Void> putBefore(
@@ -57,9 +59,9 @@ public final class LeaderPuts {
       Principal principal,
       String address,
       String source,
-      ObservationBatch rows) {
+      Supplier<ConsoleReport> report) {
     return Future.succeededFuture()
-        .compose(start -> putOnce(principal, address, source, rows))
+        .compose(start -> putOnce(principal, address, source, report.get()))
         .recover(
             failure ->
                 failure instanceof ApiException e
@@ -68,26 +70,31 @@ public final class LeaderPuts {
                     ? vertx
                         .timer(RETRY_MS)
                         .compose(
-                            later -> putBefore(deadlineNanos, principal, address, source, rows))
+                            later -> putBefore(deadlineNanos, principal, address, source, report))
                     : Future.failedFuture(failure));
   }
 
   private Future<Void> putOnce(
-      Principal principal, String address, String source, ObservationBatch rows) {
+      Principal principal, String address, String source, ConsoleReport report) {
     if (leadership == null || proxy == null || leadership.isSelf()) {
-      return putLocally(principal, source, rows);
+      return putLocally(principal, source, report);
     }
     Member leader = leadership.leader().orElse(null);
     return leader == null
         ? Future.failedFuture(ApiException.unavailable(leadership.unknown() + ": try again"))
-        : proxy.put(leader, principal, address, source, rows);
+        : proxy.put(leader, principal, address, source, report);
   }
 
-  private Future<Void> putLocally(Principal principal, String source, ObservationBatch rows) {
+  private Future<Void> putLocally(Principal principal, String source, ConsoleReport report) {
     PutOptions options =
-        PutOptions.builder(principal.name()).source(source).caller(principal.name()).build();
+        PutOptions.builder(principal.name())
+            .source(source)
+            .caller(principal.name())
+            .meanings(report.meanings())
+            .keepsDeletions(true)
+            .build();
     PutSession put = services.node().calledBy(principal.caller()).put(options);
-    return put.batch(rows)
+    return put.batch(report.row())
         .compose(accepted -> put.finish())
         .andThen(
             done -> {

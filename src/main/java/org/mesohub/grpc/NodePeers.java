@@ -174,11 +174,11 @@ public final class NodePeers implements AutoCloseable {
     }
 
     @Override
-    public Future<List<Rejected>> rejectsAfter(String putId, long line) {
+    public Future<List<Rejected>> rejectsAfter(String key) {
       return call(
               REJECTS_TIMEOUT_MS,
               NodeServiceGrpcClient.RejectsAfter,
-              RejectsAfterRequest.newBuilder().setPutId(putId).setLine(line).build())
+              RejectsAfterRequest.newBuilder().setKey(key).build())
           .map(reply -> reply.getRejectsList().stream().map(NodePeers::rejected).toList());
     }
 

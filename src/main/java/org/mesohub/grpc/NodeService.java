@@ -53,9 +53,7 @@ public final class NodeService {
             "RejectsAfter",
             null,
             RejectsAfterRequest.parser(),
-            (principal, request) ->
-                node.rejectsAfter(request.getPutId(), request.getLine())
-                    .map(ResponseCodec::rejects))
+            (principal, request) -> node.rejectsAfter(request.getKey()).map(ResponseCodec::rejects))
         .unary(
             "Prepare",
             null,

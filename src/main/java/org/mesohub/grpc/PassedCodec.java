@@ -7,12 +7,15 @@ import com.google.protobuf.UnsafeByteOperations;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.mesohub.Internal;
 import org.mesohub.grpc.wire.ColumnCodec;
 import org.mesohub.grpc.wire.MessageBytes;
 import org.mesohub.grpc.wire.Messages;
@@ -20,6 +23,7 @@ import org.mesohub.grpc.wire.WireBatch;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Meanings;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.ClosedNetwork;
@@ -28,6 +32,8 @@ import org.mesohub.proto.v1.PassedRows;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.routing.Sharing;
 import org.mesohub.segment.Batches;
+import org.mesohub.segment.CorruptChunkException;
+import org.mesohub.segment.MeaningsCodec;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.VersionBatch;
 
@@ -52,11 +58,14 @@ public final class PassedCodec {
    */
   public static PassedRows write(String cluster, AnswerBatch rows, Sharing sharing) {
     List<Column> columns = rows.rows().columns().stream().map(ColumnVector::column).toList();
-    ByteString batch = UnsafeByteOperations.unsafeWrap(BatchCodec.encode(rows));
+    AnswerBatch compact = rows.compact();
+    ByteString batch = UnsafeByteOperations.unsafeWrap(BatchCodec.encode(compact));
+    List<Meanings> meanings = compact.origins().stream().map(Origin::meanings).toList();
     return PassedRows.newBuilder()
         .setCluster(cluster)
         .addAllColumns(BatchCodec.columnsOf(columns))
         .setRows(batch)
+        .setMeanings(ByteString.copyFrom(MeaningsCodec.encode(meanings, columns)))
         .addAllClosed(restrictedNetworks(cluster, networks(rows.rows()), sharing))
         .build();
   }
@@ -160,8 +169,26 @@ public final class PassedCodec {
       }
       return new VersionBatch(batch.rows(), List.of(), new int[0]);
     }
+    List<Origin> sent = batch.origins();
+    List<Meanings> meanings = meanings(message.getMeanings(), sent.size(), columns);
     return new VersionBatch(
-        batch.rows(), batch.origins().stream().map(PassedCodec::checked).toList(), origin);
+        batch.rows(),
+        IntStream.range(0, sent.size())
+            .mapToObj(i -> checked(sent.get(i)).with(meanings.get(i)))
+            .toList(),
+        origin);
+  }
+
+  /** Decodes the meanings of some origins. Fails as INVALID. */
+  @Internal
+  public static List<Meanings> meanings(ByteString encoded, int origins, List<Column> columns) {
+    try {
+      return encoded.isEmpty()
+          ? Collections.nCopies(origins, Meanings.NONE)
+          : MeaningsCodec.decode(encoded.toByteArray(), origins, columns);
+    } catch (CorruptChunkException e) {
+      throw invalid("meanings: they are malformed; leave the field empty");
+    }
   }
 
   private static Origin checked(Origin origin) {

@@ -38,7 +38,7 @@ public interface PeerNode {
 
   /** Returns the node's next rejected rows; see {@link org.mesohub.store.RejectStore.Pages}. */
   @Internal(shared = true)
-  default Future<List<Rejected>> rejectsAfter(String putId, long line) {
+  default Future<List<Rejected>> rejectsAfter(String key) {
     return Future.succeededFuture(List.of());
   }
 

@@ -15,6 +15,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.concurrent.Threads;
+import org.mesohub.format.SensorRecords;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PreparedCommit;
 import org.mesohub.ingest.commit.PutGroup;
@@ -98,6 +99,11 @@ public final class Committer implements AutoCloseable {
   @Internal(shared = true)
   public void limitTo(IntSupplier votersFeatureLevel) {
     featureLevel = votersFeatureLevel;
+  }
+
+  /** Sets the sensor records that puts are validated against. */
+  void validateWith(SensorRecords records) {
+    commit.validateWith(records);
   }
 
   int featureLevel() {

@@ -26,6 +26,7 @@ import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
@@ -61,6 +62,8 @@ import org.mesohub.ingest.commit.PreparedCommit;
 import org.mesohub.ingest.commit.PutGroupCommit;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.ingest.commit.PutJob;
+import org.mesohub.ingest.commit.PutSource;
+import org.mesohub.ingest.commit.RepeatedValues;
 import org.mesohub.ingest.commit.SourceCleanup;
 import org.mesohub.ingest.commit.StationPut;
 import org.mesohub.ingest.sensor.SensorService;
@@ -74,6 +77,7 @@ import org.mesohub.ingest.session.PutQueue;
 import org.mesohub.ingest.session.PutSeries;
 import org.mesohub.ingest.session.PutTarget;
 import org.mesohub.ingest.session.ReplacingPut;
+import org.mesohub.ingest.session.RereadingPut;
 import org.mesohub.ingest.session.StationDictionaryPool;
 import org.mesohub.ingest.session.StreamingPutSession;
 import org.mesohub.ingest.station.EditCopies;
@@ -85,10 +89,14 @@ import org.mesohub.ingest.undo.CommitService;
 import org.mesohub.ingest.undo.OtherReadings;
 import org.mesohub.ingest.undo.Reverter;
 import org.mesohub.observation.ClockReading;
+import org.mesohub.observation.FieldMeaning;
+import org.mesohub.observation.Meanings;
 import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.TableReading;
 import org.mesohub.query.QueryEngine;
+import org.mesohub.query.StoredVersions;
 import org.mesohub.retrieval.IdleThreads;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.retrieval.Retrieval;
@@ -268,7 +276,7 @@ public final class Ingest implements AutoCloseable {
     this.spellings = new SpellingCheck(catalogue::state);
     this.committer =
         new Committer(
-            new PutGroupCommit(catalogue, preparer, pins, rejects, space),
+            new PutGroupCommit(catalogue, preparer, pins, rejects, space, clockMicros),
             settings.limits.waitingPutsMax());
     this.editWriter =
         new EditWriter(catalogue, stations, store, leases, pins, committer::featureLevel);
@@ -283,7 +291,9 @@ public final class Ingest implements AutoCloseable {
     Supplier<RunUpload> uploads = () -> new RunUpload(store, leases, catalogue::state, encoders);
     this.reverter = new Reverter(catalogue, engine, pins, uploads, committer, space);
     var cleanup = new SourceCleanup(catalogue, engine, pins, uploads);
-    this.replacing = new ReplacingPut(this::put, cleanup, committer, spilledPreparers);
+    this.replacing =
+        new ReplacingPut(
+            this::put, cleanup, new FileNames(editWriter), committer, spilledPreparers);
   }
 
   /** Sets the clusters that store puts when this one is full. Call it once, before any put. */
@@ -310,13 +320,15 @@ public final class Ingest implements AutoCloseable {
   @Internal(shared = true)
   public Answers answerFrom(RememberedAnswers store, StoredColumns columns) {
     remembered = store;
+    committer.validateWith(store.records());
     sensors =
         new SensorService(
             store,
             columns,
             new ValueCorrector(editWriter, reverter.engine(), reverter.uploads(), committer, space),
             settings.networks,
-            putIds::next);
+            putIds::next,
+            this::storesMeanings);
     var writers = new ColumnWriters();
     answers =
         Answers.NONE
@@ -345,6 +357,17 @@ public final class Ingest implements AutoCloseable {
   }
 
   public PutSession open(PutOptions options) {
+    return options.series() == null ? new RereadingPut(() -> openOnce(options)) : openOnce(options);
+  }
+
+  /** Whether every voter can read the meanings of values. */
+  private boolean storesMeanings() {
+    RememberedAnswers store = remembered;
+    return committer.featureLevel() >= Snapshots.WITH_MEANINGS
+        || (store != null && store.records().needsMeanings());
+  }
+
+  private PutSession openOnce(PutOptions options) {
     String putId = putIds.next();
     String network =
         options.defaultNetwork().isEmpty()
@@ -353,7 +376,7 @@ public final class Ingest implements AutoCloseable {
     var collector =
         new PutCollector(
             putId,
-            origin(options),
+            Origin.local(options.source(), options.licence()),
             settings.limits,
             settings.networks.withDefaultNetwork(network),
             rowsInMemory,
@@ -362,6 +385,7 @@ public final class Ingest implements AutoCloseable {
             encoders,
             clockMicros);
     collector.compareIds(stationSpellings, options.dryRun());
+    collector.readBy(answers.records().version(), storesMeanings());
     var now = new ClockReading(clockMicros.getAsLong(), catalogue.state().timeMicros());
     var hints =
         new SourceHints(
@@ -419,12 +443,8 @@ public final class Ingest implements AutoCloseable {
     slot.acquire();
     try {
       ObservationBatch canonical = NetworkAliases.resolve(rows.rows(), settings.networks.aliases());
-      Sorter.Sorted sorted = Sorter.sort(canonical, Origin.local("", ""));
-      var origin = new int[canonical.rows()];
-      for (int row = 0; row < origin.length; row++) {
-        origin[row] = rows.origin()[sorted.inputRow()[row]];
-      }
-      ObservationBatch ready = sorted.batch().rows();
+      VersionBatch sorted = sorted(new VersionBatch(canonical, rows.origins(), rows.origin()));
+      ObservationBatch ready = sorted.rows();
       var info =
           new PutInfo(
               putIds.next(),
@@ -439,12 +459,38 @@ public final class Ingest implements AutoCloseable {
               null,
               PutFindings.NONE,
               TableReading.getDefaultInstance());
-      return puts.put(info, new PutRows.Stamped(new VersionBatch(ready, rows.origins(), origin)))
+      List<Origin> origins =
+          storesMeanings()
+              ? rows.origins()
+              : rows.origins().stream().map(one -> one.with(Meanings.NONE)).toList();
+      return puts.put(info, new PutRows.Stamped(new VersionBatch(ready, origins, sorted.origin())))
           .whenComplete((outcome, failure) -> slot.release());
     } catch (RuntimeException | Error e) {
       slot.release();
       throw e;
     }
+  }
+
+  private static VersionBatch sorted(VersionBatch rows) {
+    Sorter.Sorted sorted = Sorter.sort(rows.rows(), Origin.local("", ""));
+    int[] origin = IntStream.of(sorted.inputRow()).map(row -> rows.origin()[row]).toArray();
+    return new VersionBatch(sorted.batch().rows(), rows.origins(), origin);
+  }
+
+  /** See {@link RepeatedValues#undone}. Blocks. */
+  @Internal(shared = true)
+  public @Nullable VersionBatch undoneCorrections(VersionBatch taken) {
+    try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
+      return new RepeatedValues(new StoredVersions(reverter.engine(), pinned.state()))
+          .undone(sorted(taken), Math.max(clockMicros.getAsLong(), pinned.state().timeMicros()));
+    }
+  }
+
+  /** Whether the sensor records have the meaning that a curator has given to a stored value. */
+  @Internal(shared = true)
+  public boolean isRecorded(StationKey station, FieldMeaning stored) {
+    RememberedAnswers store = remembered;
+    return store != null && store.records().has(station, stored);
   }
 
   /** Drains the write path: completes when the commits queued before this call have finished. */
@@ -483,7 +529,7 @@ public final class Ingest implements AutoCloseable {
             && refused.reason() == ApiException.Reason.UNAVAILABLE
             && !(rows instanceof PutRows.Spilled)
             && rows.networks().stream().anyMatch(former::containsKey)
-        ? put(info, rows.renamed(former, origin(info.options())))
+        ? put(info, rows.renamed(former, PutSource.of(info.options()).origin()))
         : CompletableFuture.failedFuture(failure);
   }
 
@@ -564,14 +610,15 @@ public final class Ingest implements AutoCloseable {
 
   private final class Target implements PutTarget {
     @Override
-    public CompletableFuture<PutOutcome> commit(PutInfo info, PutRows rows, List<Edit> stations) {
+    public CompletableFuture<PutOutcome> commit(
+        PutInfo info, PutRows rows, List<Edit> stations, List<EarlierReading> begun) {
       if (info.options().hints().settings().replace()) {
         if (!stations.isEmpty()) {
           rows.close();
           return CompletableFuture.failedFuture(
               ReplacingPut.refusal("does not apply to station lists; put the list without it"));
         }
-        return replacing.put(info, rows);
+        return replacing.put(info, rows, begun);
       }
       if (stations.isEmpty()) {
         return put(info, rows);
@@ -684,13 +731,9 @@ public final class Ingest implements AutoCloseable {
     }
   }
 
-  private static Origin origin(PutOptions options) {
-    return Origin.local(options.source(), options.licence());
-  }
-
   private PreparedCommit prepareCommit(PutRows rows, PutOptions options) {
     return prepareCommit(
-        state -> preparer.prepare(state, rows, origin(options), options.dryRun()),
+        state -> preparer.prepare(state, rows, PutSource.of(options), options.dryRun()),
         options.dryRun());
   }
 

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RestoreOverlay;
@@ -13,14 +14,17 @@ import org.mesohub.catalog.RunRef;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.catalog.StationPages;
 import org.mesohub.ingest.commit.DayTally;
+import org.mesohub.ingest.commit.RepeatedValues;
 import org.mesohub.observation.Day;
 import org.mesohub.proto.internal.v1.CommitRows;
 import org.mesohub.proto.internal.v1.PutOutcome;
 import org.mesohub.query.QueryEngine;
+import org.mesohub.query.StoredVersions;
 import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.SourceRepeats;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionDiff;
@@ -28,8 +32,8 @@ import org.mesohub.store.ChunkStore;
 
 /**
  * Adds the rows and station descriptions of a catalogue to a backup whose chunks are stored. Rows
- * keep their source, licence and commit time, so the later value of a cell prevails. Blocks, and
- * leases the new chunks until {@link #release}.
+ * keep their source, licence and commit time, so the later value of a cell prevails, unless its
+ * source only repeats itself. Blocks, and leases the new chunks until {@link #release}.
  *
  * <p>The merge changes the cluster's commit numbers, so peers that replicate from it compare all
  * its rows again.
@@ -62,12 +66,17 @@ public final class RestoreMerge {
     SortedMap<Day, List<RunRef>> runs = new TreeMap<>();
     local.days().forEach((day, entry) -> runs.put(day, entry.runs()));
     var days = new DayTally();
+    var repeated = new RepeatedValues(new StoredVersions(engine, backup));
     var outcome = PutOutcome.newBuilder();
     try (VersionCursor versions = engine.existing(local, engine.keptVersions(local, runs))) {
       for (VersionBatch batch = versions.next(); batch != null; batch = versions.next()) {
         List<Origin> origins = batch.origins().stream().map(RestoreMerge::renumbered).toList();
-        try (VersionDiff diff =
-            engine.difference(backup, new VersionBatch(batch.rows(), origins, batch.origin()))) {
+        VersionBatch news =
+            withoutRepeats(new VersionBatch(batch.rows(), origins, batch.origin()), repeated);
+        if (news.rows().rows() == 0) {
+          continue;
+        }
+        try (VersionDiff diff = engine.difference(backup, news)) {
           for (PutDiff.Result part = diff.next(); part != null; part = diff.next()) {
             addChanges(part, days, outcome);
           }
@@ -79,6 +88,13 @@ public final class RestoreMerge {
     command.addPutsBuilder().setOutcome(outcome);
     RunRef.Body body = upload.finish(0);
     return (body == null ? command : command.setBody(RunBodies.toProto(body))).build();
+  }
+
+  /** Sources that have sent their rows again undo no correction or deletion of the backup. */
+  private static VersionBatch withoutRepeats(VersionBatch local, RepeatedValues repeated) {
+    int[] putOf = IntStream.range(0, local.rows().rows()).toArray();
+    SourceRepeats found = repeated.find(local, putOf, local.rows(), put -> true);
+    return found.omitsAny() ? found.rows() : local;
   }
 
   private void addChanges(PutDiff.Result part, DayTally days, PutOutcome.Builder outcome) {
@@ -96,10 +112,7 @@ public final class RestoreMerge {
    * Drops an origin's local commit numbers, which denote the backup's commits after the restore.
    */
   private static Origin renumbered(Origin old) {
-    return old.cluster().isEmpty()
-        ? new Origin(
-            Origin.OWN, "", Origin.OWN, old.originTimeMicros(), old.source(), old.licence())
-        : old.recommitted();
+    return old.cluster().isEmpty() ? old.rewritten(old.originTimeMicros()) : old.recommitted();
   }
 
   private List<ChunkId> stationPages(CatalogueState local, CatalogueState backup) {

@@ -10,8 +10,10 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.config.MqttSettings.Subscription;
 import org.mesohub.format.Question;
+import org.mesohub.format.ReadField;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.SensorRecords;
 import org.mesohub.observation.ObservationBatch;
 
 /** The rows of one message, and what the operator should know of it. */
@@ -31,6 +33,11 @@ final class Decoded implements RowSink {
 
   /** By a station id that the subscription gives, the payload's; empty if it needs none. */
   final Map<String, String> sentIds = new HashMap<>();
+
+  /** How the fields were read, and by which version of the sensor records. */
+  final List<ReadField> fields = new ArrayList<>();
+
+  SensorRecords.Version version = SensorRecords.Version.NONE;
 
   boolean usesArrival;
 
@@ -61,6 +68,11 @@ final class Decoded implements RowSink {
   @Override
   public void batch(ObservationBatch batch) {
     rows.add(batch);
+  }
+
+  @Override
+  public void reads(ReadField field) {
+    fields.add(field);
   }
 
   @Override

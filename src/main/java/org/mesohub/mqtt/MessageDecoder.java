@@ -22,12 +22,14 @@ import org.mesohub.format.Answers;
 import org.mesohub.format.ConsoleReport;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.JsonMessage;
+import org.mesohub.format.ReadField;
 import org.mesohub.format.ReadSettings;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.profile.Profiles;
 import org.mesohub.observation.ClockReading;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
@@ -106,6 +108,7 @@ final class MessageDecoder {
             .findFirst()
             .orElse(null);
     var decoded = new Decoded(message, route == null ? null : route.subscription());
+    decoded.version = answers.records().version();
     // An empty payload clears a retained message.
     if (route != null && message.payload().length > 0) {
       try {
@@ -237,6 +240,10 @@ final class MessageDecoder {
       decoded.wrongClock();
     }
     if (!report.row().columns().isEmpty()) {
+      report.meanings().fields().stream()
+          .collect(Collectors.groupingBy(FieldMeaning::column))
+          .values()
+          .forEach(one -> decoded.reads(ReadField.of(one)));
       decoded.batch(report.row());
     }
   }

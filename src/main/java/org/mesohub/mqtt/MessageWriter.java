@@ -17,6 +17,7 @@ import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.config.MqttSettings.Subscription;
+import org.mesohub.format.MeaningTracker;
 import org.mesohub.observation.ObservationBatch;
 
 /** Commits decoded messages, with one put for each subscription. */
@@ -78,7 +79,17 @@ record MessageWriter(NodeApi api, String url) {
     String network = subscription.network();
     var caller =
         new Caller(PRINCIPAL, Long.MAX_VALUE).within(new NetworkScope(Set.of(network), false));
-    PutOptions options = PutOptions.builder(PRINCIPAL).source(source(subscription)).build();
+    var tracker = new MeaningTracker();
+    for (Decoded message : messages) {
+      message.fields.forEach(tracker::add);
+      message.rows.forEach(tracker::add);
+    }
+    PutOptions options =
+        PutOptions.builder(PRINCIPAL)
+            .source(source(subscription))
+            .keepsDeletions(true)
+            .meanings(tracker.finish(messages.get(0).version, Set.of(network)))
+            .build();
     return Futures.attempt(
         () -> {
           PutSession put = api.calledBy(caller).put(options);

@@ -100,13 +100,7 @@ public final class CommittedRows implements AutoCloseable {
       wantedOrigin[i] =
           origin.commit() > span.after && origin.commit() <= span.upTo && !cluster.equals(span.to);
       named.add(
-          new Origin(
-              Origin.OWN,
-              cluster,
-              origin.originCommit(),
-              origin.originTimeMicros(),
-              origin.source(),
-              origin.licence()));
+          origin.stamped(Origin.OWN, cluster, origin.originCommit(), origin.originTimeMicros()));
     }
     ObservationBatch rows = batch.rows();
     List<StationKey> stations = rows.stations();

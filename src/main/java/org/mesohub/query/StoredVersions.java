@@ -10,6 +10,7 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.query.plan.KeyScope;
+import org.mesohub.query.plan.SortedKeys;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.RenamedRows;
 import org.mesohub.segment.RowKey;
@@ -25,6 +26,12 @@ public record StoredVersions(QueryEngine engine, CatalogueState at) {
   /** The versions of some keys, perhaps among others. */
   public VersionCursor of(SortedSet<RowKey> keys) {
     return engine.storedReads().versions(at, keys, 0);
+  }
+
+  /** The same, including the deleted ones. */
+  @Internal(shared = true)
+  public VersionCursor withDeleted(SortedSet<RowKey> keys) {
+    return engine.storedReads().allVersions(at, KeyScope.of(SortedKeys.of(keys)));
   }
 
   /** The versions of the keys of a selection, under the ids that they are stored with. */

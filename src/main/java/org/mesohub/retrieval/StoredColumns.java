@@ -154,7 +154,10 @@ public final class StoredColumns {
       return range.isEmpty()
           ? null
           : dayWithValue(
-              state, new Selection(range, stations, Set.of(of.network()), null, List.of()), column);
+              state,
+              new Selection(range, stations, Set.of(of.network()), null, List.of())
+                  .withUnicodeForms(),
+              column);
     } catch (RuntimeException e) {
       if (StoreException.isDamage(e)) {
         return null;

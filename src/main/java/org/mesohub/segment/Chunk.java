@@ -60,7 +60,8 @@ public final class Chunk {
    * well-formed chunk of a known version.
    */
   public static Chunk open(byte[] bytes) {
-    return new Chunk(bytes, new ChunkHeader(ChunkFormat.open(bytes)));
+    return new Chunk(
+        bytes, new ChunkHeader(ChunkFormat.open(bytes), ChunkFormat.hasMeanings(bytes)));
   }
 
   public int rows() {

@@ -1,9 +1,12 @@
 package org.mesohub.segment;
 
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -129,6 +132,19 @@ public final class Fold {
       newest[group] = ranked[groups.end(group) - 1];
     }
     return newest;
+  }
+
+  /** The positions of the versions that some tombstones do not hide. */
+  @Internal(shared = true)
+  public static BitSet visible(VersionBatch versions, List<Tombstone> tombstones) {
+    int[] rows = new Visibility(Long.MAX_VALUE, tombstones).rows(versions);
+    var visible = new BitSet();
+    if (rows == null) {
+      visible.set(0, versions.rows().rows());
+    } else {
+      Arrays.stream(rows).forEach(visible::set);
+    }
+    return visible;
   }
 
   /** The versions that exist as of the commit, none folded: for history reads. */

@@ -2,7 +2,9 @@ package org.mesohub.segment;
 
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.ColumnVector;
@@ -20,6 +22,9 @@ public final class HistoryTrim {
   private final long floor;
   private final VersionRank rank;
 
+  /** Whether a cell gives way only to one of the same source. */
+  private final boolean bySource;
+
   /**
    * @param floor oldest commit whose state must be kept; 0 keeps everything
    * @param owned as in {@link Fold}
@@ -30,8 +35,22 @@ public final class HistoryTrim {
 
   /** The same by a rank. */
   public HistoryTrim(long floor, VersionRank rank) {
+    this(floor, rank, false);
+  }
+
+  private HistoryTrim(long floor, VersionRank rank, boolean bySource) {
     this.floor = floor;
     this.rank = rank;
+    this.bySource = bySource;
+  }
+
+  /**
+   * Keeps only what each source of another cluster said last, which tells whether it repeats itself
+   * later. Of this cluster's own versions, which come back after a loss, it drops only duplicates:
+   * they tell since when a source has said the same.
+   */
+  static HistoryTrim toLastStatements(VersionRank rank) {
+    return new HistoryTrim(Long.MAX_VALUE, rank, true);
   }
 
   /**
@@ -74,10 +93,20 @@ public final class HistoryTrim {
     }
     Set<String> owners = rank.owners(versions.rows().stationAt(groups.start(group)).network());
     old.sort((a, b) -> rank.compare(versions.originAt(a), versions.originAt(b), owners));
-    for (int i = 0; i < old.size(); i++) {
-      better[old.get(i)] = old.get(Math.min(i + 1, old.size() - 1));
+    Map<List<Object>, Integer> above = new HashMap<>();
+    for (int i = old.size() - 1; i >= 0; i--) {
+      int row = old.get(i);
+      Integer higher = above.put(rivals(versions.originAt(row)), row);
+      better[row] = higher == null ? row : higher;
     }
     return true;
+  }
+
+  /** A cell gives way only to those of versions for which this is equal. */
+  private List<Object> rivals(Origin origin) {
+    return bySource
+        ? List.of(origin.source(), origin.cluster().isEmpty() ? origin.originTimeMicros() : 0L)
+        : List.of();
   }
 
   private static VersionBatch without(VersionBatch versions, int[] better) {

@@ -1,6 +1,7 @@
 package org.mesohub.segment;
 
 import org.mesohub.Internal;
+import org.mesohub.observation.Meanings;
 
 /**
  * Where a row version comes from and when it was committed. Local commit order decides between
@@ -15,6 +16,7 @@ import org.mesohub.Internal;
  * @param source what the client named as its source, such as a file name or a feed; at most 256
  *     UTF-8 bytes
  * @param licence licence text or SPDX id; empty when not stated
+ * @param meanings how the values were read
  */
 public record Origin(
     long commit,
@@ -22,7 +24,22 @@ public record Origin(
     long originCommit,
     long originTimeMicros,
     String source,
-    String licence) {
+    String licence,
+    @Internal(shared = true) Meanings meanings) {
+  @Internal(shared = true)
+  public Origin {}
+
+  /** An origin that does not say how its values were read. */
+  public Origin(
+      long commit,
+      String cluster,
+      long originCommit,
+      long originTimeMicros,
+      String source,
+      String licence) {
+    this(commit, cluster, originCommit, originTimeMicros, source, licence, Meanings.NONE);
+  }
+
   /**
    * Stands for the commit that introduces the run; resolved by {@link #resolve} when the run is
    * read.
@@ -57,7 +74,28 @@ public record Origin(
   /** This origin for a copy that a new commit of this cluster introduces. */
   @Internal(shared = true)
   public Origin recommitted() {
-    return new Origin(OWN, cluster, originCommit, originTimeMicros, source, licence);
+    return stamped(OWN, cluster, originCommit, originTimeMicros);
+  }
+
+  /**
+   * This origin for values that a new commit of this cluster writes as its own.
+   *
+   * @param timeMicros by which they rank; 0 for the time of that commit
+   */
+  @Internal(shared = true)
+  public Origin rewritten(long timeMicros) {
+    return stamped(OWN, "", OWN, timeMicros);
+  }
+
+  /** The same source, licence and meanings, in another commit. */
+  @Internal(shared = true)
+  public Origin stamped(long local, String ofCluster, long commitThere, long timeMicros) {
+    return new Origin(local, ofCluster, commitThere, timeMicros, source, licence, meanings);
+  }
+
+  @Internal(shared = true)
+  public Origin with(Meanings other) {
+    return new Origin(commit, cluster, originCommit, originTimeMicros, source, licence, other);
   }
 
   /** This origin with the placeholders filled in by the commit that introduced the run. */
@@ -68,12 +106,10 @@ public record Origin(
     if (commit != OWN && originCommit != OWN && hasTime) {
       return this;
     }
-    return new Origin(
+    return stamped(
         commit == OWN ? introducedByCommit : commit,
         cluster,
         originCommit == OWN ? introducedByCommit : originCommit,
-        hasTime ? originTimeMicros : commitTimeMicros,
-        source,
-        licence);
+        hasTime ? originTimeMicros : commitTimeMicros);
   }
 }

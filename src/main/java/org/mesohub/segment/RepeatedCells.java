@@ -13,6 +13,8 @@ import java.util.stream.IntStream;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.FieldMeaning;
+import org.mesohub.observation.Meanings;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.vector.KeyGroups;
 
@@ -169,7 +171,7 @@ public final class RepeatedCells {
         if (one != null && (row == keys.end(key) || one.precedes(batch.originAt(row)))) {
           implied.set(at);
           origin[at] = origins.size();
-          origins.add(one.repeat.origin);
+          origins.add(one.repeat.origin.with(meanings(one)));
           views[1].set(at, one.before);
           views[2].set(at, one.after);
           for (int c = 0; c < cells.length; c++) {
@@ -199,6 +201,21 @@ public final class RepeatedCells {
     physical = views[0];
     before = views[1];
     after = views[2];
+  }
+
+  /** A repeated cell was read like the stored one. */
+  private Meanings meanings(Implied one) {
+    List<FieldMeaning> fields = new ArrayList<>();
+    for (int c = 0; c < one.cells.length; c++) {
+      if (one.cells[c] != VersionView.NONE) {
+        Meanings stored = batch.originAt(one.cells[c]).meanings();
+        if (!stored.areKnown()) {
+          return stored;
+        }
+        fields.addAll(stored.in(batch.rows().columns().get(c).column()));
+      }
+    }
+    return Meanings.of(fields);
   }
 
   private BitSet deletedImplied(List<Tombstone> view) {

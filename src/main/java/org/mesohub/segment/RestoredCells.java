@@ -87,10 +87,7 @@ final class RestoredCells {
           boolean local =
               isLocal(version)
                   || columns.stream().anyMatch(column -> isSuperseded(column, key, true));
-          write(
-              version,
-              columns,
-              local ? Origin.local(old.source(), old.licence()) : old.recommitted());
+          write(version, columns, local ? old.rewritten(0) : old.recommitted());
         });
   }
 
@@ -111,10 +108,7 @@ final class RestoredCells {
 
   private Origin withOldRank(int version) {
     Origin old = batch.originAt(version);
-    return isLocal(version)
-        ? new Origin(
-            Origin.OWN, "", Origin.OWN, old.originTimeMicros(), old.source(), old.licence())
-        : old.recommitted();
+    return isLocal(version) ? old.rewritten(old.originTimeMicros()) : old.recommitted();
   }
 
   private void write(int version, BitSet columns, Origin copy) {

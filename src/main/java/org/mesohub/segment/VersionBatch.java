@@ -15,7 +15,7 @@ import org.mesohub.observation.ObservationBatch;
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record VersionBatch(ObservationBatch rows, List<Origin> origins, int[] origin) {
-  @Internal
+  @Internal(shared = true)
   public Origin originAt(int row) {
     return origins.get(origin[row]);
   }

@@ -10,8 +10,9 @@ import org.mesohub.segment.vector.KeyGroups;
 
 /**
  * What versions of other clusters change here: of each the cells that no better version of its key
- * has. One that is here already changes nothing. So it makes no difference in which order versions
- * come, on which ways, and how often: what readers see in the end is the same everywhere.
+ * and source has. One that is here already changes nothing. So it makes no difference in which
+ * order versions come, on which ways, and how often: what readers see in the end is the same
+ * everywhere.
  *
  * <p>An equal value with a later commit time is stored too; otherwise the winner among corrections
  * would depend on the order of arrival.
@@ -19,7 +20,7 @@ import org.mesohub.segment.vector.KeyGroups;
 public final class VersionDiff implements AutoCloseable {
   private final VersionCursor merged;
 
-  /** As if no earlier state were ever read: of a key's versions only what wins is left. */
+  /** Of a key's versions, only the last cells of each source are left. */
   private final HistoryTrim winners;
 
   /**
@@ -31,7 +32,7 @@ public final class VersionDiff implements AutoCloseable {
     Iterator<VersionBatch> only =
         Stream.of(incoming).filter(batch -> batch.rows().rows() > 0).iterator();
     this.merged = new Merge(List.of(() -> only.hasNext() ? only.next() : null, stored));
-    this.winners = new HistoryTrim(Long.MAX_VALUE, rank);
+    this.winners = HistoryTrim.toLastStatements(rank);
   }
 
   /**

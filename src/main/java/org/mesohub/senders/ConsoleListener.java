@@ -248,15 +248,22 @@ public final class ConsoleListener extends VerticleBase {
       throw wrong;
     }
     ClockReading now = clock.get();
-    var report = ConsoleReport.read(request.fieldsWithout(key), writer.station(), now, records);
+    Map<String, String> fields = request.fieldsWithout(key);
+    StationKey station = writer.station();
+    Supplier<ConsoleReport> reading = () -> ConsoleReport.read(fields, station, now, records);
+    ConsoleReport report = reading.get();
     if (report.usesArrival() && now.isBehind()) {
       throw ApiException.unavailable("the report is not stored: " + ClockReading.NO_TIME);
     }
-    return store(request.protocol(), report, writer, address);
+    return store(request.protocol(), report, reading, writer, address);
   }
 
   private Future<Reply> store(
-      ConsoleRequest.Protocol protocol, ConsoleReport report, Writer writer, String address) {
+      ConsoleRequest.Protocol protocol,
+      ConsoleReport report,
+      Supplier<ConsoleReport> reading,
+      Writer writer,
+      String address) {
     StationKey station = writer.station();
     if (report.row().columns().isEmpty()) {
       throw ApiException.invalid("invalid report: it names no value, such as tempf=54.3");
@@ -269,7 +276,7 @@ public final class ConsoleListener extends VerticleBase {
             writer.principal(), Set.of(Right.PUT), NetworkScope.of(Set.of(station.network())), "");
     String outcome = report.hasWrongClock() ? "wrong_clock" : GrpcMetrics.senderOutcome(200);
     return Objects.requireNonNull(puts)
-        .put(principal, address, SOURCE, report.row())
+        .put(principal, address, SOURCE, reading)
         .map(new Reply(protocol.label(), outcome, 200, protocol.success));
   }
 

@@ -5,10 +5,12 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOutcome;
@@ -19,6 +21,8 @@ import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.deletion.CopyDeletion;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.ingest.Ingest;
+import org.mesohub.observation.FieldMeaning;
+import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.Applied;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.retrieval.ApiErrors;
@@ -147,5 +151,17 @@ public record LocalCommitsAdapter(
     } catch (RuntimeException e) {
       throw ApiErrors.toApi(e);
     }
+  }
+
+  @Override
+  @Internal(shared = true)
+  public @Nullable VersionBatch undoneCorrections(VersionBatch taken) {
+    return withApiErrors(() -> Optional.ofNullable(ingest.undoneCorrections(taken))).orElse(null);
+  }
+
+  @Override
+  @Internal(shared = true)
+  public boolean isRecorded(StationKey station, FieldMeaning stored) {
+    return ingest.isRecorded(station, stored);
   }
 }

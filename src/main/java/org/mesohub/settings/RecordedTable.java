@@ -1,5 +1,6 @@
 package org.mesohub.settings;
 
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,7 +32,7 @@ public record RecordedTable(
 
   /**
    * Begins the subject that lists, each after "=", the sources that had a factor of their own for a
-   * heading.
+   * heading, if their values were stored without meanings.
    */
   static final String OWN_FACTOR = "#factor ";
 
@@ -40,10 +41,10 @@ public record RecordedTable(
   /**
    * What a curator has said.
    *
-   * @param madeMicros values that were committed until then were read without it
+   * @param stored what is known of its making
    */
   @Internal(shared = true)
-  public record Made(FieldChanges.Change change, long madeMicros) {}
+  public record Made(FieldChanges.Change change, StoredSensors.Change stored) {}
 
   public String id() {
     return answer.getId();
@@ -182,7 +183,25 @@ public record RecordedTable(
                 changes(
                         entry,
                         new TimeRange(entry.getChange().getFromUs(), entry.getChange().getToUs()))
-                    .map(change -> new Made(change, entry.getChange().getMadeUs())))
+                    .map(change -> new Made(change, entry.getChange())))
+        .toList();
+  }
+
+  /**
+   * The meanings that curators have given to a heading of a station at any time, also undone ones.
+   *
+   * @param ofBareValues whether to list only those that values without stored meanings may have
+   */
+  public List<SensorRecord> given(SensorRecord heading, String station, boolean ofBareValues) {
+    return stored.getEntriesList().stream()
+        .filter(
+            entry ->
+                entry.hasChange() && !(ofBareValues && entry.getChange().getIsStoredWithValues()))
+        .filter(entry -> entry.getStationsCount() == 0 || isOwn(entry, List.of(station)))
+        .sorted(Comparator.comparing(entry -> !entry.getChange().getUndone()))
+        .flatMap(entry -> entry.getSensorsList().stream())
+        .map(SensorCodec::read)
+        .filter(heading::hasHeadingOf)
         .toList();
   }
 

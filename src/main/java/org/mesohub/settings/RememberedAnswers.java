@@ -130,13 +130,18 @@ public final class RememberedAnswers {
         .toList();
   }
 
-  /** Adds lines and zones to an answer, in place of those that they contradict. Returns its id. */
+  /**
+   * Adds lines and zones to an answer, in place of those that they contradict. Returns its id.
+   *
+   * @param putId of the put whose revert undoes this; may be empty
+   */
   public synchronized String add(
       String network,
       List<String> headings,
       String lines,
       Map<String, String> zones,
-      Set<String> confirmed) {
+      Set<String> confirmed,
+      String putId) {
     String name = canonical.apply(network);
     Optional<RememberedAnswer> known = find(name, headings);
     RememberedAnswer.Builder next = known.orElse(RememberedAnswer.getDefaultInstance()).toBuilder();
@@ -155,12 +160,14 @@ public final class RememberedAnswers {
         KIND,
         answer.getId(),
         old -> {
-          StoredSensors kept =
-              old == null ? StoredSensors.getDefaultInstance() : SensorCodec.read(old);
-          return answer.toBuilder()
-              .setRecords(
-                  kept.toBuilder().setReachesConsoles(headings.size() == 1).build().toByteString())
-              .build();
+          RememberedAnswer before = old == null ? RememberedAnswer.getDefaultInstance() : old;
+          StoredSensors.Builder kept =
+              SensorCodec.read(before).toBuilder().setReachesConsoles(headings.size() == 1);
+          if (!before.getLinesList().equals(merged)
+              || !before.getZonesMap().equals(answer.getZonesMap())) {
+            ReplacedByPuts.add(kept, ReplacedByPuts.answer(before).setPutId(putId));
+          }
+          return answer.toBuilder().setRecords(kept.build().toByteString()).build();
         });
     return answer.getId();
   }
@@ -204,7 +211,7 @@ public final class RememberedAnswers {
         warnings.add("'%s' still applies; set the factor 1 to end it".formatted(kept));
       }
     }
-    String id = add(network, key, own + "\n" + kept, Map.of(), Set.of());
+    String id = add(network, key, own + "\n" + kept, Map.of(), Set.of(), "");
     return "remembered field '%s' of network '%s' as answer %s\n".formatted(field, network, id)
         + warnings.stream().map(one -> "warning: " + one + "\n").collect(Collectors.joining());
   }
@@ -226,7 +233,7 @@ public final class RememberedAnswers {
     if (stored.getEntriesList().stream().noneMatch(StoredSensors.Entry::hasChange)) {
       return null;
     }
-    StoredSensors.Builder kept = stored.toBuilder().clearReachesConsoles();
+    StoredSensors.Builder kept = stored.toBuilder().clearReachesConsoles().clearReplaced();
     for (StoredSensors.Entry.Builder entry : kept.getEntriesBuilderList()) {
       if (!entry.hasChange()) {
         entry

@@ -17,6 +17,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.Registers;
@@ -29,6 +30,7 @@ import org.mesohub.format.SensorRecords;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.CustomNames;
+import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.StoredSensors;
@@ -53,6 +55,9 @@ public final class SensorStore implements SensorRecords {
   /** The fields that are read for every message. */
   private final Supplier<List<Parsed>> fields;
 
+  private final Supplier<ChangeVersion> version;
+  private final Supplier<Boolean> needsMeanings;
+
   /**
    * @param canonical resolves the aliases and former names of networks
    * @param currentId resolves the former ids of stations
@@ -71,19 +76,54 @@ public final class SensorStore implements SensorRecords {
                     stored.values().stream()
                         .filter(
                             one -> one.getHeadingsCount() == 1 && !one.getRecords().isEmpty())));
+    this.version =
+        settings.view(
+            RememberedAnswers.KIND,
+            stored -> {
+              var all = new ChangeVersion(canonical);
+              stored.values().forEach(one -> all.add(one.getNetwork(), SensorCodec.read(one)));
+              return all;
+            });
+    this.needsMeanings =
+        settings.view(
+            RememberedAnswers.KIND,
+            stored ->
+                stored.values().stream()
+                    .flatMap(one -> SensorCodec.read(one).getEntriesList().stream())
+                    .anyMatch(entry -> entry.getChange().getIsStoredWithValues()));
+  }
+
+  @Override
+  public Version version() {
+    return version.get();
+  }
+
+  /** Whether a change relies on the meanings that are stored with later values. */
+  public boolean needsMeanings() {
+    return needsMeanings.get();
   }
 
   private static List<Parsed> parsed(Stream<RememberedAnswer> answers) {
     return answers.map(one -> new Parsed(one, SensorCodec.read(one))).toList();
   }
 
-  /** The present id of a station of a network, as it is stored. An empty id stays. */
+  /** The present id of a station of a network, in its composed Unicode form. An empty id stays. */
   public UnaryOperator<String> current(String network) {
     String name = canonical.apply(network);
     return id ->
         id.isEmpty()
             ? id
-            : currentId.apply(new StationKey(name, id.strip().replace(' ', '_'))).station();
+            : renamed(new StationKey(name, id.strip().replace(' ', '_'))).forms().get(0).station();
+  }
+
+  private StationKey renamed(StationKey id) {
+    for (StationKey form : id.forms()) {
+      StationKey now = currentId.apply(form);
+      if (!now.equals(form)) {
+        return now;
+      }
+    }
+    return id;
   }
 
   /** The present name of the network of some records. */
@@ -149,7 +189,7 @@ public final class SensorStore implements SensorRecords {
     List<FieldChanges.Change> changes =
         of(network, fields.get()).stream()
             .flatMap(one -> one.made().stream())
-            .sorted(Comparator.comparingLong(RecordedTable.Made::madeMicros))
+            .sorted(Comparator.comparingLong(one -> one.stored().getMadeUs()))
             .map(RecordedTable.Made::change)
             .toList();
     return new FieldChanges(changes, current(network));
@@ -198,7 +238,9 @@ public final class SensorStore implements SensorRecords {
         StationKey station = present(field.answer.getNetwork(), one.getStation());
         Column column = SensorCodec.column(one.getColumn());
         if (column != null && networks.test(station.network())) {
-          columns.computeIfAbsent(station, key -> new HashSet<>()).add(column);
+          station
+              .forms()
+              .forEach(form -> columns.computeIfAbsent(form, key -> new HashSet<>()).add(column));
         }
       }
     }
@@ -294,22 +336,38 @@ public final class SensorStore implements SensorRecords {
   }
 
   /**
-   * Adds what a curator says.
+   * What a curator says about a table.
    *
    * @param station empty for the network
    * @param putId of the put that corrects stored values; may be empty
+   * @param sources a pattern of those whose values it corrects; empty for all
+   * @param storesMeanings whether values are stored with their meanings from now on
    */
-  public void set(
-      RecordedTable table,
+  @Internal(shared = true)
+  public record Said(
       String station,
       List<SensorRecord> sensors,
       TimeRange period,
       long madeMicros,
-      String putId) {
+      String putId,
+      String sources,
+      boolean storesMeanings) {}
+
+  /** Adds what a curator says. */
+  public void set(RecordedTable table, Said said) {
+    update(table, latest -> with(latest, said));
+  }
+
+  /** Refuses what {@link #set} would refuse. */
+  public void check(RecordedTable table, Said said) {
+    withRecords(table.answer(), with(table, said));
+  }
+
+  private static StoredSensors with(RecordedTable table, Said said) {
     var entry =
         StoredSensors.Entry.newBuilder()
-            .addAllStations(station.isEmpty() ? List.of() : List.of(station));
-    for (SensorRecord sensor : sensors) {
+            .addAllStations(said.station.isEmpty() ? List.of() : List.of(said.station));
+    for (SensorRecord sensor : said.sensors) {
       if (!SensorCodec.canStore(sensor)) {
         throw ApiException.invalid(
             "'%s' cannot be stored as %s; choose another name or unit"
@@ -319,11 +377,31 @@ public final class SensorStore implements SensorRecords {
     }
     entry
         .getChangeBuilder()
-        .setFromUs(period.fromMicros())
-        .setToUs(period.toMicros())
-        .setMadeUs(madeMicros)
-        .setPutId(putId);
-    update(table, latest -> latest.stored().toBuilder().addEntries(entry).build());
+        .setFromUs(said.period.fromMicros())
+        .setToUs(said.period.toMicros())
+        .setMadeUs(said.madeMicros)
+        .setPutId(said.putId)
+        .setSources(said.sources)
+        .setIsStoredWithValues(said.storesMeanings);
+    return SupersededChanges.without(table.stored().toBuilder().addEntries(entry).build());
+  }
+
+  /** Whether a change that is in force gives a heading of a station a stored meaning. */
+  public boolean has(StationKey station, FieldMeaning stored) {
+    List<String> owners = List.of("", current(station.network()).apply(station.station()));
+    return tables(station.network()).stream()
+        .flatMap(table -> table.made().stream())
+        .map(RecordedTable.Made::change)
+        .filter(
+            change ->
+                owners.contains(change.station())
+                    && (change.concerns(stored) || change.isOfColumn()))
+        .map(change -> change.sensor().withTableSeconds(stored.column().intervalSeconds()))
+        .anyMatch(
+            sensor ->
+                stored.column().equals(sensor.column())
+                    && (sensor.scale().compareTo(stored.factor()) == 0
+                        || !sensor.heading().equalsIgnoreCase(stored.heading())));
   }
 
   /** By the id of each put that corrected values, whether its records are undone. */
@@ -353,6 +431,25 @@ public final class SensorStore implements SensorRecords {
                   .forEach(entry -> entry.getChangeBuilder().setUndone(isUndone));
               return next.build();
             });
+      }
+    }
+  }
+
+  /** Brings back the answers and records that reverted puts have replaced. */
+  public synchronized void followReverts(Predicate<String> isReverted) {
+    for (RecordedTable table : tables()) {
+      int last = table.stored().getReplacedCount() - 1;
+      if (last >= 0 && isReverted.test(table.stored().getReplaced(last).getPutId())) {
+        settings.update(
+            RememberedAnswers.KIND,
+            table.id(),
+            old ->
+                old == null
+                    ? null
+                    : orNone(
+                        ReplacedByPuts.undone(
+                            new RecordedTable(old, SensorCodec.read(old), table.current()),
+                            isReverted)));
       }
     }
   }
@@ -426,18 +523,29 @@ public final class SensorStore implements SensorRecords {
               stored == null ? table.answer().toBuilder().clearRecords().build() : stored;
           StoredSensors records =
               change.apply(new RecordedTable(old, SensorCodec.read(old), table.current()));
-          RememberedAnswer next = old.toBuilder().setRecords(records.toByteString()).build();
-          if (next.getRecords().size() > old.getRecords().size()) {
-            requireRoom(next, Stream.of(), Registers.VALUE_BYTES_MAX, "one table");
-            requireRoom(
-                next,
-                tables(old.getNetwork()).stream().map(RecordedTable::answer),
-                NETWORK_BYTES_MAX,
-                "network '" + network(table) + "'");
-            requireRoom(next, all.get().stream().map(Parsed::answer), BYTES_MAX, "the cluster");
-          }
-          return next.getRecords().isEmpty() && !RememberedAnswers.hasAnswers(next) ? null : next;
+          return orNone(withRecords(old, records));
         });
+  }
+
+  private static @Nullable RememberedAnswer orNone(RememberedAnswer register) {
+    return register.getRecords().isEmpty() && !RememberedAnswers.hasAnswers(register)
+        ? null
+        : register;
+  }
+
+  /** Refuses records that have grown past a limit. */
+  private RememberedAnswer withRecords(RememberedAnswer old, StoredSensors records) {
+    RememberedAnswer next = old.toBuilder().setRecords(records.toByteString()).build();
+    if (next.getRecords().size() > old.getRecords().size()) {
+      requireRoom(next, Stream.of(), Registers.VALUE_BYTES_MAX, "one table");
+      requireRoom(
+          next,
+          tables(old.getNetwork()).stream().map(RecordedTable::answer),
+          NETWORK_BYTES_MAX,
+          "network '" + canonical.apply(old.getNetwork()) + "'");
+      requireRoom(next, all.get().stream().map(Parsed::answer), BYTES_MAX, "the cluster");
+    }
+    return next;
   }
 
   private static void requireRoom(

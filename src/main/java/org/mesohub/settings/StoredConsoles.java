@@ -121,7 +121,8 @@ public final class StoredConsoles {
           new StationKey(
               network.isEmpty() ? now.network() : canonical.apply(network),
               station.isEmpty() ? now.station() : station);
-      if (permits(scope, now.network()) && renames().current(wanted).equals(now)) {
+      if (permits(scope, now.network())
+          && wanted.forms().stream().map(renames()::current).anyMatch(now::equals)) {
         found.add(console.toBuilder().setNetwork(now.network()).setStation(now.station()).build());
       }
     }

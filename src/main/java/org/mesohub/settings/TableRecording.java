@@ -31,16 +31,19 @@ public final class TableRecording {
   /**
    * How a put has read a table.
    *
+   * @param id empty if the put has made no commit
    * @param stations by their present ids
    * @param hasUnlisted whether the table has rows of further stations
    * @param settings its own and what its rows have shown, as in {@link Recall#settings}
    * @param isFresh whether the stations had lost all values of their records, as by a revert
    * @param replaces whether the sender wants its answers to replace the recorded ones
+   * @param hasMeanings whether the values were stored with their meanings
    * @param isStored whether the stations have values in a column
    */
   @Internal(shared = true)
   public record Put(
       SensorRecords.TableKey table,
+      String id,
       String source,
       List<String> stations,
       boolean hasUnlisted,
@@ -48,6 +51,7 @@ public final class TableRecording {
       Map<String, String> settings,
       boolean isFresh,
       boolean replaces,
+      boolean hasMeanings,
       Predicate<Column> isStored) {
     /**
      * Whether it has a reading that only a table of its own can keep apart from a similar one's.
@@ -82,6 +86,7 @@ public final class TableRecording {
   private final RecordedTable before;
   private final StoredSensors.Builder next;
   private final boolean isListed;
+  private final StoredSensors.Entry.Builder replaced = StoredSensors.Entry.newBuilder();
 
   /** Whether no other station follows the network's entries, so that the put may change those. */
   private final boolean isSole;
@@ -117,6 +122,13 @@ public final class TableRecording {
     put.sensors.forEach(
         sensor -> add(sensor, recorded.getOrDefault(RecordedTable.identity(sensor), List.of())));
     addSettings();
+    if (replaced.getSensorsCount() + replaced.getSettingsCount() > 0) {
+      ReplacedByPuts.add(
+          next,
+          StoredSensors.Replaced.newBuilder()
+              .setPutId(put.id)
+              .setRecords(replaced.addAllStations(put.stations)));
+    }
     Set<String> known = RecordedTable.folded(before.answer().getHeadingsList());
     known.addAll(RecordedTable.folded(next.getFurtherHeadingsList()));
     put.table.headings().stream()
@@ -152,7 +164,7 @@ public final class TableRecording {
     boolean isKept =
         isListed && old.basis().decides() && (former == null || put.isStored.test(former));
     if (isKept && !old.isProvisional() && !put.replaces) {
-      if (Objects.equals(former, read.column())) {
+      if (!put.hasMeanings && Objects.equals(former, read.column())) {
         addOwnFactor(read.heading());
       }
       notices.add(
@@ -162,6 +174,9 @@ public final class TableRecording {
         || read.basis().decides()
         || earlier.stream().noneMatch(read::agreesWith)) {
       write(read, isSole);
+      if (isKept) {
+        replaced.addSensors(SensorCodec.write(old));
+      }
       if (isKept && former != null) {
         notices.add(
             PutCode.RECORD_REPLACED.of(
@@ -246,6 +261,9 @@ public final class TableRecording {
                         && (old == null || old.equals(before.settings(List.of()).get(subject)))
                         && !isOverridden(subject))
                 .putSettings(subject, value);
+            if (old != null && isListed && !subject.startsWith("#")) {
+              replaced.putSettings(subject, old);
+            }
           } else if (!old.equals(value)) {
             notices.add(PutCode.SETTING_DIFFERS.of(value, old));
           }

@@ -1,7 +1,10 @@
 package org.mesohub.store;
 
 import io.vertx.core.Future;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Locale;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 
@@ -15,25 +18,40 @@ public interface RejectStore {
    *
    * @param put id of the put, 26 characters, ascending with time
    * @param source what the client named as its source
-   * @param line 1-based line (or record) number in the source
+   * @param line 1-based line (or record) number in the source; 0 if it is not known
    * @param reason why, in words for the sender
    * @param text the row, cut to 512 characters
    * @param timeMicros when it was rejected
    */
   record Rejected(
-      String put, String source, long line, String reason, String text, long timeMicros) {}
+      String put, String source, long line, String reason, String text, long timeMicros) {
+    /** Identifies the row, and sorts by time and line. Rows without a line differ by their text. */
+    @Internal(shared = true)
+    public String key() {
+      String key = put + String.format(Locale.ROOT, "%019d", line);
+      return line != 0
+          ? key
+          : key
+              + UUID.nameUUIDFromBytes(
+                  text.substring(0, Math.min(text.length(), KEY_CHARS_MAX))
+                      .getBytes(StandardCharsets.UTF_8));
+    }
+
+    /** No store cuts a text shorter. */
+    private static final int KEY_CHARS_MAX = 500;
+  }
 
   /** The rows of one node. */
   @Internal(shared = true)
   interface Pages {
-    /** The next rows by put and line, after an empty put the first ones; none at the end. */
-    Future<List<Rejected>> after(String put, long line);
+    /** The rows after a {@link Rejected#key}, in that order; after an empty one the first rows. */
+    Future<List<Rejected>> after(String key);
   }
 
   /** Reads the rows that this node keeps. */
   @Internal(shared = true)
   default Pages pages() {
-    return (put, line) -> Future.succeededFuture(List.of());
+    return key -> Future.succeededFuture(List.of());
   }
 
   /** Reads the rows of each node. Those of another node end early if it does not respond. */

@@ -5,6 +5,7 @@ import java.util.function.Supplier;
 import org.mesohub.format.HeldField;
 import org.mesohub.format.InputTable;
 import org.mesohub.format.Question;
+import org.mesohub.format.ReadField;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
@@ -126,6 +127,11 @@ public abstract class ForwardingSink implements RowSink {
   @Override
   public void sensors(TableSensors table) {
     sink.sensors(table);
+  }
+
+  @Override
+  public void reads(ReadField field) {
+    sink.reads(field);
   }
 
   @Override

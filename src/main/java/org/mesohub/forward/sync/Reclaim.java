@@ -2,10 +2,12 @@ package org.mesohub.forward.sync;
 
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongSupplier;
 import org.mesohub.api.ApiException;
@@ -19,6 +21,8 @@ import org.mesohub.forward.peer.SingleResponseCalls;
 import org.mesohub.grpc.PassedCodec;
 import org.mesohub.grpc.PeerEditCodec;
 import org.mesohub.notice.Notice;
+import org.mesohub.observation.FieldMeaning;
+import org.mesohub.observation.Meanings;
 import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
@@ -35,9 +39,12 @@ import org.mesohub.station.Edit;
 
 /**
  * Stores the copies that a partner returns as this cluster's own rows and edits. They keep their
- * times, so a value that was put later prevails, and a repetition changes nothing. Blocks.
+ * times, so a value that was put later prevails, unless its source has only repeated itself. A
+ * second run changes nothing. Blocks.
  */
 public final class Reclaim {
+  private static final int NAMED_MAX = 20;
+
   private final Vertx vertx;
   private final FederationSettings settings;
   private final LocalCommits commits;
@@ -46,6 +53,9 @@ public final class Reclaim {
 
   /** The networks of the announced copies, by the partner's names for them. */
   private final Map<String, String> networks = new TreeMap<>();
+
+  /** By station, the meanings that curators have given to its reclaimed values. */
+  private final Map<StationKey, Set<FieldMeaning>> curated = new TreeMap<>();
 
   private long rows;
   private long newRows;
@@ -135,19 +145,50 @@ public final class Reclaim {
     PutOutcome outcome = SingleResponseCalls.await(commits.take(batch, partner));
     newRows += outcome.stored() + outcome.corrected();
     rows += outcome.stored() + outcome.corrected() + outcome.unchanged();
+    VersionBatch undone = commits.undoneCorrections(batch);
+    if (undone != null) {
+      newRows += SingleResponseCalls.await(commits.take(undone, partner)).corrected();
+    }
+    noteMeanings(batch);
   }
 
-  /** The commit numbers of the lost cluster mean nothing here. */
+  private void noteMeanings(VersionBatch batch) {
+    int[] station = batch.rows().station();
+    for (int row = 0; row < batch.rows().rows(); row++) {
+      if (row == 0
+          || station[row] != station[row - 1]
+          || batch.origin()[row] != batch.origin()[row - 1]) {
+        StationKey key = batch.rows().stationAt(row);
+        batch.originAt(row).meanings().fields().stream()
+            .filter(FieldMeaning::isCurated)
+            .forEach(field -> curated.computeIfAbsent(key, added -> new HashSet<>()).add(field));
+      }
+    }
+  }
+
+  /** The stations and headings whose corrections the sensor records lack. */
+  private List<String> unrecorded() {
+    return curated.entrySet().stream()
+        .flatMap(
+            station ->
+                station.getValue().stream()
+                    .filter(field -> !commits.isRecorded(station.getKey(), field))
+                    .map(field -> "'%s' of %s".formatted(field.heading(), station.getKey()))
+                    .distinct()
+                    .sorted())
+        .toList();
+  }
+
+  /**
+   * The commit numbers of the lost cluster mean nothing here, and the sensor records of this one
+   * may lack corrections that the values have had.
+   */
   private Origin local(Origin sent) {
-    return sent.cluster().equals(settings.cluster())
-        ? new Origin(
-            Origin.OWN,
-            "",
-            Origin.OWN,
-            Math.min(sent.originTimeMicros(), clockMicros.getAsLong()),
-            sent.source(),
-            sent.licence())
-        : sent;
+    if (!sent.cluster().equals(settings.cluster())) {
+      return sent;
+    }
+    Origin own = sent.rewritten(Math.min(sent.originTimeMicros(), clockMicros.getAsLong()));
+    return own.meanings().equals(Meanings.NONE) ? own.with(Meanings.LOST) : own;
   }
 
   private List<Notice> describe(ReclaimPart first) {
@@ -174,6 +215,19 @@ public final class Reclaim {
           "to let %1$s keep a copy again: mesohub peer share %1$s %2$s --allow copy"
               .formatted(partner, names));
     }
-    return Notice.notes(String.join("\n", lines));
+    var notices = new ArrayList<>(Notice.notes(String.join("\n", lines)));
+    List<String> unrecorded = unrecorded();
+    if (!unrecorded.isEmpty()) {
+      notices.add(
+          Notice.warning(
+              "the values of %s%s have corrections that the sensor records here lack; repeat those with 'mesohub sensors set --apply', so that new files are read alike"
+                  .formatted(
+                      String.join(
+                          ", ", unrecorded.subList(0, Math.min(NAMED_MAX, unrecorded.size()))),
+                      unrecorded.size() > NAMED_MAX
+                          ? " and " + (unrecorded.size() - NAMED_MAX) + " more"
+                          : "")));
+    }
+    return notices;
   }
 }

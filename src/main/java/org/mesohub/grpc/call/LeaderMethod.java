@@ -34,6 +34,7 @@ public record LeaderMethod(@Nullable Right right, boolean changes, int staleness
       Map.ofEntries(
           change(V1 + "ObservationService/Put", Right.PUT),
           change(V1 + "ObservationService/PutFiles", Right.PUT),
+          read(V1 + "ObservationService/FindPut", Right.PUT),
           change(V1 + "ObservationService/Delete", Right.DELETE),
           change(V1 + "ObservationService/Revert", Right.DELETE),
           read(V1 + "ObservationService/Commits", Right.READ),
@@ -89,6 +90,7 @@ public record LeaderMethod(@Nullable Right right, boolean changes, int staleness
           change(V1 + "FederationService/AddPeer", Right.ADMIN),
           change(V1 + "FederationService/RemovePeer", Right.ADMIN),
           read(V1 + "FederationService/Give", Right.PEER),
+          read(V1 + "FederationService/ReturnEdits", Right.PEER),
           change(V1 + "FederationService/Take", Right.PEER),
           change(V1 + "FederationService/Policies", Right.PEER),
           change(V1 + "LinkService/Redeem", null),

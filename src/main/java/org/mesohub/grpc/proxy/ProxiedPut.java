@@ -1,5 +1,6 @@
 package org.mesohub.grpc.proxy;
 
+import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -11,6 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
+import org.mesohub.format.ConsoleReport;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.PortGuard;
 import org.mesohub.grpc.Principal;
@@ -20,10 +22,13 @@ import org.mesohub.grpc.Statuses;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.wire.ColumnCodec;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.placement.Member;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutRequest;
+import org.mesohub.segment.MeaningsCodec;
 
 /**
  * Sends small puts that did not arrive as calls to the leader's internal port, for a principal whom
@@ -42,8 +47,8 @@ public final class ProxiedPut {
 
   /** Succeeds after the commit; fails as UNAVAILABLE if the member is lost or does not lead. */
   public Future<Void> put(
-      Member leader, Principal principal, String address, String source, ObservationBatch rows) {
-    Buffer body = body(source, rows);
+      Member leader, Principal principal, String address, String source, ConsoleReport report) {
+    Buffer body = body(source, report);
     return client
         .open(leader, LeaderProxyClient.Window.NARROW, PATH)
         .compose(request -> send(request, principal, address, body))
@@ -56,9 +61,16 @@ public final class ProxiedPut {
                             "the leader " + leader.id() + " cannot be reached: try again")));
   }
 
-  private static Buffer body(String source, ObservationBatch rows) {
-    PutHeader.Builder header = PutHeader.newBuilder().setSource(source);
-    rows.columns().forEach(cells -> header.addColumns(ColumnCodec.identity(cells.column())));
+  private static Buffer body(String source, ConsoleReport report) {
+    ObservationBatch rows = report.row();
+    List<Column> columns = rows.columns().stream().map(ColumnVector::column).toList();
+    byte[] meanings = MeaningsCodec.encode(List.of(report.meanings().common()), columns);
+    PutHeader.Builder header =
+        PutHeader.newBuilder()
+            .setSource(source)
+            .setMeanings(ByteString.copyFrom(meanings))
+            .setSensorsVersion(report.meanings().version());
+    columns.forEach(column -> header.addColumns(ColumnCodec.identity(column)));
     Buffer body = Buffer.buffer();
     for (byte[] message :
         List.of(

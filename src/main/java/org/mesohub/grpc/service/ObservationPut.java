@@ -10,6 +10,8 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
 import org.mesohub.api.Right;
+import org.mesohub.format.ReadMeanings;
+import org.mesohub.grpc.PassedCodec;
 import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
@@ -20,6 +22,7 @@ import org.mesohub.grpc.wire.PutSlices;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Meanings;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.proto.v1.ColumnBatch;
 import org.mesohub.proto.v1.PutHeader;
@@ -98,14 +101,21 @@ final class ObservationPut {
     if (state != State.START) {
       throw invalid("header: sent twice; send it once, as the first message");
     }
-    PutOptions options = RequestCodec.options(header, call.principal().name());
+    PutOptions.Builder options =
+        RequestCodec.options(header, call.principal().name(), call.principal().rights());
     if (header.getReplace()) {
       Principals.demand(call.principal(), Right.DELETE);
       call.audit().include(header.toBuilder().clearColumns().build());
     }
     columns = ColumnCodec.readPut(header.getColumnsList());
     dryRun = header.getDryRun();
-    PutSession opened = node.put(options.toBuilder().caller(call.caller().name()).build());
+    Meanings meanings = PassedCodec.meanings(header.getMeanings(), 1, columns).get(0);
+    PutSession opened =
+        node.put(
+            options
+                .meanings(ReadMeanings.of(meanings, header.getSensorsVersion()))
+                .caller(call.caller().name())
+                .build());
     call.cleanup(opened::cancel);
     session = opened;
     state = State.OPEN;

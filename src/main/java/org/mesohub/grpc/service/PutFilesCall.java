@@ -116,10 +116,10 @@ final class PutFilesCall {
       if (header.getReplace()) {
         throw invalid("replace: not supported for a series of files; send this one with Put");
       }
-      PutOptions options = RequestCodec.options(header, call.principal().name());
-      file.dryRun = options.dryRun();
-      PutSession session =
-          node.put(options.toBuilder().caller(call.caller().name()).series(series).build());
+      PutOptions.Builder options =
+          RequestCodec.options(header, call.principal().name(), call.principal().rights());
+      file.dryRun = header.getDryRun();
+      PutSession session = node.put(options.caller(call.caller().name()).series(series).build());
       file.session = session;
       return session.announce(0);
     } finally {

@@ -59,6 +59,7 @@ record UploadOptions(PutHeader header, String file, boolean strict, boolean isIg
           "remember",
           "strict",
           "replace",
+          "replace-all",
           "column",
           "units");
 
@@ -101,7 +102,8 @@ record UploadOptions(PutHeader header, String file, boolean strict, boolean isIg
     Map<String, String> given = parameters(query == null ? "" : query);
     String name = name(path);
     String source = text(given, "source").isEmpty() ? name : text(given, "source");
-    if (source.isEmpty() && flag(given, "replace")) {
+    boolean replace = flag(given, "replace") || flag(given, "replace-all");
+    if (source.isEmpty() && replace) {
       throw invalid("replace: name the source to replace, with source=NAME or /observations/NAME");
     }
     boolean accept = flag(given, "accept");
@@ -126,7 +128,8 @@ record UploadOptions(PutHeader header, String file, boolean strict, boolean isIg
             .setIntervalS(interval(text(given, "table-interval")))
             .setDryRun(flag(given, "dry-run") || flag(given, "preview"))
             .setPreview(flag(given, "preview"))
-            .setReplace(flag(given, "replace"));
+            .setReplace(replace)
+            .setReplaceAll(flag(given, "replace-all"));
     try {
       GivenColumns.addTo(header, text(given, "column").lines().toList(), text(given, "units"));
     } catch (IllegalArgumentException e) {

@@ -13,6 +13,7 @@ import org.mesohub.api.Answering;
 import org.mesohub.api.OptionGuard;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.RangeCodec;
+import org.mesohub.api.Right;
 import org.mesohub.api.StationSearch;
 import org.mesohub.format.Answers.Mode;
 import org.mesohub.format.ReadSettings;
@@ -257,6 +258,12 @@ public final class RequestCodec {
   private static final int MAPPING_BYTES_MAX = 64 << 10;
   private static final int ANSWERS_BYTES_MAX = 1 << 20;
 
+  /** The options of a caller's put. One who may not delete rows does not undo deletions either. */
+  public static PutOptions.Builder options(PutHeader header, String principal, Set<Right> rights) {
+    return options(header, principal).toBuilder()
+        .keepsDeletions(header.getKeepDeletions() || !rights.contains(Right.DELETE));
+  }
+
   public static PutOptions options(PutHeader header, String principal) {
     bytes("header.source", header.getSource(), SOURCE_BYTES_MAX);
     bytes("header.licence", header.getLicence(), SOURCE_BYTES_MAX);
@@ -340,7 +347,8 @@ public final class RequestCodec {
         header.getIntervalS(),
         header.getContextBytes(),
         header.getReplace(),
-        header.getSheet());
+        header.getSheet(),
+        header.getReplaceAll());
   }
 
   public static PutOptions.@Nullable Token token(String field, PutToken token) {

@@ -28,9 +28,13 @@ import org.mesohub.api.PutOutcome;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.HeldField;
 import org.mesohub.format.InputTable;
+import org.mesohub.format.MeaningTracker;
 import org.mesohub.format.Question;
+import org.mesohub.format.ReadField;
+import org.mesohub.format.ReadMeanings;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
+import org.mesohub.format.SensorRecords;
 import org.mesohub.format.StationRecord;
 import org.mesohub.format.TableSensors;
 import org.mesohub.heap.HeapPool;
@@ -106,10 +110,17 @@ public final class PutCollector implements RowSink {
   private final IngestLimits limits;
   private final NetworkRules networks;
   private final AtomicLong rowsInMemory;
-  private final Origin spillOrigin;
+  private final MeaningTracker meanings = new MeaningTracker();
+  private SensorRecords.Version version = SensorRecords.Version.NONE;
+  private boolean storesMeanings = true;
+
+  /** Has the meanings that were known at the first spill. */
+  private Origin spillOrigin;
+
   private final LongSupplier clockMicros;
   private Set<StationKey> stations = new HashSet<>();
   private final Set<Integer> days = new HashSet<>();
+
   private final Set<Column> columns = new HashSet<>();
   private final List<Rejected> firstRejects = new ArrayList<>();
   private final MessageList notes = new MessageList(Severity.NOTE, NOTES_MAX);
@@ -193,6 +204,7 @@ public final class PutCollector implements RowSink {
     trackColumns(batch);
     trackDays(batch);
     fingerprint.add(batch);
+    meanings.add(batch);
     implausibleRows.add(batch);
     withoutPosition += withoutPosition(batch);
     rows += batch.rows();
@@ -443,6 +455,36 @@ public final class PutCollector implements RowSink {
     if (sensors.size() < TABLES_MAX) {
       sensors.add(table);
     }
+  }
+
+  @Override
+  public void reads(ReadField field) {
+    meanings.add(field);
+  }
+
+  /**
+   * Sets the version of the sensor records; call it before any input.
+   *
+   * @param stores whether every member can store meanings
+   */
+  public void readBy(SensorRecords.Version records, boolean stores) {
+    version = records;
+    storesMeanings = stores;
+  }
+
+  public boolean storesMeanings() {
+    return storesMeanings;
+  }
+
+  /**
+   * How the rows were read, after the last one.
+   *
+   * @param given by a caller that has read them itself
+   */
+  public ReadMeanings meanings(ReadMeanings given, PutRows ready) {
+    ReadMeanings read =
+        given.fields().isEmpty() ? meanings.finish(version, ready.networks()) : given;
+    return storesMeanings ? read : read.unstored();
   }
 
   @Override
@@ -735,6 +777,9 @@ public final class PutCollector implements RowSink {
   private void spill(boolean background) {
     if (buffered == 0) {
       return;
+    }
+    if (!spilled && storesMeanings) {
+      spillOrigin = spillOrigin.with(meanings.common());
     }
     spilled = true;
     trackStations();

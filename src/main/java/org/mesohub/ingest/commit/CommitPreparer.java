@@ -3,15 +3,14 @@ package org.mesohub.ingest.commit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Consumer;
-import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
@@ -45,6 +44,7 @@ import org.mesohub.segment.FoldedCursor;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.PutDiff;
 import org.mesohub.segment.Sorter;
+import org.mesohub.segment.SourceRepeats;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionDiff;
@@ -150,26 +150,35 @@ public final class CommitPreparer {
    * committer's thread.
    */
   long compare(CatalogueState basis, ObservationBatch rows) {
-    VersionBatch sorted = Sorter.sort(rows, Origin.local("", "")).batch();
+    Origin origin = Origin.local("", "");
+    ObservationBatch sorted = Sorter.sort(rows, origin).batch().rows();
     PreparedCommit prepared =
-        new Preparation(basis, 1, true, Withdrawals.NONE)
+        new Preparation(basis, List.of(PutSource.of(origin)), true, Withdrawals.NONE)
             .run(p -> p.addSmall(sorted, new int[rows.rows()]));
     return prepared.tallies().get(0).stored();
   }
 
-  public PreparedCommit prepare(CatalogueState basis, PutRows rows, Origin origin, boolean dryRun) {
+  public PreparedCommit prepare(
+      CatalogueState basis, PutRows rows, PutSource source, boolean dryRun) {
+    // A lost chunk may be of a release that stored no meanings.
+    List<PutSource> repairs =
+        dryRun || rows instanceof PutRows.Stamped
+            ? List.of()
+            : Stream.of(source, source.withoutMeanings()).distinct().toList();
+    List<PreparedCommit> restored = new ArrayList<>();
     try {
-      return prepareOnce(basis, rows, origin, dryRun);
-    } catch (StoreException e) {
-      if (dryRun || rows instanceof PutRows.Stamped || !StoreException.isDamage(e)) {
-        throw e;
+      while (true) {
+        try {
+          return prepareOnce(basis, rows, source, dryRun);
+        } catch (StoreException e) {
+          if (restored.size() == repairs.size() || !StoreException.isDamage(e)) {
+            throw e;
+          }
+          restored.add(storeUncompared(basis, rows, repairs.get(restored.size())));
+        }
       }
-      PreparedCommit restored = storeUncompared(basis, rows, origin);
-      try {
-        return prepareOnce(basis, rows, origin, false);
-      } finally {
-        restored.release();
-      }
+    } finally {
+      restored.forEach(PreparedCommit::release);
     }
   }
 
@@ -177,24 +186,24 @@ public final class CommitPreparer {
    * Uploads the chunks that the rows would produce in an empty store. Chunks are content-addressed,
    * so this restores lost chunks that the same file once produced; any others become garbage.
    */
-  private PreparedCommit storeUncompared(CatalogueState basis, PutRows rows, Origin origin) {
+  private PreparedCommit storeUncompared(CatalogueState basis, PutRows rows, PutSource source) {
     PutRows fresh =
         rows instanceof PutRows.Sorted sorted
             ? new PutRows.Sorted(sorted.batch(), sorted.withdrawals())
             : rows;
-    return prepareOnce(CatalogueState.empty(basis.clusterId()), fresh, origin, false);
+    return prepareOnce(CatalogueState.empty(basis.clusterId()), fresh, source, false);
   }
 
   private PreparedCommit prepareOnce(
-      CatalogueState basis, PutRows rows, Origin origin, boolean dryRun) {
-    var preparation = new Preparation(basis, 1, dryRun, rows.withdrawals());
+      CatalogueState basis, PutRows rows, PutSource source, boolean dryRun) {
+    var preparation = new Preparation(basis, List.of(source), dryRun, rows.withdrawals());
     if (rows instanceof PutRows.Stamped stamped) {
       return preparation.run(p -> p.addStamped(stamped.batch()));
     }
     if (rows instanceof PutRows.Sorted sorted) {
-      return preparation.run(p -> p.addSorted(sorted.batch(), sorted.found()));
+      return preparation.run(p -> p.addSorted(sorted.batch().rows(), sorted.found()));
     }
-    return preparation.run(p -> p.add(rows, origin));
+    return preparation.run(p -> p.add(rows, source));
   }
 
   /**
@@ -254,7 +263,11 @@ public final class CommitPreparer {
   public PreparedCommit prepareGroup(
       CatalogueState basis, List<ObservationBatch> puts, Origin origin) {
     return prepareGroup(
-        basis, puts, Collections.nCopies(puts.size(), origin), Withdrawals.NONE, true);
+        basis,
+        puts,
+        Collections.nCopies(puts.size(), PutSource.of(origin)),
+        Withdrawals.NONE,
+        true);
   }
 
   /**
@@ -268,7 +281,7 @@ public final class CommitPreparer {
     return prepareGroup(
         basis,
         jobs.stream().map(job -> job.rows().inMemory()).toList(),
-        jobs.stream().map(PutJob::origin).toList(),
+        jobs.stream().map(PutJob::source).toList(),
         jobs.get(0).rows().withdrawals(),
         small);
   }
@@ -276,13 +289,13 @@ public final class CommitPreparer {
   PreparedCommit prepareGroup(
       CatalogueState basis,
       List<ObservationBatch> puts,
-      List<Origin> origins,
+      List<PutSource> sources,
       Withdrawals withdrawals,
       boolean small) {
-    Sorter.Sorted sorted = Sorter.sort(puts, origins.get(0));
+    Sorter.Sorted sorted = Sorter.sort(puts, sources.get(0).origin());
     int[] putOf = putOf(puts, sorted.inputRow());
-    VersionBatch rows = withOrigins(sorted.batch().rows(), row -> origins.get(putOf[row]));
-    var preparation = new Preparation(basis, puts.size(), false, withdrawals);
+    ObservationBatch rows = sorted.batch().rows();
+    var preparation = new Preparation(basis, sources, false, withdrawals);
     return preparation.run(small ? p -> p.addSmall(rows, putOf) : p -> p.addFiles(rows, putOf));
   }
 
@@ -297,46 +310,6 @@ public final class CommitPreparer {
     return putOf;
   }
 
-  /** Rows with a table of their distinct origins. */
-  @SuppressWarnings("ReferenceEquality") // skips the lookup for consecutive rows
-  private static VersionBatch withOrigins(ObservationBatch rows, IntFunction<Origin> ofRow) {
-    Map<Origin, Integer> table = new LinkedHashMap<>();
-    var index = new int[rows.rows()];
-    Origin previous = null;
-    for (int row = 0; row < index.length; row++) {
-      Origin origin = ofRow.apply(row);
-      index[row] =
-          origin == previous ? index[row - 1] : table.computeIfAbsent(origin, o -> table.size());
-      previous = origin;
-    }
-    return new VersionBatch(rows, List.copyOf(table.keySet()), index);
-  }
-
-  /** Gives the rows of puts that name no licence the licence of their network. */
-  private VersionBatch licensed(VersionBatch rows) {
-    Map<String, String> byNetwork = licences.get();
-    if (byNetwork.isEmpty() || rows.origins().stream().noneMatch(o -> o.licence().isEmpty())) {
-      return rows;
-    }
-    int[] station = rows.rows().station();
-    var ofStation = new Origin[rows.rows().stations().size()];
-    return withOrigins(
-        rows.rows(),
-        row -> {
-          Origin put = rows.origins().get(rows.origin()[row]);
-          if (!put.licence().isEmpty()) {
-            return put;
-          }
-          Origin cached = ofStation[station[row]];
-          if (cached == null || !cached.source().equals(put.source())) {
-            String network = rows.rows().stationAt(row).network();
-            cached = Origin.local(put.source(), byNetwork.getOrDefault(network, ""));
-            ofStation[station[row]] = cached;
-          }
-          return cached;
-        });
-  }
-
   private static List<Column> columns(ObservationBatch rows) {
     return rows.columns().stream().map(ColumnVector::column).toList();
   }
@@ -345,6 +318,9 @@ public final class CommitPreparer {
   private final class Preparation {
     private final CatalogueState basis;
     private final Withdrawals withdrawals;
+    private final List<PutSource> sources;
+    private final RowOrigins origins;
+    private final RepeatedValues repeated;
     private final PutTally[] tallies;
     private final Conflicts[] conflicts;
     private final RepeatRecorder repeats;
@@ -356,7 +332,12 @@ public final class CommitPreparer {
     private CommitRecord shares = CommitRecord.getDefaultInstance();
     private @Nullable List<StationKey> stations;
 
-    Preparation(CatalogueState basis, int puts, boolean dryRun, Withdrawals withdrawals) {
+    Preparation(
+        CatalogueState basis, List<PutSource> sources, boolean dryRun, Withdrawals withdrawals) {
+      int puts = sources.size();
+      this.sources = sources;
+      this.origins = new RowOrigins(sources);
+      this.repeated = new RepeatedValues(new StoredVersions(engine, basis));
       this.withdrawals = withdrawals;
       this.basis = basis;
       this.tallies = new PutTally[puts];
@@ -380,23 +361,28 @@ public final class CommitPreparer {
       }
     }
 
-    void add(PutRows rows, Origin origin) {
+    void add(PutRows rows, PutSource source) {
       try (VersionCursor windows =
-          rows.windows(origin, chunk -> isReusable(chunk, origin), this::adopt)) {
+          rows.windows(source.origin(), chunk -> isReusable(chunk, source), this::adopt)) {
         for (VersionBatch w = windows.next(); w != null; w = windows.next()) {
           keys.add(w.rows());
           int[] putOf = new int[w.rows().rows()];
-          applyDiff(w.rows(), applyWithdrawals(w, putOf, diff(w, putOf, stored(w.rows()))), putOf);
+          VersionBatch incoming = origins.stamped(w.rows(), putOf);
+          applyDiff(
+              w.rows(),
+              applyWithdrawals(incoming, putOf, diff(incoming, putOf, stored(w.rows()))),
+              putOf);
         }
       }
     }
 
     /**
-     * Whether a spilled chunk can be stored unread: its days are new, its licence is right, and no
+     * Whether a spilled chunk can be stored unread: its days are new, its origin is right, and no
      * adjustment calls for a check of its values.
      */
-    private boolean isReusable(ChunkSummary chunk, Origin origin) {
-      return basis
+    private boolean isReusable(ChunkSummary chunk, PutSource source) {
+      return source.byRow() == null
+          && basis
               .daysBetween(Day.of(chunk.timeMinMicros()), Day.of(chunk.timeMaxMicros()))
               .isEmpty()
           && basis
@@ -408,7 +394,7 @@ public final class CommitPreparer {
                   List.of(),
                   Set.copyOf(chunk.networks()))
               .isEmpty()
-          && (!origin.licence().isEmpty()
+          && (!source.origin().licence().isEmpty()
               || chunk.networks().stream().noneMatch(licences.get()::containsKey));
     }
 
@@ -435,23 +421,29 @@ public final class CommitPreparer {
       }
     }
 
-    void addSorted(VersionBatch incoming, FoundRows found) {
+    void addSorted(ObservationBatch rows, FoundRows found) {
+      int[] putOf = new int[rows.rows()];
+      VersionBatch incoming = origins.stamped(rows, putOf);
       trackStations(incoming.rows());
       keys.add(incoming.rows());
       days.incoming(incoming.rows());
       if (basis.mayHaveDeleted(found.commit(), days.days().stream())) {
         found.forget();
       }
-      int[] putOf = new int[incoming.rows().rows()];
+
       PutDiff.Result plain = found.diff(engine, basis, incoming);
       VersionBatch revised = revised(incoming, plain);
       applyDiff(incoming.rows(), finalDiff(incoming, revised, putOf, plain), putOf);
       // Keep no read set for revised rows or whole reports: validation compares only the put's own
       // cells, and would miss cells that a concurrent report added.
-      compared = revised == null && withdrawals.reports() == null ? found.with(incoming) : null;
+      compared =
+          revised == null && withdrawals.reports() == null && !repeated.isDisputed()
+              ? found.with(incoming)
+              : null;
     }
 
-    void addSmall(VersionBatch incoming, int[] putOf) {
+    void addSmall(ObservationBatch rows, int[] putOf) {
+      VersionBatch incoming = origins.stamped(rows, putOf);
       trackStations(incoming.rows());
       ObservationBatch candidates = keyIndex.maybeStored(basis, incoming.rows());
       PutDiff.Result diff =
@@ -465,7 +457,8 @@ public final class CommitPreparer {
       }
     }
 
-    void addFiles(VersionBatch all, int[] putOf) {
+    void addFiles(ObservationBatch rows, int[] putOf) {
+      VersionBatch all = origins.stamped(rows, putOf);
       trackStations(all.rows());
       keys.add(all.rows());
       PutDiff.Result diff = applyWithdrawals(all, putOf, diff(all, putOf, stored(all.rows())));
@@ -500,21 +493,46 @@ public final class CommitPreparer {
     }
 
     /**
-     * Returns the final diff, allowing for revised rows and overridden cells, and records its
-     * repeated cells.
+     * Returns the final diff, allowing for revised rows, overridden cells and sources that repeat
+     * themselves, and records the stored cells that it confirms.
      */
     private PutDiff.Result finalDiff(
         VersionBatch incoming, @Nullable VersionBatch revised, int[] putOf, PutDiff.Result plain) {
-      PutDiff.Result diff = revised == null ? plain : diff(revised, putOf, stored(revised.rows()));
-      diff =
-          OverriddenCells.compare(
-              new StoredVersions(engine, basis),
-              revised == null ? incoming : revised,
-              diff,
-              putOf,
-              (warning, put) -> tallies[put] = tallies[put].warned(warning));
-      repeats.add(revised == null ? incoming : revised, putOf, diff);
+      VersionBatch rows = revised == null ? incoming : revised;
+      PutDiff.Result diff =
+          overriding(rows, putOf, revised == null ? plain : diff(rows, putOf, stored(rows.rows())));
+      VersionBatch changed = diff.changed();
+      if (changed != null) {
+        SourceRepeats found =
+            repeated.find(rows, putOf, changed.rows(), put -> sources.get(put).keepsDeletions());
+        found.counts().forEach((put, counts) -> tallies[put] = tallies[put].plus(counts));
+        if (found.omitsAny()) {
+          return diffWithout(found, putOf).extendingAtMost(plain);
+        }
+      }
+      repeats.add(rows, putOf, diff);
+      return diff.extendingAtMost(plain);
+    }
+
+    private PutDiff.Result diffWithout(SourceRepeats found, int[] putOfAll) {
+      VersionBatch rows = found.rows();
+      int[] putOf = Arrays.stream(found.keptRows()).map(row -> putOfAll[row]).toArray();
+      if (putOf.length == 0) {
+        return new PutDiff.Result(
+            null, new boolean[0], Collections.nCopies(tallies.length, new PutDiff.Counts(0, 0, 0)));
+      }
+      PutDiff.Result diff = overriding(rows, putOf, diff(rows, putOf, stored(rows.rows())));
+      repeats.add(rows, putOf, diff);
       return diff;
+    }
+
+    private PutDiff.Result overriding(VersionBatch rows, int[] putOf, PutDiff.Result own) {
+      return OverriddenCells.compare(
+          new StoredVersions(engine, basis),
+          rows,
+          own,
+          putOf,
+          (warning, put) -> tallies[put] = tallies[put].warned(warning));
     }
 
     private @Nullable VersionBatch revised(VersionBatch incoming, PutDiff.Result plain) {
@@ -572,7 +590,7 @@ public final class CommitPreparer {
       if (changed != null) {
         days.changed(changed.rows(), diff.created());
         if (upload != null) {
-          upload.add(licensed(changed));
+          upload.add(RowOrigins.licensed(changed, licences.get()));
         }
       }
       return changed == null ? null : changed.rows();

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PutOptions;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.Origin;
@@ -20,6 +21,18 @@ import org.mesohub.segment.RowKey;
 public final class PutGroup {
   private record Feed(String principal, String source) {}
 
+  /**
+   * What decides the origins of a put's rows.
+   *
+   * @param byRow the put's own lookup, if its rows were read differently
+   */
+  private record Stamp(Origin origin, @Nullable Object byRow) {
+    static Stamp of(PutJob job) {
+      PutSource source = job.source();
+      return new Stamp(source.origin(), source.byRow());
+    }
+  }
+
   private final PutJob first;
   private final int rowsMax;
   private final boolean mixesOrigins;
@@ -30,7 +43,7 @@ public final class PutGroup {
   private final Set<Feed> deferred = new HashSet<>();
 
   /** The keys of the first {@link #indexed} jobs; empty while all have one origin. */
-  private final Map<RowKey, Origin> keys = new HashMap<>();
+  private final Map<RowKey, Stamp> keys = new HashMap<>();
 
   private int indexed;
   private long rows;
@@ -75,15 +88,15 @@ public final class PutGroup {
   }
 
   private boolean keepsItsOrigin(PutJob job) {
-    Origin origin = job.origin();
-    if (indexed == 0 && origin.equals(first.origin())) {
+    Stamp origin = Stamp.of(job);
+    if (indexed == 0 && origin.equals(Stamp.of(first))) {
       return true;
     }
     if (!mixesOrigins) {
       return false;
     }
     for (; indexed < jobs.size(); indexed++) {
-      Origin own = jobs.get(indexed).origin();
+      Stamp own = Stamp.of(jobs.get(indexed));
       ObservationBatch batch = jobs.get(indexed).rows().inMemory();
       for (int row = 0; row < batch.rows(); row++) {
         keys.put(RowKey.of(batch, row), own);

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -14,10 +15,13 @@ import org.mesohub.catalog.RunBodies;
 import org.mesohub.catalog.TokenWindow;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Optimistic;
+import org.mesohub.format.ReadMeanings;
+import org.mesohub.format.SensorRecords;
 import org.mesohub.ingest.IngestLimits;
 import org.mesohub.ingest.Leases;
 import org.mesohub.ingest.Space;
 import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.CellLimitException;
 import org.mesohub.observation.ConcatSize;
 import org.mesohub.proto.internal.v1.Applied;
@@ -47,15 +51,19 @@ public final class PutGroupCommit {
   private final Pins pins;
   private final RejectStore rejects;
   private final Space space;
+  private final LongSupplier clockMicros;
   private final RepeatSelection repeats = new RepeatSelection();
   private boolean recordsRepeats;
+  private volatile SensorRecords sensors = SensorRecords.NONE;
 
   public PutGroupCommit(
       CatalogueLog catalogue,
       CommitPreparer preparer,
       Pins pins,
       RejectStore rejects,
-      Space space) {
+      Space space,
+      LongSupplier clockMicros) {
+    this.clockMicros = clockMicros;
     this.catalogue = catalogue;
     this.preparer = preparer;
     this.pins = pins;
@@ -75,6 +83,11 @@ public final class PutGroupCommit {
   /** Sets whether every voter keeps repeated cells in a revert, so that they are recorded. */
   public void recordRepeats(boolean supported) {
     recordsRepeats = supported;
+  }
+
+  /** Sets the records that a put must have been read by. Thread-safe. */
+  public void validateWith(SensorRecords records) {
+    sensors = records;
   }
 
   public void commit(List<PutJob> group) {
@@ -162,7 +175,7 @@ public final class PutGroupCommit {
   /** Makes one commit attempt; returns the jobs to retry. */
   private List<PutJob> attempt(List<PutJob> jobs, int attempt) {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
-      List<PutJob> fresh = checkTokens(pinned.state(), jobs);
+      List<PutJob> fresh = withoutStale(checkTokens(pinned.state(), jobs));
       if (fresh.isEmpty()) {
         jobs.forEach(PutJob::releaseEarly);
         return fresh;
@@ -185,7 +198,7 @@ public final class PutGroupCommit {
       return validate(early, state, jobs, attempt);
     }
     if (!isSmall(first)) {
-      return preparer.prepare(state, first.rows(), first.origin(), isDryRun(jobs));
+      return preparer.prepare(state, first.rows(), first.source(), isDryRun(jobs));
     }
     return preparer.prepareGroup(state, jobs, true);
   }
@@ -228,7 +241,7 @@ public final class PutGroupCommit {
       return List.of();
     }
     if (attempt == 0) {
-      storeRejects(jobs);
+      storeRejects(jobs, prepared);
     }
     Applied applied =
         submit(jobs, prepared, recordsRepeats ? repeats.of(jobs, prepared) : List.of());
@@ -285,14 +298,14 @@ public final class PutGroupCommit {
       if (prepared == null
           || hasRefusal(jobs, prepared)
           || shortage(space) != null
-          || jobs.stream().anyMatch(job -> hasToken(pinned.state(), job))) {
+          || jobs.stream().anyMatch(job -> hasToken(pinned.state(), job) || isStale(job))) {
         return false;
       }
       List<Repeats> repeated = repeats.of(jobs, prepared);
       if (!RepeatSelection.isComplete(repeated)) {
         return false;
       }
-      storeRejects(jobs);
+      storeRejects(jobs, prepared);
       return submit(jobs, prepared, repeated).hasDone();
     }
   }
@@ -303,7 +316,30 @@ public final class PutGroupCommit {
 
   private static @Nullable ApiException refusal(
       List<PutJob> jobs, PreparedCommit prepared, int put) {
-    return prepared.tallies().get(put).adjusted().refusal(jobs.get(put).info().format());
+    String format = jobs.get(put).info().format();
+    ApiException adjusted = prepared.tallies().get(put).adjusted().refusal(format);
+    return adjusted != null
+        ? adjusted
+        : ConflictReport.refusal(format, prepared.conflicts().get(put));
+  }
+
+  /** Fails the jobs whose sensors were corrected after they were read, and returns the others. */
+  private List<PutJob> withoutStale(List<PutJob> jobs) {
+    List<PutJob> current = new ArrayList<>();
+    for (PutJob job : jobs) {
+      if (isStale(job)) {
+        job.fail(new ApiException(ApiException.Reason.UNAVAILABLE, PutCode.SENSORS_CHANGED.of()));
+      } else {
+        current.add(job);
+      }
+    }
+    return current;
+  }
+
+  private boolean isStale(PutJob job) {
+    ReadMeanings read = job.info().options().meanings();
+    return !read.fields().isEmpty()
+        && read.version() != sensors.version().of(job.rows().networks(), read.fields());
   }
 
   private static boolean hasToken(CatalogueState state, PutJob job) {
@@ -384,8 +420,14 @@ public final class PutGroupCommit {
         : null;
   }
 
-  private void storeRejects(List<PutJob> jobs) {
-    List<Rejected> all = jobs.stream().flatMap(job -> job.info().firstRejects().stream()).toList();
+  private void storeRejects(List<PutJob> jobs, PreparedCommit prepared) {
+    List<Rejected> all = new ArrayList<>();
+    for (int i = 0; i < jobs.size(); i++) {
+      PutInfo info = jobs.get(i).info();
+      all.addAll(info.firstRejects());
+      all.addAll(
+          ConflictReport.rejects(info, prepared.conflicts().get(i), clockMicros.getAsLong()));
+    }
     if (!all.isEmpty()) {
       Blocking.await(rejects.add(all), REJECTS_TIMEOUT_MS, "the store");
     }

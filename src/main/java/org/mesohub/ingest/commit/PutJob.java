@@ -4,7 +4,6 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.ingest.buffer.PutRows;
-import org.mesohub.segment.Origin;
 
 /**
  * A put that waits for its commit.
@@ -16,8 +15,8 @@ public record PutJob(
     PutRows rows,
     @Nullable PreparedCommit early,
     CompletableFuture<PutOutcome> done) {
-  Origin origin() {
-    return Origin.local(info.options().source(), info.options().licence());
+  PutSource source() {
+    return PutSource.of(info.options());
   }
 
   void fail(RuntimeException failure) {

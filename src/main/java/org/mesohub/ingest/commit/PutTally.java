@@ -3,15 +3,18 @@ package org.mesohub.ingest.commit;
 import java.util.List;
 import java.util.stream.Stream;
 import org.mesohub.notice.Notice;
+import org.mesohub.notice.PutCode;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.SourceRepeats;
 import org.mesohub.station.Renames;
 
 /**
  * The row counts of one put, by outcome.
  *
- * @param remarks distinct warnings about its rows
+ * @param stored new rows, and those that only add cells to a stored one
+ * @param remarks distinct notices about its rows
  */
 public record PutTally(
     long stored,
@@ -19,27 +22,51 @@ public record PutTally(
     long corrected,
     long future,
     AdjustedValues adjusted,
+    SourceRepeats.Counts repeated,
     List<Notice> remarks) {
   private static final int REMARKS_MAX = 5;
 
   static final PutTally NONE = new PutTally(0, 0, 0, 0);
 
   public PutTally(long stored, long unchanged, long corrected, long future) {
-    this(stored, unchanged, corrected, future, AdjustedValues.NONE, List.of());
+    this(
+        stored,
+        unchanged,
+        corrected,
+        future,
+        AdjustedValues.NONE,
+        SourceRepeats.Counts.NONE,
+        List.of());
   }
 
   PutTally plus(AdjustedValues more) {
-    return new PutTally(stored, unchanged, corrected, future, adjusted.plus(more), remarks);
+    return new PutTally(
+        stored, unchanged, corrected, future, adjusted.plus(more), repeated, remarks);
+  }
+
+  /** Rows that were left out as repetitions count as unchanged. */
+  PutTally plus(SourceRepeats.Counts more) {
+    return new PutTally(
+        stored,
+        unchanged + more.dropped(),
+        corrected,
+        future,
+        adjusted,
+        repeated.plus(more),
+        remarks);
   }
 
   PutTally plus(PutDiff.Counts counts, long moreFuture) {
-    return new PutTally(
-        stored + counts.stored(),
-        unchanged + counts.unchanged(),
-        corrected + counts.corrected(),
-        future + moreFuture,
-        adjusted,
-        remarks);
+    var sum =
+        new PutTally(
+            stored + counts.stored() + counts.extended(),
+            unchanged + counts.unchanged(),
+            corrected + counts.corrected() - counts.extended(),
+            future + moreFuture,
+            adjusted,
+            repeated,
+            remarks);
+    return counts.extended() == 0 ? sum : sum.warned(PutCode.ROWS_EXTENDED.of());
   }
 
   /**
@@ -58,18 +85,19 @@ public record PutTally(
             corrected,
             future,
             adjusted,
+            repeated,
             Stream.concat(remarks.stream(), Stream.of(warning)).toList());
   }
 
   /** Returns this tally with the earlier counts of some rows replaced by their new counts. */
   PutTally recounted(PutDiff.Counts before, PutDiff.Counts after) {
-    return new PutTally(
-        stored - before.stored() + after.stored(),
-        unchanged - before.unchanged() + after.unchanged(),
-        corrected - before.corrected() + after.corrected(),
-        future,
-        adjusted,
-        remarks);
+    return plus(
+        new PutDiff.Counts(
+            after.stored() - before.stored(),
+            after.unchanged() - before.unchanged(),
+            after.corrected() - before.corrected(),
+            after.extended() - before.extended()),
+        0);
   }
 
   /**
@@ -101,7 +129,9 @@ public record PutTally(
   }
 
   List<Notice> warnings(String format) {
-    return Stream.concat(adjusted.warnings(format).stream(), remarks.stream()).toList();
+    return Stream.of(adjusted.warnings(format), RepeatedValues.notices(repeated), remarks)
+        .flatMap(List::stream)
+        .toList();
   }
 
   boolean changes() {

@@ -16,7 +16,9 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.proto.internal.v1.RepeatedStation;
 import org.mesohub.proto.internal.v1.Repeats;
+import org.mesohub.segment.Origin;
 import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.RowHistory;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 
@@ -57,6 +59,46 @@ public final class RepeatRecorder {
             Integer.toString(column.intervalSeconds()),
             column.kind() == ValueKind.TEXT ? "text" : "");
     return name.chars().asLongStream().reduce(0, (hash, c) -> (hash ^ c) * 0x100000001B3L);
+  }
+
+  /** The columns that a put had at a time of one of its stations, as positions in its hashes. */
+  public static BitSet columnsAt(Repeats put, RepeatedStation station, long time) {
+    var columns = new BitSet();
+    long start = 0;
+    for (int i = 0; i < station.getSpansCount(); i += 4) {
+      start += station.getSpans(i);
+      long step = station.getSpans(i + 1);
+      long offset = time - start;
+      if (offset >= 0 && offset % step == 0 && offset / step < station.getSpans(i + 2)) {
+        columns.or(BitSet.valueOf(put.getColumnSets((int) station.getSpans(i + 3)).toByteArray()));
+      }
+    }
+    return columns;
+  }
+
+  /** What a recorded put has said about a key; null for nothing. */
+  static RowHistory.@Nullable Confirmation confirmation(Repeats put, RowKey key) {
+    long time = key.timeMicros();
+    if (time < put.getFromUs() || time >= put.getToUs()) {
+      return null;
+    }
+    for (RepeatedStation station : put.getStationsList()) {
+      if (station.getStation().equals(key.station().station())
+          && station.getNetwork().equals(key.station().network())) {
+        BitSet columns = columnsAt(put, station, time);
+        return new RowHistory.Confirmation(
+            new Origin(
+                put.getCommit(),
+                "",
+                put.getCommit(),
+                put.getTimeUs(),
+                put.getSource(),
+                station.getLicence()),
+            put.getChanged(),
+            column -> columns.stream().anyMatch(c -> put.getColumns(c) == hash(column)));
+      }
+    }
+    return null;
   }
 
   /** Adds rows whose keys are all new. */

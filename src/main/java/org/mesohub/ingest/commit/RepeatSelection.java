@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import org.mesohub.observation.Day;
 import org.mesohub.proto.internal.v1.Repeats;
 
 /** Chooses the {@link Repeats} that go into a log entry. For the committer's thread. */
@@ -59,7 +61,15 @@ final class RepeatSelection {
   }
 
   private static long hash(List<PutJob> jobs, PreparedCommit prepared, int put) {
+    // After a correction, the same keys may have other values.
+    long corrections =
+        prepared.days().stream()
+            .map(day -> prepared.basis().days().get(new Day(day.getEpochDay())))
+            .filter(Objects::nonNull)
+            .mapToLong(day -> day.superseded().last())
+            .sum();
     return prepared.repeats().get(put).keysHash()
-        + jobs.get(put).info().options().source().hashCode();
+        + jobs.get(put).info().options().source().hashCode()
+        + (corrections << Integer.SIZE);
   }
 }

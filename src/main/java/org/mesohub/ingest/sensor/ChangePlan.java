@@ -2,10 +2,12 @@ package org.mesohub.ingest.sensor;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -25,6 +27,10 @@ import org.mesohub.settings.RecordedTable;
 final class ChangePlan {
   final List<Correction> corrections = new ArrayList<>();
   final List<String> warnings = new ArrayList<>();
+
+  /** The columns that another heading of another table has too. */
+  final Set<Column> shared = new HashSet<>();
+
   private final SensorList list;
   private final List<SensorList.Row> rows;
   private final TimeRange period;
@@ -180,7 +186,9 @@ final class ChangePlan {
     try {
       corrections.add(
           new Correction(
-              table, GivenColumns.meaning(meaning, present).withBasis(Basis.SET, false)));
+              table,
+              GivenColumns.meaning(meaning, present).withBasis(Basis.SET, false),
+              List.of()));
     } catch (IllegalArgumentException e) {
       throw ApiException.invalid(
           "the meaning of '%s': %s".formatted(present.heading(), e.getMessage()));
@@ -221,9 +229,13 @@ final class ChangePlan {
       if (other.equals(row.sensor())
           && taken != null
           && before.stream().anyMatch(one -> taken.equals(one.column()))) {
-        warnings.add(
-            "'%s' of another table is stored in the same column as '%s', so its values move too; limit the period or the source"
-                .formatted(other.heading(), next.heading()));
+        if (other.hasHeadingOf(next)) {
+          warnings.add(
+              "'%s' of another table is stored in the same column as '%s', so its values move too; limit the period or the source"
+                  .formatted(other.heading(), next.heading()));
+        } else {
+          shared.add(taken);
+        }
       }
     }
   }

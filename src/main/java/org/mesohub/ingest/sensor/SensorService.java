@@ -1,8 +1,12 @@
 package org.mesohub.ingest.sensor;
 
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -12,6 +16,7 @@ import org.mesohub.api.Commits;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.Sensors;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.Journal;
 import org.mesohub.catalog.Reversals;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.ingest.station.EditReverts;
@@ -43,13 +48,18 @@ public final class SensorService implements Sensors {
   private final EditWriter writer;
   private final NetworkRules networks;
   private final Supplier<String> putIds;
+  private final BooleanSupplier storesMeanings;
 
+  /**
+   * @param storesMeanings whether every member can store the meanings of values
+   */
   public SensorService(
       RememberedAnswers answers,
       StoredColumns columns,
       ValueCorrector corrector,
       NetworkRules networks,
-      Supplier<String> putIds) {
+      Supplier<String> putIds,
+      BooleanSupplier storesMeanings) {
     this.answers = answers;
     this.store = answers.records();
     this.columns = columns;
@@ -57,6 +67,7 @@ public final class SensorService implements Sensors {
     this.writer = corrector.writer();
     this.networks = networks;
     this.putIds = putIds;
+    this.storesMeanings = storesMeanings;
   }
 
   @Override
@@ -132,6 +143,10 @@ public final class SensorService implements Sensors {
       throw ApiException.invalid(
           "network '%s' is a partner's; its owner corrects its sensors".formatted(list.network()));
     }
+    if (request.getApply() && !request.getDryRun() && !storesMeanings.getAsBoolean()) {
+      throw ApiException.unavailable(
+          "cannot correct stored values: not every member is known to store their meanings; start and upgrade all members");
+    }
     var plan =
         new ChangePlan(
             list,
@@ -143,7 +158,15 @@ public final class SensorService implements Sensors {
                     : list.stored().containsKey(column));
     var job =
         new ValueCorrector.Job(
-            plan.corrections, list.network(), list.station(), period, request.getSource());
+            plan.corrections,
+            list.network(),
+            list.station(),
+            period,
+            request.getSource(),
+            plan.shared,
+            commit -> true,
+            ValueCorrector.SOURCE);
+    forEachTable(job, "", store::check);
     try {
       ValueCorrector.Result result = corrector.preview(job);
       String collision = result.collision();
@@ -153,7 +176,7 @@ public final class SensorService implements Sensors {
       SetSensorsResponse.Builder response =
           (request.getDryRun()
                   ? result.response()
-                  : store(job, request.getApply(), result.response(), principal))
+                  : store(job, request.getApply(), result, principal))
               .toBuilder();
       if (collision != null) {
         response.addWarnings("the stored values cannot move: " + collision);
@@ -172,34 +195,56 @@ public final class SensorService implements Sensors {
     }
   }
 
-  /** The records come first, so that values which arrive meanwhile have the new meaning. */
+  /** The records come first: from then on, no put is committed that was read by the former ones. */
   private SetSensorsResponse store(
-      ValueCorrector.Job job, boolean applies, SetSensorsResponse preview, String principal) {
-    String putId = applies && preview.getMovesCount() > 0 ? putIds.get() : "";
-    long made = writer.catalogue().confirmed().timeMicros();
+      ValueCorrector.Job job, boolean applies, ValueCorrector.Result previewed, String principal) {
+    SetSensorsResponse found = previewed.response();
+    if (!applies || found.getMovesCount() == 0) {
+      record(job, "");
+      if (applies && writer.catalogue().state().commit() > previewed.basis()) {
+        found = corrector.preview(job).response();
+      }
+      if (!applies || found.getMovesCount() == 0) {
+        return found;
+      }
+    }
+    String putId = putIds.get();
     try {
-      job.corrections().stream()
-          .filter(one -> !putId.isEmpty() || !isRecorded(one, job))
-          .collect(Collectors.groupingBy(one -> one.table().id()))
-          .values()
-          .forEach(
-              own ->
-                  store.set(
-                      own.get(0).table(),
-                      job.station(),
-                      own.stream().map(Correction::next).toList(),
-                      job.period(),
-                      made,
-                      putId));
-      return putId.isEmpty()
-          ? preview
-          : corrector.apply(job, putId, principal).response().toBuilder().setPutId(putId).build();
+      record(job, putId);
+      return corrector.apply(job, putId, principal).response().toBuilder().setPutId(putId).build();
     } catch (ApiException e) {
-      if (!putId.isEmpty() && e.reason() != ApiException.Reason.INDETERMINATE) {
+      if (e.reason() != ApiException.Reason.INDETERMINATE) {
         store.setUndone(putId, true);
       }
       throw e;
     }
+  }
+
+  /** Returns when the puts that were validated against the former records are committed. */
+  private void record(ValueCorrector.Job job, String putId) {
+    forEachTable(job, putId, store::set);
+    corrector.committer().exclusively(() -> putId).join();
+  }
+
+  private void forEachTable(
+      ValueCorrector.Job job, String putId, BiConsumer<RecordedTable, SensorStore.Said> action) {
+    long made = writer.catalogue().confirmed().timeMicros();
+    job.corrections().stream()
+        .filter(one -> !putId.isEmpty() || !isRecorded(one, job))
+        .collect(Collectors.groupingBy(one -> one.table().id()))
+        .values()
+        .forEach(
+            own ->
+                action.accept(
+                    own.get(0).table(),
+                    new SensorStore.Said(
+                        job.station(),
+                        own.stream().map(Correction::next).toList(),
+                        job.period(),
+                        made,
+                        putId,
+                        job.sources(),
+                        storesMeanings.getAsBoolean())));
   }
 
   /** Whether the last change of a heading says the same. */
@@ -247,7 +292,9 @@ public final class SensorService implements Sensors {
     CommitRecord record = writer.catalogue().state().retention().journal().get(request.commit());
     String putId =
         record == null || record.getPutsCount() != 1 ? request.putId() : record.getPuts(0).getId();
-    if (!request.curates() && store.corrections().containsKey(putId)) {
+    if (!request.curates()
+        && writer.catalogue().state().retention().journal().ofPut(putId).stream()
+            .anyMatch(ValueCorrector::made)) {
       throw new ApiException(
           ApiException.Reason.FORBIDDEN,
           "cannot revert "
@@ -260,22 +307,63 @@ public final class SensorService implements Sensors {
             .anyMatch(one -> one.getCommit() < state.commit());
   }
 
-  /** After a revert: ends or restores the records and rules of the corrections that it concerns. */
+  /** After a revert: ends or restores what its puts and corrections have recorded. */
   public synchronized void followReverts(String principal) {
+    store.followReverts(putId -> commits(putId).anyMatch(record -> isUndone(record, putId)));
     store
         .corrections()
         .forEach(
-            (putId, wasUndone) -> {
-              CatalogueState state = writer.catalogue().state();
-              for (CommitRecord record : state.retention().journal().ofPut(putId)) {
-                boolean isUndone =
-                    state.retention().reversals().active().stream()
-                        .anyMatch(one -> Reversals.undoes(one, record.getCommit(), "", putId));
-                if (record.getCommit() > state.floor() && isUndone != wasUndone) {
-                  new EditReverts(writer).follow(record.getCommit(), isUndone, principal);
-                  store.setUndone(putId, isUndone);
-                }
-              }
-            });
+            (putId, wasUndone) ->
+                commits(putId)
+                    .filter(record -> isUndone(record, putId) != wasUndone)
+                    .forEach(
+                        record -> {
+                          new EditReverts(writer).follow(record.getCommit(), !wasUndone, principal);
+                          store.setUndone(putId, !wasUndone);
+                        }));
+  }
+
+  /**
+   * Corrects the values that a revert has brought back.
+   *
+   * @param revert undoes a commit that has corrected what an undone revert had brought back, and
+   *     returns its own
+   */
+  public synchronized void correctRestored(
+      Commits.Revert request, Commits.Reverted done, LongUnaryOperator revert) {
+    List<Long> commits = new ArrayList<>(List.of(done.commit()));
+    writer
+        .catalogue()
+        .state()
+        .retention()
+        .journal()
+        .all()
+        .filter(
+            record ->
+                record.getKind() == CommitRecord.Kind.REPLACE
+                    && record.getSource().equals(RestoredValues.source(request.commit())))
+        .forEach(record -> commits.add(revert.applyAsLong(record.getCommit())));
+    for (String network : done.rows().networks()) {
+      new RestoredValues(store, corrector, putIds)
+          .correct(network, done.rows().range(), commits, request.principal());
+    }
+  }
+
+  private Stream<CommitRecord> commits(String putId) {
+    CatalogueState state = writer.catalogue().state();
+    return state.retention().journal().ofPut(putId).stream()
+        .filter(record -> record.getCommit() > state.floor());
+  }
+
+  private boolean isUndone(CommitRecord record, String putId) {
+    return record.getPutsList().stream()
+        .filter(put -> put.getId().equals(putId))
+        .anyMatch(
+            put ->
+                writer.catalogue().state().retention().reversals().active().stream()
+                    .anyMatch(
+                        one ->
+                            Reversals.undoes(
+                                one, record.getCommit(), Journal.source(record, put), putId)));
   }
 }

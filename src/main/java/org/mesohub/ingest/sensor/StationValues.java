@@ -31,7 +31,9 @@ final class StationValues {
   /** Reads all rows of a station. Blocks. */
   StationValues(StoredVersions stored, StationSelector station) {
     Query query =
-        Query.builder(Selection.ALL.withStations(List.of(station))).rules(RuleMode.RAW).build();
+        Query.builder(Selection.ALL.withStations(List.of(station)).withUnicodeForms())
+            .rules(RuleMode.RAW)
+            .build();
     try (Answer answer = stored.engine().open(stored.at(), query)) {
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
         for (ColumnVector cells : batch.rows().columns()) {

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
+import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -23,6 +24,7 @@ import org.mesohub.ingest.Space;
 import org.mesohub.ingest.commit.DayTally;
 import org.mesohub.ingest.commit.PutGroupCommit;
 import org.mesohub.ingest.station.EditWriter;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -51,30 +53,37 @@ public record ValueCorrector(
   private static final int CONCURRENT_ATTEMPTS = 2;
 
   /** The source in the journal. The values keep their own. */
-  private static final String SOURCE = "sensors";
+  static final String SOURCE = "sensors";
 
   /**
    * @param station its present id; empty for all that follow the network
    * @param sources a pattern; empty for all
+   * @param shared the columns that a heading of another table has too
+   * @param commits those whose values it may move
+   * @param source its name in the journal
    */
   record Job(
       List<Correction> corrections,
       String network,
       String station,
       TimeRange period,
-      String sources) {}
+      String sources,
+      Set<Column> shared,
+      LongPredicate commits,
+      String source) {}
 
   /**
    * What moves.
    *
    * @param collision the first value that would replace another; null for none
+   * @param basis the last commit that was read
    */
-  record Result(SetSensorsResponse response, @Nullable String collision) {}
+  record Result(SetSensorsResponse response, @Nullable String collision, long basis) {}
 
   Result preview(Job job) {
     try (Pins.Pinned pinned = writer.pins().pin(writer.catalogue()::state)) {
       ValueMove move = read(pinned.state(), job, rows -> {});
-      return result(move, new FollowingRules(pinned.state(), move, job.period), 0);
+      return result(pinned.state(), move, new FollowingRules(pinned.state(), move, job.period), 0);
     }
   }
 
@@ -130,7 +139,7 @@ public record ValueCorrector(
       var rules = new FollowingRules(state, move, job.period);
       RunRef.Body body = upload.finish(0);
       if (body == null) {
-        return result(move, rules, 0);
+        return result(state, move, rules, 0);
       }
       var command =
           CommitRows.newBuilder()
@@ -142,21 +151,21 @@ public record ValueCorrector(
           CommitRecord.newBuilder()
               .setKind(CommitRecord.Kind.REPLACE)
               .setPrincipal(principal)
-              .setSource(SOURCE)
+              .setSource(job.source)
               .addPuts(RecordedPut.newBuilder().setId(putId).setCorrected(rows.get()));
       Done done =
           rules.edits.isEmpty()
               ? writer.propose(pages -> Entry.newBuilder().setCommitRows(command).setRecord(record))
               : writer.commit(
                   state, EditWriter.batch(rules.edits, principal, ""), Map.of(), command, record);
-      return done == null ? null : result(move, rules, done.getCommit());
+      return done == null ? null : result(state, move, rules, done.getCommit());
     }
   }
 
   private ValueMove read(CatalogueState state, Job job, Consumer<VersionBatch> sink) {
     var stored = new StoredVersions(engine, state);
     Renames renames = state.edits().ledger().renames();
-    var move = new ValueMove(job.corrections, job.station, job.sources, renames, stored.rank());
+    var move = new ValueMove(job, renames, stored.rank());
     Selection keys =
         Selection.ALL
             .withNetworks(Set.of(job.network))
@@ -164,6 +173,7 @@ public record ValueCorrector(
                 job.station.isEmpty()
                     ? List.of()
                     : List.of(new StationSelector(job.network, job.station)))
+            .withUnicodeForms()
             .withStoredIds(renames);
     for (Map.Entry<Day, DayEntry> day :
         state.daysBetween(job.period.firstDay(), job.period.lastDay())) {
@@ -182,7 +192,8 @@ public record ValueCorrector(
     return move;
   }
 
-  private static Result result(ValueMove move, FollowingRules rules, long commit) {
+  private static Result result(
+      CatalogueState basis, ValueMove move, FollowingRules rules, long commit) {
     var response =
         SetSensorsResponse.newBuilder()
             .setCommit(commit)
@@ -192,7 +203,7 @@ public record ValueCorrector(
     move.doubts.forEach(
         (cause, count) ->
             response.addWarnings("%d of the stored values %s".formatted(count, cause)));
-    return new Result(response.build(), move.collision);
+    return new Result(response.build(), move.collision, basis.commit());
   }
 
   /** Whether a commit is a correction. */

@@ -3,6 +3,7 @@ package org.mesohub.ingest.sensor;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -15,14 +16,16 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ColumnText;
-import org.mesohub.format.FieldChanges;
-import org.mesohub.format.SensorRecord;
 import org.mesohub.format.table.mapping.Glob;
+import org.mesohub.ingest.sensor.StationCorrection.Move;
+import org.mesohub.ingest.sensor.StationCorrection.Outcome;
+import org.mesohub.ingest.sensor.StationCorrection.Stay;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.Decimal;
+import org.mesohub.observation.Meanings;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
@@ -36,7 +39,6 @@ import org.mesohub.segment.ShownCells;
 import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionRank;
-import org.mesohub.settings.RecordedTable;
 import org.mesohub.station.Renames;
 
 /** Turns stored rows into the versions that give their values the columns of some corrections. */
@@ -52,15 +54,20 @@ final class ValueMove {
   /**
    * @param to null for values that are withdrawn
    */
-  record Route(Column from, @Nullable Column to, BigDecimal factor) {}
-
-  private record Source(
-      Correction correction, Correction.Readings readings, Set<Column> columns, boolean isJoined) {}
+  record Route(Column from, @Nullable Column to, BigDecimal read, BigDecimal factor) {}
 
   /**
    * @param twin the own column in which a logger's everyday name has a copy of the value
    */
-  private record Cell(Route route, ColumnVector cells, int version, Column twin) {}
+  private record Cell(Move move, ColumnVector cells, int version, Column twin) {}
+
+  /** What decides the outcome of a value. */
+  private record Reading(
+      StationCorrection correction,
+      Column column,
+      Meanings meanings,
+      String source,
+      String cluster) {}
 
   final Map<Route, Moved> moved = new LinkedHashMap<>();
 
@@ -73,26 +80,14 @@ final class ValueMove {
   /** The first value that would replace another; null for none. */
   @Nullable String collision;
 
-  private final List<Correction> corrections;
-  private final String station;
-  private final String sources;
+  private final ValueCorrector.Job job;
   private final Renames renames;
   private final VersionRank rank;
-  private final Map<String, List<Source>> byStation = new HashMap<>();
+  private final Map<String, List<StationCorrection>> byStation = new HashMap<>();
+  private final Map<Reading, Outcome> outcomes = new HashMap<>();
 
-  /**
-   * @param station its present id; empty for all that follow the network
-   * @param sources a pattern; empty for all
-   */
-  ValueMove(
-      List<Correction> corrections,
-      String station,
-      String sources,
-      Renames renames,
-      VersionRank rank) {
-    this.corrections = corrections;
-    this.station = station;
-    this.sources = sources;
+  ValueMove(ValueCorrector.Job job, Renames renames, VersionRank rank) {
+    this.job = job;
     this.renames = renames;
     this.rank = rank;
   }
@@ -100,6 +95,7 @@ final class ValueMove {
   /** The new versions of some stored ones, in key order; null for none. */
   @Nullable VersionBatch next(VersionBatch stored) {
     var shown = new ShownCells(stored, rank);
+    outcomes.clear();
     var rows = new BatchBuilder(0);
     Map<Origin, Integer> origins = new LinkedHashMap<>();
     IntStream.Builder origin = IntStream.builder();
@@ -107,17 +103,21 @@ final class ValueMove {
       RowKey row = shown.key(key);
       StationKey current = renames.current(row.station(), row.timeMicros());
       List<Cell> cells =
-          station.isEmpty() || station.equals(current.station())
+          job.station().isEmpty() || current.hasId(job.station())
               ? moving(shown, key, current)
               : List.of();
-      if (!cells.isEmpty()) {
-        // Moved values keep their source and licence.
-        Origin first = shown.origin(cells.get(0).version);
-        origin.add(
-            origins.computeIfAbsent(
-                Origin.local(first.source(), first.licence()), added -> origins.size()));
+      if (cells.isEmpty()) {
+        continue;
+      }
+      Set<Column> leaving = leaving(shown, key, cells);
+      Set<Column> written = new HashSet<>();
+      for (List<Cell> own : bySource(shown, cells)) {
+        origin.add(origins.computeIfAbsent(origin(shown, own), added -> origins.size()));
         rows.addRow(rows.station(row.station()), row.timeMicros());
-        write(shown, key, current, cells, rows);
+        withdraw(shown, key, own, cells, rows);
+        for (Cell cell : own) {
+          write(shown, key, current, cell, rows, leaving, written);
+        }
       }
     }
     return rows.rows() == 0
@@ -128,149 +128,153 @@ final class ValueMove {
             origin.build().toArray());
   }
 
-  private List<Source> sources(String id) {
-    List<Source> found = new ArrayList<>();
-    for (Correction correction : corrections) {
-      Correction.Readings readings = correction.of(id);
-      if (readings != null) {
-        found.add(
-            new Source(
-                correction,
-                readings,
-                readings.columns(),
-                correction.table().joinsDifferentRecords(id)));
+  /** Moved values keep their source and licence. */
+  private static Collection<List<Cell>> bySource(ShownCells shown, List<Cell> cells) {
+    return cells.stream()
+        .collect(
+            Collectors.groupingBy(
+                cell ->
+                    List.of(
+                        shown.origin(cell.version).source(), shown.origin(cell.version).licence()),
+                LinkedHashMap::new,
+                Collectors.toList()))
+        .values();
+  }
+
+  private static Origin origin(ShownCells shown, List<Cell> cells) {
+    Origin first = shown.origin(cells.get(0).version);
+    return Origin.local(first.source(), first.licence())
+        .with(Meanings.of(cells.stream().flatMap(cell -> cell.move.meanings().stream()).toList()));
+  }
+
+  private List<StationCorrection> corrections(String id) {
+    String station = StationKey.unicodeForms(id).get(0);
+    return job.corrections().stream()
+        .filter(one -> one.table().mayHave(station))
+        .map(one -> new StationCorrection(job, one, station))
+        .toList();
+  }
+
+  private List<Cell> moving(ShownCells shown, int key, StationKey current) {
+    long micros = shown.key(key).timeMicros();
+    List<StationCorrection> corrections =
+        byStation.computeIfAbsent(current.station(), this::corrections).stream()
+            .filter(one -> one.appliesAt(micros))
+            .toList();
+    Set<Column> others = remaining.computeIfAbsent(current, any -> new HashSet<>());
+    List<Cell> cells = new ArrayList<>();
+    for (int position = 0; position < shown.columns().size(); position++) {
+      ColumnVector values = shown.columns().get(position);
+      Column column = values.column();
+      int version = shown.versionWithValue(position, key);
+      if (version == ShownCells.NONE) {
+        continue;
+      }
+      Origin origin = shown.origin(version);
+      Outcome outcome =
+          job.commits().test(origin.commit())
+              ? outcome(corrections, column, origin)
+              : Stay.IS_UNRELATED;
+      if (outcome instanceof Move move) {
+        cells.add(
+            new Cell(
+                move,
+                values,
+                version,
+                Column.decimal(
+                    CustomNames.of(move.heading()), column.intervalSeconds(), column.unit())));
+      } else {
+        others.add(column);
+        if (outcome instanceof Stay stay && !stay.doubt.isEmpty()) {
+          doubts.merge(stay.doubt, 1L, Long::sum);
+        }
+      }
+    }
+    return cells;
+  }
+
+  /** That of the correction which names the value's heading. */
+  private Outcome outcome(List<StationCorrection> corrections, Column column, Origin origin) {
+    Outcome found = Stay.IS_UNRELATED;
+    for (StationCorrection correction : corrections) {
+      Outcome outcome =
+          outcomes.computeIfAbsent(
+              new Reading(correction, column, origin.meanings(), origin.source(), origin.cluster()),
+              added ->
+                  job.sources().isEmpty() || Glob.matches(job.sources(), origin.source())
+                      ? correction.of(column, origin)
+                      : Stay.IS_UNRELATED);
+      if (outcome instanceof Move) {
+        return outcome;
+      }
+      if (outcome != Stay.IS_UNRELATED
+          && (found == Stay.IS_UNRELATED || found == Stay.OTHER_HEADING)) {
+        found = outcome;
       }
     }
     return found;
   }
 
-  private List<Cell> moving(ShownCells shown, int key, StationKey current) {
-    long micros = shown.key(key).timeMicros();
-    Map<Column, Cell> cells = new LinkedHashMap<>();
-    for (Source source : byStation.computeIfAbsent(current.station(), this::sources)) {
-      if (station.isEmpty() && source.readings.isOwn(micros)) {
+  private static Set<Column> leaving(ShownCells shown, int key, List<Cell> cells) {
+    return cells.stream()
+        .flatMap(
+            cell ->
+                hasCopy(shown, key, cell)
+                    ? Stream.of(cell.move.from(), cell.twin)
+                    : Stream.of(cell.move.from()))
+        .collect(Collectors.toSet());
+  }
+
+  /** Marks the former cells as missing, unless a value of another source takes their place. */
+  private static void withdraw(
+      ShownCells shown, int key, List<Cell> own, List<Cell> all, BatchBuilder rows) {
+    for (Column column : leaving(shown, key, own)) {
+      if (all.stream()
+          .filter(cell -> !own.contains(cell))
+          .map(cell -> cell.move.to())
+          .anyMatch(to -> to != null && (to.equals(column) || to.supersedes(column)))) {
         continue;
       }
-      for (Column column : source.columns) {
-        int position = shown.position(column);
-        int version = shown.versionWithValue(position, key);
-        Route route =
-            version == ShownCells.NONE
-                ? null
-                : route(source, column, micros, shown.origin(version));
-        if (route != null) {
-          var twin =
-              Column.decimal(
-                  CustomNames.of(source.correction.next().heading()),
-                  column.intervalSeconds(),
-                  column.unit());
-          cells.putIfAbsent(column, new Cell(route, shown.columns().get(position), version, twin));
-        }
-      }
-    }
-    Set<Column> others = remaining.computeIfAbsent(current, any -> new HashSet<>());
-    for (int position = 0; position < shown.columns().size(); position++) {
-      Column column = shown.columns().get(position).column();
-      if (shown.versionWithValue(position, key) != ShownCells.NONE && !cells.containsKey(column)) {
-        others.add(column);
-      }
-    }
-    return List.copyOf(cells.values());
-  }
-
-  /** Null for a value that stays. */
-  private @Nullable Route route(Source source, Column column, long micros, Origin origin) {
-    SensorRecord read = null;
-    for (SensorRecord one : source.readings.at(micros, origin.originTimeMicros())) {
-      read = column.equals(one.column()) ? one : read;
-    }
-    if (read == null || !(sources.isEmpty() || Glob.matches(sources, origin.source()))) {
-      return null;
-    }
-    SensorRecord next = source.correction.next().withTableSeconds(read.tableSeconds());
-    Column to = next.column();
-    BigDecimal factor =
-        next.scale().divide(read.scale(), MathContext.DECIMAL64).stripTrailingZeros();
-    if (column.equals(to) && factor.equals(BigDecimal.ONE)) {
-      return null;
-    }
-    RecordedTable table = source.correction.table();
-    if (!table.isField()
-        && sources.isEmpty()
-        && FieldChanges.SENDER_SOURCES.contains(origin.source())) {
-      doubts.merge(
-          "come from a console or InfluxDB lines, and stay; correct their field", 1L, Long::sum);
-      return null;
-    }
-    if (!factor.equals(BigDecimal.ONE)
-        && table.hadOwnFactor(source.readings.station(), read.heading(), origin.source())) {
-      doubts.merge(
-          "were put with a factor of their own, and stay; if that is wrong, put their files again",
-          1L,
-          Long::sum);
-      return null;
-    }
-    if (!factor.equals(BigDecimal.ONE) && source.isJoined) {
-      doubts.merge(
-          "are of joined stations whose files were read differently, and stay; put their files again",
-          1L,
-          Long::sum);
-      return null;
-    }
-    if (!origin.cluster().isEmpty()) {
-      doubts.merge("are copies from another cluster, and stay; correct them there", 1L, Long::sum);
-      return null;
-    }
-    if (to != null && (to.kind() == ValueKind.TEXT) != (column.kind() == ValueKind.TEXT)) {
-      doubts.merge(
-          "stay, because text and numbers cannot become each other; put their files again",
-          1L,
-          Long::sum);
-      return null;
-    }
-    return new Route(column, to, factor);
-  }
-
-  private void write(
-      ShownCells shown, int key, StationKey current, List<Cell> cells, BatchBuilder rows) {
-    Set<Column> leaving =
-        cells.stream()
-            .flatMap(
-                cell ->
-                    hasCopy(shown, key, cell)
-                        ? Stream.of(cell.route.from, cell.twin)
-                        : Stream.of(cell.route.from))
-            .collect(Collectors.toSet());
-    for (Column column : leaving) {
       rows.missing(rows.column(column));
       if (shown.versionWithValue(shown.position(VariableDictionary.flags(column)), key)
           != ShownCells.NONE) {
         rows.missing(rows.column(VariableDictionary.flags(column)));
       }
     }
-    Set<Column> written = new HashSet<>();
-    for (Cell cell : cells) {
-      Column to = cell.route.to;
-      String value = to == null ? "" : write(cell, to, rows);
-      count(cell, value, current, shown, key);
-      if (to != null) {
-        int flags = shown.position(VariableDictionary.flags(cell.route.from));
-        int version = shown.versionWithValue(flags, key);
-        if (version != ShownCells.NONE) {
-          rows.text(
-              rows.column(VariableDictionary.flags(to)),
-              StationValues.text(shown.columns().get(flags), version));
-        }
-        if (collision == null
-            && (!written.add(to.withUnit("")) || isTaken(shown, key, to, value, leaving))) {
-          collision =
-              "%s already has another value of %s at %s"
-                  .formatted(
-                      current,
-                      ColumnText.everyday(to.withUnit("")),
-                      Timestamps.format(shown.key(key).timeMicros()));
-        }
-      }
+  }
+
+  /**
+   * @param written the quantities that the row has got so far
+   */
+  private void write(
+      ShownCells shown,
+      int key,
+      StationKey current,
+      Cell cell,
+      BatchBuilder rows,
+      Set<Column> leaving,
+      Set<Column> written) {
+    Column to = cell.move.to();
+    String value = to == null ? "" : write(cell, to, rows);
+    count(cell, value, current, shown, key);
+    if (to == null) {
+      return;
+    }
+    int flags = shown.position(VariableDictionary.flags(cell.move.from()));
+    int version = shown.versionWithValue(flags, key);
+    if (version != ShownCells.NONE) {
+      rows.text(
+          rows.column(VariableDictionary.flags(to)),
+          StationValues.text(shown.columns().get(flags), version));
+    }
+    if (collision == null
+        && (!written.add(to.withUnit("")) || isTaken(shown, key, to, value, leaving))) {
+      collision =
+          "%s already has another value of %s at %s"
+              .formatted(
+                  current,
+                  ColumnText.everyday(to.withUnit("")),
+                  Timestamps.format(shown.key(key).timeMicros()));
     }
   }
 
@@ -291,16 +295,18 @@ final class ValueMove {
       rows.text(slot, text);
       return text;
     }
-    BigDecimal factor = cell.route.factor;
+
     Decimal number =
         cell.cells instanceof ColumnVector.Decimals decimals
             ? new Decimal(decimals.unscaled()[cell.version], decimals.states()[cell.version])
             : new Decimal(1, 0).times(new BigDecimal(text));
-    Trace trace = Trace.is(cell.route.from, number.toDouble()) ? Trace.of(to) : null;
+    Trace trace = Trace.is(cell.move.from(), number.toDouble()) ? Trace.of(to) : null;
     if (trace != null) {
       number = trace.code();
-    } else if (!factor.equals(BigDecimal.ONE)) {
-      number = number.times(factor);
+    } else if (cell.move.scales()) {
+      // The number as it was read, so that no correction leaves a rounding error to the next.
+      BigDecimal read = new BigDecimal(text).divide(cell.move.read(), MathContext.DECIMAL64);
+      number = new Decimal(1, 0).times(read.multiply(cell.move.factor(), MathContext.DECIMAL64));
     }
     double value = number.toDouble();
     if (VariableDictionary.range(to).filter(range -> !range.contains(value)).isPresent()) {
@@ -333,12 +339,13 @@ final class ValueMove {
 
   private void count(Cell cell, String value, StationKey current, ShownCells shown, int key) {
     long micros = shown.key(key).timeMicros();
-    Moved tally = moved.computeIfAbsent(cell.route, any -> new Moved());
+    var route = new Route(cell.move.from(), cell.move.to(), cell.move.read(), cell.move.factor());
+    Moved tally = moved.computeIfAbsent(route, any -> new Moved());
     SetSensorsResponse.Move.Builder summary = tally.summary;
     if (summary.getValues() == 0) {
       summary
-          .setFrom(ColumnText.everyday(cell.route.from))
-          .setTo(cell.route.to == null ? "" : ColumnText.everyday(cell.route.to))
+          .setFrom(ColumnText.everyday(route.from))
+          .setTo(route.to == null ? "" : ColumnText.everyday(route.to))
           .setExampleFrom(StationValues.text(cell.cells, cell.version))
           .setExampleTo(value)
           .setFirstUs(micros)

@@ -287,7 +287,7 @@ public final class PutAnswers {
           && store.permits(NetworkScope.of(networks), recall.key().network())) {
         for (Notice notice :
             new PutRecording(store.records(), options, recall, table, collector.answers())
-                .run(outcome)) {
+                .run(outcome, collector.storesMeanings())) {
           findings = findings.with(notice);
         }
       }
@@ -299,8 +299,13 @@ public final class PutAnswers {
       findings = name(networks, outcome.putId(), findings);
     }
     return options.answering().remember() && !options.dryRun()
-        ? remember(networks, findings)
+        ? remember(networks, revertibleId(outcome), findings)
         : findings;
+  }
+
+  /** Empty for a put that has made no commit. */
+  static String revertibleId(PutOutcome outcome) {
+    return outcome.stored() + outcome.corrected() > 0 ? outcome.putId() : "";
   }
 
   private PutFindings hold(NetworkScope written, PutFindings findings) {
@@ -334,7 +339,7 @@ public final class PutAnswers {
     }
   }
 
-  private PutFindings remember(Set<String> networks, PutFindings findings) {
+  private PutFindings remember(Set<String> networks, String putId, PutFindings findings) {
     if (tables.size() > TABLES_MAX) {
       return findings.with(
           Notice.warning(
@@ -350,7 +355,7 @@ public final class PutAnswers {
     }
     for (Table table : tables.keySet()) {
       try {
-        findings = remember(table, findings);
+        findings = remember(table, putId, findings);
       } catch (RuntimeException e) {
         findings =
             findings.with(
@@ -362,7 +367,7 @@ public final class PutAnswers {
     return findings;
   }
 
-  private PutFindings remember(Table table, PutFindings findings) {
+  private PutFindings remember(Table table, String putId, PutFindings findings) {
     List<String> all = AnswerLines.merged(List.of(), acceptedEarlier(table), table.headings);
     all =
         AnswerLines.merged(
@@ -394,7 +399,8 @@ public final class PutAnswers {
             table.headings,
             String.join("\n", kept),
             zones,
-            tables.getOrDefault(table, Set.of()));
+            tables.getOrDefault(table, Set.of()),
+            putId);
     replaced.removeAll(store.lines(table.network, table.headings).lines().toList());
     if (!replaced.isEmpty()) {
       findings = findings.with(PutCode.ANSWER_REPLACED.of(id, String.join("' and '", replaced)));

@@ -35,7 +35,7 @@ record PutRecording(
   private static final int NAMED_MAX = 12;
 
   /** Blocks. A failure is a warning, because the rows are stored. */
-  List<Notice> run(PutOutcome outcome) {
+  List<Notice> run(PutOutcome outcome, boolean hasMeanings) {
     List<String> headings = table.table().headings();
     String taken = accepted.getOrDefault(headings, "");
     List<String> lines = recall.used().lines().toList();
@@ -78,6 +78,7 @@ record PutRecording(
     var put =
         new TableRecording.Put(
             table.table(),
+            PutAnswers.revertibleId(outcome),
             options.source(),
             recall.stations(),
             outcome.stations() > recall.stations().size(),
@@ -85,6 +86,7 @@ record PutRecording(
             settings,
             recall.choice().isFresh,
             options.answering().remember(),
+            hasMeanings,
             recall.choice()::isStored);
     notices.addAll(overruled(sensors));
     try {

@@ -64,7 +64,27 @@ public record CommitService(
     Reverted reverted = revertAll(request);
     if (!request.dryRun()) {
       sensors.followReverts(request.principal());
-      new FileNames(edits.writer()).followRevert(reverted.commit(), request.principal());
+      new FileNames(edits.writer())
+          .followRevert(reverted.commit(), reverter.engine(), request.principal());
+    }
+    if (reverted.commit() > 0) {
+      sensors.correctRestored(
+          request,
+          reverted,
+          commit ->
+              reverter
+                  .revert(
+                      new Revert(
+                          commit,
+                          "",
+                          "",
+                          0,
+                          false,
+                          request.principal(),
+                          request.networks(),
+                          true,
+                          true))
+                  .commit());
     }
     return endsCorrection ? reverted.endingCorrection() : reverted;
   }

@@ -48,8 +48,8 @@ final class LaterPuts {
 
     Put(Repeats record) {
       this.record = record;
-      this.inEffectBefore = isInEffect(activeBefore, record);
-      this.inEffectAfter = isInEffect(activeAfter, record);
+      this.inEffectBefore = Reversals.isInEffect(activeBefore, record);
+      this.inEffectAfter = Reversals.isInEffect(activeAfter, record);
     }
 
     boolean retain() {
@@ -103,20 +103,6 @@ final class LaterPuts {
     }
   }
 
-  /**
-   * Whether no active revert undoes a put. A put that changed nothing has no commit, and is
-   * reverted only with its source.
-   */
-  private static boolean isInEffect(List<Reversal> active, Repeats put) {
-    return active.stream()
-        .noneMatch(
-            revert ->
-                put.getChanged()
-                    ? Reversals.undoes(revert, put.getCommit(), put.getSource(), put.getPutId())
-                    : put.getCommit() <= revert.getTarget().getSourceUpTo()
-                        && put.getSource().equals(revert.getTarget().getSource()));
-  }
-
   /** The records of the puts that the revert undoes or reinstates. */
   List<Repeats> toggled() {
     return puts.stream()
@@ -156,7 +142,7 @@ final class LaterPuts {
     List<Repeat> found = new ArrayList<>();
     for (Station one : cached) {
       Repeats put = one.put.record;
-      BitSet set = columnsAt(put, one.spans, key.timeMicros());
+      BitSet set = RepeatRecorder.columnsAt(put, one.spans, key.timeMicros());
       if (!set.isEmpty()) {
         long commit = put.getCommit();
         found.add(
@@ -178,20 +164,6 @@ final class LaterPuts {
 
   private static boolean overlaps(Repeats put, TimeRange range) {
     return put.getFromUs() < range.toMicros() && range.fromMicros() < put.getToUs();
-  }
-
-  private static BitSet columnsAt(Repeats put, RepeatedStation station, long time) {
-    var columns = new BitSet();
-    long start = 0;
-    for (int i = 0; i < station.getSpansCount(); i += 4) {
-      start += station.getSpans(i);
-      long step = station.getSpans(i + 1);
-      long offset = time - start;
-      if (offset >= 0 && offset % step == 0 && offset / step < station.getSpans(i + 2)) {
-        columns.or(BitSet.valueOf(put.getColumnSets((int) station.getSpans(i + 3)).toByteArray()));
-      }
-    }
-    return columns;
   }
 
   /** The records that the revert depends on. */
@@ -225,7 +197,7 @@ final class LaterPuts {
         if (put.getPutId().isEmpty()) {
           complete = false;
         } else if ((refused.contains(put) || (put.getIncomplete() && overlaps(put, range)))
-            && isInEffect(activeAfter, put)
+            && Reversals.isInEffect(activeAfter, put)
             && (put.getChanged() || !reverted.contains(put.getSource()))) {
           if ((!put.getChanged() || commit.getNetworksList().stream().allMatch(allowed))
               && put.getStationsList().stream().allMatch(s -> allowed.test(s.getNetwork()))) {

@@ -10,8 +10,11 @@ import org.mesohub.segment.codec.ByteWriter;
 public final class ChunkFormat {
   private static final byte[] MAGIC = {'M', 'H', 'C', 'K'};
 
-  /** The one version that is read and written: none was released before it. */
+  /** The version of a chunk that does not say how its values were read. */
   static final int VERSION = 3;
+
+  /** As version 3, but the header lists the origins last, after their meanings. */
+  static final int VERSION_WITH_MEANINGS = 4;
 
   /**
    * Largest number of rows in a block that a reader accepts, as a power of two, and the smallest.
@@ -32,9 +35,14 @@ public final class ChunkFormat {
 
   private ChunkFormat() {}
 
-  static void begin(ByteWriter to) {
+  static void begin(ByteWriter to, boolean hasMeanings) {
     to.raw(MAGIC);
-    to.u8(VERSION);
+    to.u8(hasMeanings ? VERSION_WITH_MEANINGS : VERSION);
+  }
+
+  /** Whether a chunk that {@link #open} has accepted says how its values were read. */
+  public static boolean hasMeanings(byte[] bytes) {
+    return bytes[MAGIC.length] == VERSION_WITH_MEANINGS;
   }
 
   /** Pads and appends the checksum. */
@@ -58,12 +66,14 @@ public final class ChunkFormat {
       }
     }
     int version = bytes[MAGIC.length] & 0xff;
-    if (version != VERSION) {
+    if (version != VERSION && version != VERSION_WITH_MEANINGS) {
       throw new CorruptChunkException(
           "the chunk has format version "
               + version
-              + ", this release reads version "
+              + ", this release reads the versions "
               + VERSION
+              + " and "
+              + VERSION_WITH_MEANINGS
               + "; run a release that supports it");
     }
     int end = bytes.length - TRAILER;

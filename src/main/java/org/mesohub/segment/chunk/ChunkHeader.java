@@ -1,10 +1,13 @@
 package org.mesohub.segment.chunk;
 
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.Meanings;
 import org.mesohub.segment.ChunkLimits;
+import org.mesohub.segment.MeaningsCodec;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.codec.ByteReader;
 import org.mesohub.segment.codec.HeaderSections;
@@ -60,7 +63,7 @@ public final class ChunkHeader {
   /** Start of each part in the chunk's bytes, block by block; one entry more. */
   final int[] partStart;
 
-  public ChunkHeader(ByteReader from) {
+  public ChunkHeader(ByteReader from, boolean hasMeanings) {
     rows = from.varint(1, ChunkLimits.ROWS_MAX, "a number of rows");
     blockRows =
         1 << from.varint(ChunkFormat.BLOCK_LOG2_MIN, ChunkFormat.BLOCK_LOG2_MAX, "a block size");
@@ -73,7 +76,7 @@ public final class ChunkHeader {
     ByteReader table = from.section(PatternWriter.TABLE_CELLS_MAX);
     ByteReader texts = from.section(TEXTS_MAX);
     int textLength = texts.remaining();
-    origins = readOrigins(lanes.meta());
+    List<Origin> plain = hasMeanings ? List.of() : readOrigins(lanes.meta());
     blockInfos = readBlocks(lanes.meta());
     runStations = SymbolTable.read(lanes);
     runLengths = SymbolTable.read(lanes);
@@ -94,6 +97,7 @@ public final class ChunkHeader {
     if (count > CACHED_COLUMNS_MAX) {
       columns.forEach(ColumnReader::disableCache);
     }
+    origins = hasMeanings ? readOriginsWithMeanings(lanes.meta()) : plain;
     lanes.expectEnd();
     table.expectEnd();
     texts.expectEnd();
@@ -114,6 +118,13 @@ public final class ChunkHeader {
   private List<Origin> readOrigins(ByteReader meta) {
     int count = meta.varint(1, rows, "a number of origins");
     return PackedOrigins.read(count, () -> HeaderTextCodec.readOrigin(meta));
+  }
+
+  private List<Origin> readOriginsWithMeanings(ByteReader meta) {
+    byte[] encoded = meta.raw(meta.varint(1, meta.remaining(), "the size of the meanings"));
+    int count = meta.varint(1, rows, "a number of origins");
+    Iterator<Meanings> meanings = MeaningsCodec.decode(encoded, count, identities).iterator();
+    return PackedOrigins.read(count, () -> HeaderTextCodec.readOrigin(meta).with(meanings.next()));
   }
 
   private List<BlockInfo> readBlocks(ByteReader meta) {

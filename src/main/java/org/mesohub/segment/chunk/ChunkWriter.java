@@ -12,6 +12,7 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.ChunkSummary;
 import org.mesohub.segment.EncodedChunk;
+import org.mesohub.segment.MeaningsCodec;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.codec.ByteWriter;
@@ -162,8 +163,13 @@ public final class ChunkWriter {
     var parts = new ChunkParts(keys.blocks(), rows * 12);
     var bounds = new ChunkParts(keys.blocks(), 1024);
     int[] allRows = IntStream.range(0, rows).toArray();
-    lanes.meta.varint(origins.size());
-    origins.forEach(o -> HeaderTextCodec.write(lanes.meta, o));
+    byte[] meanings =
+        MeaningsCodec.encode(
+            origins.stream().map(Origin::meanings).toList(),
+            columns.stream().map(c -> c.column).toList());
+    if (meanings.length == 0) {
+      writeOrigins(lanes.meta);
+    }
     blocks.forEach(b -> b.write(lanes.meta));
     StationRuns runs = StationRuns.of(keys);
     var patterns = new PatternWriter(columns, rows);
@@ -185,6 +191,11 @@ public final class ChunkWriter {
       }
       writer.close();
     }
+    if (meanings.length > 0) {
+      lanes.meta.varint(meanings.length);
+      lanes.meta.raw(meanings);
+      writeOrigins(lanes.meta);
+    }
     if (!lanes.fit() || texts.size() > ChunkHeader.TEXTS_MAX) {
       return null;
     }
@@ -195,7 +206,7 @@ public final class ChunkWriter {
     var dictionary = new ByteWriter(stations.size() * 4);
     StationDictionaryCodec.write(stations, dictionary);
     var out = new ByteWriter(parts.size() + dictionary.size() + 65_536);
-    ChunkFormat.begin(out);
+    ChunkFormat.begin(out, meanings.length > 0);
     out.varint(rows);
     out.u8(Integer.numberOfTrailingZeros(ChunkLimits.BLOCK_ROWS));
     out.varint(stations.size());
@@ -209,6 +220,11 @@ public final class ChunkWriter {
     parts.writeTo(out);
     byte[] bytes = ChunkFormat.seal(out);
     return new EncodedChunk(summary(bytes), bytes);
+  }
+
+  private void writeOrigins(ByteWriter to) {
+    to.varint(origins.size());
+    origins.forEach(o -> HeaderTextCodec.write(to, o));
   }
 
   private ChunkSummary summary(byte[] bytes) {

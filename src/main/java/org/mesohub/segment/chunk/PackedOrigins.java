@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.RandomAccess;
 import java.util.function.Supplier;
+import org.mesohub.observation.Meanings;
 import org.mesohub.segment.Origin;
 
 /**
@@ -14,7 +15,7 @@ import org.mesohub.segment.Origin;
  * of single-row puts have an origin each, which takes 4 bytes here and 160 as objects. Immutable.
  */
 public final class PackedOrigins extends AbstractList<Origin> implements RandomAccess {
-  /** Heap of an origin with its texts, unless they are long. */
+  /** Heap of an origin, or of the meaning of a heading, unless their texts are long. */
   private static final int OBJECT_BYTES = 200;
 
   /** Shorter tables stay objects, which are read without allocation. */
@@ -38,7 +39,7 @@ public final class PackedOrigins extends AbstractList<Origin> implements RandomA
     }
   }
 
-  private record Source(String cluster, String source, String licence) {}
+  private record Source(String cluster, String source, String licence, Meanings meanings) {}
 
   private PackedOrigins(long[] stamps, List<Origin> sources, char[] stampOf, char[] sourceOf) {
     this.stamps = stamps;
@@ -63,7 +64,8 @@ public final class PackedOrigins extends AbstractList<Origin> implements RandomA
     for (int i = 0; i < count; i++) {
       Origin origin = next.get();
       Stamp stamp = Stamp.of(origin);
-      var source = new Source(origin.cluster(), origin.source(), origin.licence());
+      var source =
+          new Source(origin.cluster(), origin.source(), origin.licence(), origin.meanings());
       stampOf[i] = position(stamps, stamp);
       sourceOf[i] = position(sources, source);
       if (sourceOf[i] == kept.size()) {
@@ -103,7 +105,13 @@ public final class PackedOrigins extends AbstractList<Origin> implements RandomA
         ? 2 * Character.BYTES * packed.size()
             + 2 * Long.BYTES * packed.stamps.length
             + heapBytes(packed.sources)
-        : OBJECT_BYTES * table.size();
+        : OBJECT_BYTES
+            * (table.size()
+                + table.stream()
+                    .map(Origin::meanings)
+                    .distinct()
+                    .mapToInt(one -> one.fields().size())
+                    .sum());
   }
 
   @Override
@@ -112,13 +120,8 @@ public final class PackedOrigins extends AbstractList<Origin> implements RandomA
   }
 
   private Origin origin(int stamp, Origin texts) {
-    return new Origin(
-        stamps[3 * stamp],
-        texts.cluster(),
-        stamps[3 * stamp + 1],
-        stamps[3 * stamp + 2],
-        texts.source(),
-        texts.licence());
+    return texts.stamped(
+        stamps[3 * stamp], texts.cluster(), stamps[3 * stamp + 1], stamps[3 * stamp + 2]);
   }
 
   @Override

@@ -5,7 +5,6 @@ import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.concurrent.Batching;
@@ -14,7 +13,7 @@ import org.mesohub.store.RejectStore;
 
 /**
  * Rejected rows as documents whose {@code _id} is the put followed by the line in 19 digits, so
- * that ids sort by time, then line.
+ * that ids sort by time, then line. Rows without a line are told apart by a hash of their text.
  */
 public final class MongoRejectStore implements RejectStore {
   static final String COLLECTION = "rejects";
@@ -58,7 +57,7 @@ public final class MongoRejectStore implements RejectStore {
   @Override
   @Internal(shared = true)
   public Pages pages() {
-    return (put, line) -> after(put.isEmpty() ? "" : id(put, line));
+    return this::after;
   }
 
   private Future<List<Rejected>> after(String id) {
@@ -73,7 +72,7 @@ public final class MongoRejectStore implements RejectStore {
                 rows.isEmpty() && !ids.isEmpty()
                     ? after(ids.get(ids.size() - 1))
                     : Future.succeededFuture(
-                        rows.stream().sorted(Comparator.comparing(Rejected::put)).toList()));
+                        rows.stream().sorted(Comparator.comparing(Rejected::key)).toList()));
   }
 
   private Future<Void> trim() {
@@ -152,7 +151,7 @@ public final class MongoRejectStore implements RejectStore {
       throw new IllegalArgumentException("the id of a put has 26 characters: " + reject.put());
     }
     return new JsonObject()
-        .put(MongoCommands.ID, id(reject.put(), reject.line()))
+        .put(MongoCommands.ID, reject.key())
         .put("source", cut(reject.source()))
         .put("line", reject.line())
         .put("reason", cut(reject.reason()))
@@ -168,10 +167,6 @@ public final class MongoRejectStore implements RejectStore {
         document.getString("reason"),
         document.getString("text"),
         document.getLong("time"));
-  }
-
-  private static String id(String put, long line) {
-    return put + String.format(Locale.ROOT, "%019d", line);
   }
 
   private static String putOf(String id) {

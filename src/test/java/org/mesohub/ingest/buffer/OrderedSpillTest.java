@@ -23,6 +23,7 @@ import org.mesohub.ingest.IngestWorld.Row;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.ingest.commit.CommitPreparer;
 import org.mesohub.ingest.commit.PreparedCommit;
+import org.mesohub.ingest.commit.PutSource;
 import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.EncodedChunk;
 import org.mesohub.segment.Origin;
@@ -118,10 +119,11 @@ class OrderedSpillTest {
               () -> input == Input.LICENSED_NETWORK ? Map.of("1", "CC0") : Map.of(),
               () -> IngestWorld.NOON);
 
-      PreparedCommit actual = preparer.prepare(world.state(), spilled, ORIGIN, false);
+      PreparedCommit actual = preparer.prepare(world.state(), spilled, PutSource.of(ORIGIN), false);
       var uploaded = Map.copyOf(world.stored);
       PreparedCommit expected =
-          preparer.prepare(world.state(), new PutRows.Sorted(sorted(rows)), ORIGIN, false);
+          preparer.prepare(
+              world.state(), new PutRows.Sorted(sorted(rows)), PutSource.of(ORIGIN), false);
 
       assertThat(actual.body()).isEqualTo(expected.body());
       assertThat(actual.days()).isEqualTo(expected.days());

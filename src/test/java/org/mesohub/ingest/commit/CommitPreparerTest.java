@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.PutFindings;
 import org.mesohub.catalog.RunRef;
@@ -44,7 +45,9 @@ class CommitPreparerTest {
               world.state(),
               List.of(
                   batch(new Row("A", 2, 1)), batch(new Row("A", 1, 1)), batch(new Row("A", 0, 1))),
-              List.of(Origin.local("a", ""), Origin.local("b", "MIT"), Origin.local("c", "")),
+              Stream.of(Origin.local("a", ""), Origin.local("b", "MIT"), Origin.local("c", ""))
+                  .map(PutSource::of)
+                  .toList(),
               Withdrawals.NONE,
               true);
       Chunk chunk = Chunk.open(((RunRef.Body.Inline) Objects.requireNonNull(draft.body())).chunk());
@@ -95,7 +98,10 @@ class CommitPreparerTest {
     try (var world = new IngestWorld()) {
       PreparedCommit draft =
           world.drafter.prepare(
-              world.state(), new PutRows.Few(batch(new Row("A", 0, 1))), ORIGIN, true);
+              world.state(),
+              new PutRows.Few(batch(new Row("A", 0, 1))),
+              PutSource.of(ORIGIN),
+              true);
       assertThat(draft.body()).isNull();
       assertThat(draft.tallies()).containsExactly(new PutTally(1, 0, 0, 0));
       assertThat(world.stored).isEmpty();
@@ -129,7 +135,7 @@ class CommitPreparerTest {
           .asString()
           .contains("1 row contradicts");
     }
-    var one = new Conflicts(1, "example");
+    var one = new Conflicts(1, "example", List.of("lost"));
     assertThat(ConflictReport.addTo(PutFindings.NONE, "metar+table", one).warnings()).hasSize(1);
     assertThat(ConflictReport.addTo(PutFindings.NONE, "metar", one).warnings()).isEmpty();
     assertThat(ConflictReport.addTo(PutFindings.NONE, "metar", one).notes())

@@ -41,6 +41,7 @@ import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.buffer.SpillRun;
 import org.mesohub.ingest.commit.PreparedCommit;
 import org.mesohub.ingest.commit.PutInfo;
+import org.mesohub.ingest.commit.PutSource;
 import org.mesohub.ingest.commit.PutTally;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
@@ -498,7 +499,7 @@ class PutQueueTest {
   }
 
   private static PreparedCommit draft(IngestWorld world, PutRows rows) {
-    return world.drafter.prepare(world.state(), rows, ORIGIN, false);
+    return world.drafter.prepare(world.state(), rows, PutSource.of(ORIGIN), false);
   }
 
   private static void commit(IngestWorld world, Row... rows) {

@@ -1,40 +1,23 @@
 package org.mesohub.node.data;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.LocalDateTime;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Random;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.mesohub.cli.Cli;
-import org.mesohub.cli.Console;
-import org.mesohub.node.NodeFixture;
 
 /** A station remembers its sensors, and a wrong meaning is corrected in one step. */
-class SensorsIT {
+class SensorsIT extends CommandsOnNode {
   private static final String JULY =
       "date,High Temp,Low Temp,Rain\n2023-07-13,84,61,0\n2023-07-14,85,62,0.25\n";
   private static final String JANUARY =
@@ -42,99 +25,20 @@ class SensorsIT {
   private static final String UNKNOWN =
       "time,RH (%),t7\n2024-05-01T10:00Z,50,15.0\n2024-05-02T10:00Z,60,16.5\n";
 
-  @TempDir static Path folder;
-  private static NodeFixture node;
-  private static String ops = "";
-
-  private record Run(int code, String out, String err) {}
-
-  @BeforeAll
-  static void start() {
-    node = new NodeFixture(folder.resolve("data"));
-    ops = ok("token create ops --rights read,put,delete,curate,admin", "").out.strip();
-  }
-
-  @AfterAll
-  static void stop() {
-    node.close();
-  }
-
-  /** In the command, ~ is a blank within an argument. */
-  private static Run run(String token, String command, String input, boolean terminal) {
-    var out = new ByteArrayOutputStream();
-    var err = new ByteArrayOutputStream();
-    var console =
-        new Console(
-            new ByteArrayInputStream(input.getBytes(UTF_8)),
-            out,
-            new PrintStream(err, true, UTF_8),
-            terminal,
-            terminal,
-            terminal,
-            Map.of("MESOHUB_NODE", "127.0.0.1:" + node.port(), "MESOHUB_TOKEN", token));
-    int code =
-        Cli.run(
-            Stream.of(command.split(" "))
-                .map(word -> word.replace("~", " "))
-                .toArray(String[]::new),
-            console);
-    return new Run(code, out.toString(UTF_8), err.toString(UTF_8));
-  }
-
-  private static Run ok(String command, String input) {
-    Run run = run(ops, command, input, false);
-    assertThat(run.code).as(run.err).isZero();
-    return run;
-  }
-
-  private static String ok(String command) {
-    return ok(command, "").out;
-  }
-
-  private static Run put(String network, String options, String table) {
-    return ok("put - --network %s --station X %s".formatted(network, options).strip(), table);
-  }
-
-  /** Each stored value as TIME LABEL=VALUE. */
-  private static List<String> values(String selection) {
-    List<String> lines = ok("get --from 2000 --to 2100 " + selection).lines().toList();
-    String[] labels = lines.get(0).split(",", -1);
-    List<String> values = new ArrayList<>();
-    for (String line : lines.subList(1, lines.size())) {
-      String[] cells = line.split(",", -1);
-      IntStream.range(3, cells.length)
-          .filter(i -> !cells[i].isEmpty() && !cells[i].equals("-9999.00"))
-          .forEach(i -> values.add(cells[2].substring(0, 16) + " " + labels[i] + "=" + cells[i]));
-    }
-    return values;
-  }
-
-  private static String commitOf(String report) {
-    return report.replaceFirst("(?s).*--commit (\\d+).*", "$1");
-  }
-
-  private static void post(String path, String body) throws Exception {
-    var request =
-        HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + node.port() + path))
-            .header("Authorization", "Bearer " + ops)
-            .POST(HttpRequest.BodyPublishers.ofString(body));
-    HttpResponse<String> response =
-        HttpClient.newHttpClient().send(request.build(), HttpResponse.BodyHandlers.ofString());
-    assertThat(response.statusCode()).as(response.body()).isLessThan(300);
-  }
-
   @Test
   void a_later_file_keeps_the_units_and_the_zone_of_the_first() {
     put("season", "--zone +02:00 --accept", JULY);
-    assertThat(put("season", "", JANUARY).err).doesNotContain("probably").contains("zone : +02:00");
+    assertThat(put("season", "", JANUARY).err())
+        .doesNotContain("probably")
+        .contains("zone : +02:00");
     assertThat(values("-n season"))
         .contains(
             "2024-01-13T21:59 air_temperature_maximum[[degF]]/86400s=27",
             "2024-01-14T21:59 P24I=0.25");
-    assertThat(run(ops, "put - --network season --station Y", JANUARY, false).err)
+    assertThat(run(ops, "put - --network season --station Y", JANUARY, false).err())
         .as("the zone is one station's")
         .contains("--zone");
-    assertThat(ok("put - --network season --station Y --zone UTC", JANUARY).err)
+    assertThat(ok("put - --network season --station Y --zone UTC", JANUARY).err())
         .contains("read as other stations of the network are");
   }
 
@@ -166,7 +70,7 @@ class SensorsIT {
           day == 0
               ? "--zone UTC --units english --column Rain~(mm)=precipitation_since_local_midnight"
               : "";
-      assertThat(put("daily", options, heading + file).err).doesNotContain("warning: '");
+      assertThat(put("daily", options, heading + file).err()).doesNotContain("warning: '");
     }
     put(
         "whole",
@@ -219,9 +123,9 @@ class SensorsIT {
   void a_put_departs_from_a_record_with_a_warning_and_a_revert_frees_it() {
     String id =
         put("depart", "--zone UTC --accept --json", JULY)
-            .out
+            .out()
             .replaceFirst("(?s).*\"put_?[iI]d\":\"(\\w+).*", "$1");
-    assertThat(put("depart", "--units metric --dry-run", JANUARY).err)
+    assertThat(put("depart", "--units metric --dry-run", JANUARY).err())
         .contains("later files follow its record");
     ok("revert --yes --put " + id);
     put("depart", "--zone +01:00 --units metric", JANUARY);
@@ -249,14 +153,14 @@ class SensorsIT {
     assertThat(ok("stats -n fix -v t7 --stat min --every all")).contains(",15.0,");
     assertThat(ok("sensors set fix/X t7=temp~degC --apply")).contains("no stored values change");
     Run repeated = put("fix", "", UNKNOWN);
-    assertThat(repeated.out).contains("2 unchanged");
-    assertThat(repeated.err).doesNotContain("revert");
+    assertThat(repeated.out()).contains("2 unchanged");
+    assertThat(repeated.err()).doesNotContain("revert");
 
     String revert =
         ok("revert --yes --commit " + commit).replaceFirst("(?s).*commit (\\d+).*", "$1");
     assertThat(values("-n fix --raw")).isEqualTo(before);
     assertThat(values("-n fix --qc remove -v t7")).containsExactly("2024-05-01T10:00 t7[]=15.0");
-    assertThat(put("fix", "", UNKNOWN).out).contains("2 unchanged");
+    assertThat(put("fix", "", UNKNOWN).out()).contains("2 unchanged");
 
     ok("revert --yes --commit " + revert);
     assertThat(values("-n fix --qc remove -v air_temperature"))
@@ -269,7 +173,7 @@ class SensorsIT {
     String table = "time,temp,RH (%)\n2024-05-01T10:00Z,15,50\n2024-05-02T10:00Z,59,50\n";
     put("dated", "--units metric", table);
     String commit = commitOf(ok("sensors set dated/X temp=degF --from 2024-05-02 --apply"));
-    assertThat(put("dated", "", table + "2024-05-03T10:00Z,60,50\n2024-04-30T10:00Z,14,50\n").out)
+    assertThat(put("dated", "", table + "2024-05-03T10:00Z,60,50\n2024-04-30T10:00Z,14,50\n").out())
         .contains("2 stored, 2 unchanged");
     assertThat(values("-n dated -v air_temperature"))
         .containsExactly(
@@ -277,7 +181,7 @@ class SensorsIT {
             "2024-05-01T10:00 air_temperature[Cel]=15",
             "2024-05-02T10:00 TMPF=59",
             "2024-05-03T10:00 TMPF=60");
-    assertThat(ok("revert --dry-run --commit " + commit, "").err)
+    assertThat(ok("revert --dry-run --commit " + commit, "").err())
         .contains("put after this correction");
   }
 
@@ -287,7 +191,7 @@ class SensorsIT {
         "swap",
         "--column a=temp~C --column b=indoor_temperature[Cel] --column tips=rain~mm",
         "time,a,b,tips\n2024-05-01T10:00Z,21,5,3\n");
-    assertThat(run(ops, "sensors set swap/X b=temp --apply", "", false).err)
+    assertThat(run(ops, "sensors set swap/X b=temp --apply", "", false).err())
         .contains("would both be");
     for (int repeat = 0; repeat < 2; repeat++) {
       ok("sensors set swap/X a=indoor b=temp tips=*0.2 --apply");
@@ -408,8 +312,8 @@ class SensorsIT {
             "time,Temp,Wind Speed,cbl,smd_wd\n2024-05-01T10:00Z,45,2.5,1001.5,31\n2024-05-01T11:00Z,48,3.5,1002,33\n");
     String put = "put " + file + " --network look --station X --quiet";
     Run first = run(ops, put, "2\n4 nonsense\n4 surface_air_pressure[hPa]\n\n", true);
-    assertThat(first.code).as(first.err).isZero();
-    assertThat(first.err)
+    assertThat(first.code()).as(first.err()).isZero();
+    assertThat(first.err())
         .containsOnlyOnce("state no unit")
         .contains("Wind speed, km/h", "own column smd_wd (it may be Wind direction)");
     assertThat(values("-n look"))
@@ -420,7 +324,7 @@ class SensorsIT {
             "surface_air_pressure[hPa]=1002",
             "smd_wd[]=31");
     Run second = run(ops, put, "", true);
-    assertThat(second.out).as(second.err).contains("2 unchanged");
+    assertThat(second.out()).as(second.err()).contains("2 unchanged");
   }
 
   @Test
@@ -431,15 +335,16 @@ class SensorsIT {
     String other =
         ok("token create other --rights read,put,delete,curate --network elsewhere").strip();
     String set = "sensors set rights/X t7=temp~C";
-    assertThat(run(feed, set, "", false).err).contains("curate");
-    assertThat(run(curator, set + " --apply", "", false).err).contains("'delete'");
-    assertThat(run(other, set, "", false).err).contains("no access");
-    assertThat(run(other, "sensors list", "", false).out).doesNotContain("t7");
-    assertThat(run(other, "sensors list X", "", false).err)
+    assertThat(run(feed, set, "", false).err()).contains("curate");
+    assertThat(run(curator, set + " --apply", "", false).err()).contains("'delete'");
+    assertThat(run(other, set, "", false).err()).contains("no access");
+    assertThat(run(other, "sensors list", "", false).out()).doesNotContain("t7");
+    assertThat(run(other, "sensors list X", "", false).err())
         .contains("no values")
         .doesNotContain("rights");
-    assertThat(run(curator, set, "", false).err).contains("keep their meaning");
-    assertThat(run(feed, "revert --yes --commit " + commitOf(ok(set + " --apply")), "", false).err)
+    assertThat(run(curator, set, "", false).err()).contains("keep their meaning");
+    assertThat(
+            run(feed, "revert --yes --commit " + commitOf(ok(set + " --apply")), "", false).err())
         .contains("curate");
   }
 
@@ -454,8 +359,8 @@ class SensorsIT {
             "full",
             "",
             "time,Temp (C)," + headings + "\n2024-05-01T10:00Z,5" + ",1".repeat(250) + "\n");
-    assertThat(put.out).contains("1 stored");
-    assertThat(put.err).contains("could not be recorded", "64 KiB");
+    assertThat(put.out()).contains("1 stored");
+    assertThat(put.err()).contains("could not be recorded", "64 KiB");
   }
 
   @Test
@@ -479,7 +384,7 @@ class SensorsIT {
     "wind_direction, wind_from_direction[deg]"
   })
   void a_meaning_is_typed_in_everyday_words(String typed, String column) {
-    assertThat(put("words", "--dry-run --column t7=" + typed, UNKNOWN).err).contains(column);
+    assertThat(put("words", "--dry-run --column t7=" + typed, UNKNOWN).err()).contains(column);
   }
 
   @Test
@@ -492,22 +397,22 @@ class SensorsIT {
         heading + "2024-05-01T10:00Z,50,10\n2024-05-01T11:00Z,50,T\n");
     put(
         "spared",
-        "--source b.csv --column Rain~(mm)=rain~mm*0.5",
+        "--source b.csv --column Rain~(mm)=rain~mm*0.4",
         heading + "2024-05-02T10:00Z,50,10\n");
     post("/write?db=spared&precision=s", "w,station=X precipitation_mm=7 1714730400");
-    assertThat(ok("sensors set spared/X Rain~(mm)=*0.5 --apply", "").err)
+    assertThat(ok("sensors set spared/X Rain~(mm)=*0.5 --apply", "").err())
         .contains("factor of their own", "InfluxDB lines");
     assertThat(values("-n spared -v rain"))
         .map(value -> Double.parseDouble(value.replaceFirst(".*=", "")))
-        .containsExactly(5.0, 0.0001, 5.0, 7.0);
+        .containsExactly(5.0, 0.0001, 4.0, 7.0);
   }
 
   @Test
   void a_station_in_a_less_usual_column_has_its_own_zone() {
     String table = "site,time,Temp (C)\nA,2024-05-01 10:00,5\n";
     ok("put - --network sites --zone +02:00", table);
-    assertThat(ok("put - --network sites", table).out).contains("1 unchanged");
-    assertThat(run(ops, "put - --network sites", table.replace("A,", "B,"), false).err)
+    assertThat(ok("put - --network sites", table).out()).contains("1 unchanged");
+    assertThat(run(ops, "put - --network sites", table.replace("A,", "B,"), false).err())
         .contains("--zone");
   }
 
@@ -517,7 +422,7 @@ class SensorsIT {
     put("several", "--source b.csv", UNKNOWN.replace("-05-", "-06-"));
     List<String> before = values("-n several");
     String commit = commitOf(ok("sensors set several/X t7=degF --apply"));
-    assertThat(put("several", "--dry-run --remember --column t7=degC", UNKNOWN).err)
+    assertThat(put("several", "--dry-run --remember --column t7=degC", UNKNOWN).err())
         .contains("follow its correction");
     ok("revert --yes --commit " + commit);
     assertThat(values("-n several")).isEqualTo(before);
@@ -547,19 +452,18 @@ class SensorsIT {
     ok("put - --network joined --station OLD --column Rain~(mm)=rain~mm*0.2", table);
     put("joined", "--column Rain~(mm)=rain~mm*0.5", table.replace("-05-", "-06-"));
     ok("station rename joined/OLD X");
-    assertThat(put("joined", "--dry-run", table).err).contains("joins ids");
-    assertThat(ok("sensors set joined/X Rain~(mm)=*0.1 --apply", "").err)
-        .contains("joined stations");
+    assertThat(put("joined", "--dry-run", table).err()).contains("joins ids");
+    ok("sensors set joined/X Rain~(mm)=*0.1 --apply");
     assertThat(values("-n joined -v rain"))
         .map(value -> Double.parseDouble(value.replaceFirst(".*=", "")))
-        .containsExactly(2.0, 5.0);
+        .containsExactly(1.0, 1.0);
   }
 
   @Test
   void a_new_station_is_offered_the_networks_record_after_another_was_corrected() {
     ok("put - --network offered --station A --column t7=rain~mm*0.2", UNKNOWN);
     ok("sensors set offered/A t7=rain~in*0.01 --apply");
-    assertThat(put("offered", "", UNKNOWN).err)
+    assertThat(put("offered", "", UNKNOWN).err())
         .contains("proposed, but not applied", "scale t7 : 0.2");
   }
 }

@@ -5,6 +5,7 @@ import static org.mesohub.node.NodeFixture.eventually;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.regex.MatchResult;
@@ -182,6 +183,45 @@ class LastingPartnersIT {
     assertThat(all.run("hub", GET)).contains(",7.5").doesNotContain(",4.5", ",5.5");
     assertThat(all.refused("lab", "peer reclaim hub"))
         .contains("has not agreed", "peer invite lab --replace");
+  }
+
+  @Test
+  void corrections_outlast_a_restore_and_a_reclaim_and_apply_once() throws Exception {
+    startWithCopy("copy");
+    Path logger =
+        Files.writeString(folder.resolve("logger.csv"), "time,tips\n2024-01-01T00:00Z,1\n");
+    String put = "put --network soil --station EAST ";
+    String correction = "sensors set soil/EAST tips=*0.5 --apply";
+    String amounts = "get -s EAST -f csv";
+    all.run("lab", put + logger + " --column tips=lwe_thickness_of_precipitation_amount[mm]*0.2");
+    all.run("lab", "backup --with-secrets " + folder.resolve("backup"));
+    Files.writeString(logger, "2024-01-01T01:00Z,1\n", StandardOpenOption.APPEND);
+    all.run("lab", put + logger);
+    all.run("lab", correction);
+    all.run(
+        "lab",
+        put
+            + Files.writeString(
+                folder.resolve("fix.csv"),
+                "time,lwe_thickness_of_precipitation_amount[mm]\n2024-01-01T01:00Z,9.5\n"));
+    eventually(
+        "the copy",
+        () -> assertThat(all.run("hub", amounts + " --scope local")).contains(",0.5", ",9.5"));
+
+    all.lose("lab");
+    all.run("lab", "restore " + folder.resolve("backup"));
+    all.run("lab", put + logger);
+    all.run("lab", "access resume");
+    eventually("the archive", this::archive);
+    all.run("lab", "peer join " + invitation("hub", "lab --replace"));
+    assertThat(all.attempt("lab", "peer", "reclaim", "hub").toString())
+        .contains("reclaimed soil", "'tips' of soil/EAST");
+    all.run("lab", correction);
+    all.run("lab", put + logger);
+
+    assertThat(all.run("lab", amounts + " --scope local"))
+        .hasLineCount(3)
+        .containsSubsequence("00:00:00Z,0.5", "01:00:00Z,9.5");
   }
 
   @Test

@@ -241,6 +241,18 @@ class ModelIT {
     }
   }
 
+  @Tag("long")
+  @Timeout(1_200)
+  @Test
+  void corrections_last_beside_sources_that_repeat_themselves() throws Exception {
+    for (long seed = 0; seed < Long.getLong("model.seeds", Seeds.count(3, 10)); seed++) {
+      try (var model =
+          new LoggerTrial(Files.createDirectory(folder.resolve("seed-" + seed)), seed)) {
+        assertThat(model.verify(70)).as("operations that seed %d leaves out", seed).isEmpty();
+      }
+    }
+  }
+
   static LongStream seeds() {
     long first = Long.getLong("model.seed", 20);
     return LongStream.range(

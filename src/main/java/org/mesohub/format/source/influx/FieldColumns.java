@@ -14,6 +14,8 @@ import java.util.stream.Stream;
 import org.mesohub.format.Answers;
 import org.mesohub.format.ColumnWriters;
 import org.mesohub.format.FieldChanges;
+import org.mesohub.format.FieldChanges.UnitSource;
+import org.mesohub.format.ReadField;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.read.RejectReporter;
@@ -34,6 +36,7 @@ import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.ValueKind;
 
@@ -197,21 +200,12 @@ final class FieldColumns {
   /** The destinations under what curators have said about the fields of a row. */
   Map<String, Destination> changed(
       Map<String, Destination> read, FieldChanges changes, Context context) {
-    ColumnMapping own = ColumnMapping.parse(mapping + "\ncolumns : detected");
     Map<String, Destination> destinations = new LinkedHashMap<>();
     read.forEach(
         (key, to) -> {
-          String name = reference(to.name);
-          String qualified =
-              context.prefixes.stream()
-                  .map(prefix -> reference(prefix + name))
-                  .filter(one -> !changes.of(one, null).isEmpty())
-                  .findFirst()
-                  .orElse(name);
-          var sensor =
-              SensorRecord.of(qualified, to.column, to.factor, SensorRecord.Basis.DETECTED);
-          if (lookUp(own.values(), name).isEmpty()) {
-            sensor = changes.resolve(sensor, true);
+          SensorRecord sensor = sensor(to, changes, context.prefixes);
+          if (!isMapped(to)) {
+            sensor = changes.resolve(sensor, UnitSource.PROTOCOL);
           }
           Column column = sensor.column();
           if (column != null) {
@@ -219,6 +213,39 @@ final class FieldColumns {
           }
         });
     return destinations;
+  }
+
+  /** Describes a field of a station for the meanings that are stored with its values. */
+  ReadField described(Destination to, Context context, String ofStation) {
+    List<String> prefixes = context.prefixes;
+    FieldMeaning planned = sensor(to, FieldChanges.NONE, prefixes).meaning().get(0);
+    return (changes.isEmpty() || isMapped(to) ? FieldChanges.NONE : changes)
+        .field(
+            ofStation,
+            planned,
+            at -> {
+              SensorRecord read = sensor(to, at, prefixes);
+              return at.meanings(read, at.resolve(read, UnitSource.PROTOCOL));
+            });
+  }
+
+  /** The reading of a field, under the most specific of its names that a change has. */
+  private static SensorRecord sensor(Destination to, FieldChanges changes, List<String> prefixes) {
+    String name = reference(to.name);
+    String qualified =
+        prefixes.stream()
+            .map(prefix -> reference(prefix + name))
+            .filter(one -> !changes.of(one, null).isEmpty())
+            .findFirst()
+            .orElse(name);
+    return SensorRecord.of(qualified, to.column, to.factor, SensorRecord.Basis.DETECTED);
+  }
+
+  private boolean isMapped(Destination to) {
+    return !mapping.isBlank()
+        && lookUp(
+                ColumnMapping.parse(mapping + "\ncolumns : detected").values(), reference(to.name))
+            .isPresent();
   }
 
   private void warnIfDoubtful(Field field, Column column, SensorTags sensor) {

@@ -349,6 +349,7 @@ public final class LineProtocolReader extends LineReader {
     var writer = new Writer(name, context.sensor().prefix());
     fields.columns.values().forEach(to -> warnIfShared(station, writer, to));
     reportHeld(context, station, fields.columns);
+    fields.columns.values().forEach(to -> sink.reads(fieldColumns.described(to, context, station)));
     return new Shape(
         new Series(name, fields.quantities),
         station,

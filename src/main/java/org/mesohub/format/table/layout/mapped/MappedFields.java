@@ -10,7 +10,9 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FieldChanges;
+import org.mesohub.format.FieldChanges.UnitSource;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.ReadField;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.CellKinds;
@@ -100,6 +102,7 @@ final class MappedFields {
     FieldReader ofLayout =
         layout == null || isCustomized ? null : layout.mappedField(table, index, column);
     if (ofLayout != null) {
+      report(sensor(index, target, null));
       return ofLayout;
     }
     boolean mayBeText =
@@ -165,12 +168,15 @@ final class MappedFields {
     Column column = target.column();
     String reference = target.reference();
     if (column.kind() == ValueKind.TEXT) {
+      report(sensor(index, target, null));
       return texts(name, index, target);
     }
     BigDecimal scale = corrected(ColumnMapping::scales, index, reference);
     FieldReader usual = numbers(name, index, target, scale, true);
     MappingOverrides given = found.corrections;
+    SensorRecord planned = sensor(index, target, scale);
     if (given == null || found.export.isCertain()) {
+      report(planned);
       return usual;
     }
     boolean isMapped =
@@ -180,12 +186,13 @@ final class MappedFields {
         isMapped ? FieldChanges.NONE : context.recall().changes().of(reference, column);
     Integer unitIndex = isMapped || scale != null ? null : given.unitColumns.get(index);
     if (changes.isEmpty() && unitIndex == null) {
+      report(planned);
       return usual;
     }
-    var planned =
-        SensorRecord.of(
-            reference, column, scale == null ? BigDecimal.ONE : scale, SensorRecord.Basis.DETECTED);
-    boolean statesUnit = !hasLayout || statedUnit(index, reference).confirms(column);
+    UnitSource unit =
+        !hasLayout || statedUnit(index, reference).confirms(column)
+            ? UnitSource.TABLE
+            : UnitSource.NONE;
     Map<String, String> codes = new HashMap<>();
     SensorRecord recalled = given.recalled(reference);
     String inRows =
@@ -197,12 +204,13 @@ final class MappedFields {
                 || inRows.equals(Heading.of(reference).unit())
             ? ""
             : UnitNames.code(inRows, column.unit()).orElse("");
+    Function<FieldChanges, SensorRecord> reading = at -> at.resolve(planned, unit).inUnit(fixed);
+    context.sink().reads(VariedField.described(planned, changes, reading));
     return new VariedField(
         planned,
         usual,
         (row, out) -> {
-          SensorRecord read =
-              changes.at(out.station(), out.micros()).resolve(planned, statesUnit).inUnit(fixed);
+          SensorRecord read = reading.apply(changes.at(out.station(), out.micros()));
           return unitIndex == null || row.cell(unitIndex).isEmpty()
               ? read
               : read.inUnit(unitCode(row.cell(unitIndex), name, column, codes));
@@ -220,6 +228,26 @@ final class MappedFields {
                   factor.compareTo(BigDecimal.ONE) == 0 ? null : factor,
                   false);
         });
+  }
+
+  /** The planned reading of a target, as a record of its heading. */
+  private SensorRecord sensor(int index, Target target, @Nullable BigDecimal scale) {
+    SensorRecord recalled =
+        found.corrections == null ? null : found.corrections.recalled(target.reference());
+    return new SensorRecord(
+        target.reference(),
+        mapping.isLong() ? "" : table.unit(index),
+        mapping.isLong(),
+        target.column(),
+        scale == null ? BigDecimal.ONE : scale,
+        0,
+        recalled == null ? SensorRecord.Basis.DETECTED : recalled.basis(),
+        false,
+        null);
+  }
+
+  private void report(SensorRecord sensor) {
+    context.sink().reads(ReadField.of(sensor.meaning()));
   }
 
   /** The code of a unit in a row; empty, with a warning, if it is none of the column's quantity. */

@@ -5,8 +5,11 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.mesohub.Internal;
 import org.mesohub.format.FieldChanges;
+import org.mesohub.format.FieldChanges.UnitSource;
+import org.mesohub.format.ReadField;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.table.CellWriter;
 import org.mesohub.format.table.FieldReader;
@@ -47,16 +50,33 @@ public final class VariedField implements FieldReader {
     FieldChanges changes = table.context().recall().changes().of(table.name(index), column);
     var planned =
         SensorRecord.of(table.name(index), column, BigDecimal.ONE, SensorRecord.Basis.DEFINED);
+    table
+        .context()
+        .sink()
+        .reads(described(planned, changes, at -> at.resolve(planned, UnitSource.TABLE)));
     return changes.isEmpty()
         ? usual
         : new VariedField(
             planned,
             usual,
-            (row, out) -> changes.at(out.station(), out.micros()).resolve(planned, true),
+            (row, out) ->
+                changes.at(out.station(), out.micros()).resolve(planned, UnitSource.TABLE),
             (other, factor) ->
                 other.kind() == ValueKind.TEXT || factor.compareTo(BigDecimal.ONE) == 0
                     ? Fields.of(table, index, other)
                     : NumberField.of(table, index, other).scale(factor));
+  }
+
+  /**
+   * Describes a field for the meanings that are stored with its values.
+   *
+   * @param planned has a column
+   * @param reading under the changes that apply to a row
+   */
+  static ReadField described(
+      SensorRecord planned, FieldChanges changes, Function<FieldChanges, SensorRecord> reading) {
+    return changes.field(
+        "", planned.meaning().get(0), at -> at.meanings(planned, reading.apply(at)));
   }
 
   @Override
