@@ -42,7 +42,8 @@ class StoredFormatsIT {
           "6c6cf85e",
           "6959fb09",
           "9bb17a43",
-          "b55aea83");
+          "b55aea83",
+          "22aca28c");
 
   @TempDir Path folder;
 
@@ -339,6 +340,37 @@ class StoredFormatsIT {
                       "csv")
                   .out())
           .containsPattern("B,2024-01-01T01:00:00Z,+4");
+    }
+  }
+
+  /** The fixture has tips at 0.2 and 0.5 mm around a correction by hand, and a rejected row. */
+  @Test
+  void restored_values_keep_their_sources_and_meanings() throws IOException {
+    unpack("22aca28c");
+    Path logger =
+        Files.writeString(folder.resolve("logger.csv"), "time,tips\n2024-02-01T01:00Z,1\n");
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("meanings").toString()).succeeded();
+      RecoveryRig.run(node, "sensors", "set", "lab/A", "tips=*0.1", "--apply").succeeded();
+      RecoveryRig.run(node, "put", logger.toString(), "--network=lab", "--station=A").succeeded();
+      assertThat(RecoveryRig.run(node, "get", "-f", "csv").out())
+          .containsSubsequence("00:00:00Z,0.1\n", "01:00:00Z,9.5\n", "02:00:00Z,0.1\n");
+      assertThat(RecoveryRig.run(node, "get", "--rejects").out()).contains("never,1");
+      assertThat(RecoveryRig.run(node, "get", "--as-of", "1000").err()).contains("was lost");
+    }
+  }
+
+  /** The fixture has tips at 0.2 mm, which no other factor has ever read. */
+  @Test
+  void values_without_meanings_are_converted_once_by_their_only_factor() throws IOException {
+    unpack("b55aea83");
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("sensors").toString()).succeeded();
+      for (String factor : List.of("0.5", "0.5", "0.1")) {
+        RecoveryRig.run(node, "sensors", "set", "lab/A", "tips=*" + factor, "--apply").succeeded();
+        assertThat(RecoveryRig.run(node, "get", "--station=A", "--var=tips", "-f", "csv").out())
+            .endsWith("Z," + factor + "\n");
+      }
     }
   }
 
