@@ -233,11 +233,24 @@ public interface Commits {
           false);
     }
 
-    /** The same for a correction of sensors, whose meaning the values of later puts keep. */
+    /**
+     * The same for a correction of sensors, after which more was put. The rows that later puts have
+     * repeated are converted back too.
+     */
     @Internal(shared = true)
     public Reverted endingCorrection() {
+      var all = counts.plus(new RevertDiff.Counts(0, 0, repeated.keptRows(), 0));
       return new Reverted(
-          commit, basis, alreadyReverted, counts, droppedDays, rows, copies, repeated, edits, true);
+          commit,
+          basis,
+          alreadyReverted,
+          all,
+          droppedDays,
+          rows,
+          copies,
+          new Repeated(0, List.of(), List.of(), true),
+          edits,
+          true);
     }
 
     public Reverted(

@@ -45,6 +45,16 @@ public record FieldChanges(List<Change> changes, UnaryOperator<String> current) 
       return concerns(stored.heading(), stored.column()) || qualifies(stored);
     }
 
+    /** Whether stored values have its meaning. */
+    public boolean hasRead(FieldMeaning stored) {
+      return stored.isCurated()
+          && (names(stored.heading()) || qualifies(stored))
+          && sensor.scale().compareTo(stored.factor()) == 0
+          && stored
+              .column()
+              .equals(sensor.withTableSeconds(stored.column().intervalSeconds()).column());
+    }
+
     /**
      * Whether it names a field for one sensor of a sender, whose values are in its former column.
      */

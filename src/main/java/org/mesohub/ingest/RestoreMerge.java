@@ -25,6 +25,7 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.PutDiff;
 import org.mesohub.segment.SourceRepeats;
+import org.mesohub.segment.SourceRepeats.Undoes;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.segment.VersionDiff;
@@ -93,7 +94,8 @@ public final class RestoreMerge {
   /** Sources that have sent their rows again undo no correction or deletion of the backup. */
   private static VersionBatch withoutRepeats(VersionBatch local, RepeatedValues repeated) {
     int[] putOf = IntStream.range(0, local.rows().rows()).toArray();
-    SourceRepeats found = repeated.find(local, putOf, local.rows(), put -> true);
+    SourceRepeats found =
+        repeated.find(local, putOf, local.rows(), row -> true, put -> Undoes.NOTHING);
     return found.omitsAny() ? found.rows() : local;
   }
 

@@ -399,7 +399,7 @@ public enum PutCode implements Code {
           "if this station differs, correct it under Columns")),
   CORRECTIONS_KEPT(
       Severity.WARNING,
-      "not stored: {values} that this source had sent before, and that another source has corrected since",
+      "not stored: {values} that this source had sent before, and that somebody has corrected since",
       Remedy.of(
           "to take a correction back, use 'mesohub revert'",
           "to take a correction back, undo its upload")),
@@ -477,7 +477,7 @@ public enum PutCode implements Code {
       Severity.ERROR,
       "it is unclear whether this file or another one named {source} stored the values of {stations} from {first} to {last}",
       Remedy.of(
-          "nothing was stored or removed: to remove all that was stored under this name, pass --replace-all; otherwise put the file without --replace, after you have undone any wrong put with 'mesohub revert --put ID'",
+          "nothing was stored or removed: find the wrong put with 'mesohub commits', undo it with 'mesohub revert --put ID', and put the file without --replace; or pass --replace-all to remove all that any file of this name has stored",
           "undo the wrong upload on the History page, and store this one")),
   REPLACEMENT_SPARES_OTHERS(
       Severity.NOTE,

@@ -50,6 +50,10 @@ public final class Meanings {
         : new Meanings(fields.stream().distinct().sorted(ORDER).toList(), Kind.KNOWN);
   }
 
+  public boolean hasCurated() {
+    return fields.stream().anyMatch(FieldMeaning::isCurated);
+  }
+
   public boolean areKnown() {
     return kind == Kind.KNOWN;
   }

@@ -21,13 +21,16 @@ record RepeatRule(RowHistory history, UnaryOperator<String> names) {
     NEW,
     /** New for its source, and equal to a value that another source has corrected. */
     UNDOES_CORRECTION,
-    /** A repetition of a value that another source has corrected. */
+    /** A repetition of a value that another source, or a curator, has corrected. */
     CORRECTED,
     /** A repetition of a value that is deleted. */
     DELETED
   }
 
-  Verdict judge(StatedCell cell) {
+  /**
+   * @param rereads whether the sender wants its reading to replace a curator's
+   */
+  Verdict judge(StatedCell cell, boolean rereads) {
     StatedCell shown = shown(cell.column());
     if (shown != null && cell.hasValueOf(shown)) {
       return Verdict.SHOWN;
@@ -44,13 +47,20 @@ record RepeatRule(RowHistory history, UnaryOperator<String> names) {
     if (shown == null) {
       return last.isDeleted() ? Verdict.DELETED : Verdict.NEW;
     }
-    return !name(shown).equals(name(last))
-            && history.outranks(since(shown, earlier(shown)), since(last, own))
+    if (name(shown).equals(name(last))) {
+      // The sensor records may lack the correction, as after a restore.
+      return !rereads && shown.isCurated() && !cell.isCurated() && cell.hasHeadingOf(shown)
+          ? Verdict.CORRECTED
+          : Verdict.NEW;
+    }
+    return history.outranks(since(shown, earlier(shown)), since(last, own))
         ? Verdict.CORRECTED
         : Verdict.NEW;
   }
 
-  /** Whether a stored cell is hidden only by repetitions of what it had corrected. */
+  /**
+   * Whether a stored cell is hidden only by other sources' repetitions of what it had corrected.
+   */
   boolean isUndone(StatedCell cell) {
     StatedCell shown = shown(cell.column());
     return shown != null
@@ -58,7 +68,10 @@ record RepeatRule(RowHistory history, UnaryOperator<String> names) {
         && history.outranks(shown, cell)
         && history.stored(cell.column()).stream()
             .filter(one -> history.outranks(one, cell))
-            .allMatch(one -> history.outranks(cell, since(one, earlier(one))));
+            .allMatch(
+                one ->
+                    !name(one).equals(name(cell))
+                        && history.outranks(since(cell, earlier(cell)), since(one, earlier(one))));
   }
 
   private @Nullable StatedCell shown(Column column) {

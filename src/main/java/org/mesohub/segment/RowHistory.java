@@ -74,12 +74,16 @@ public final class RowHistory {
     confirmations.add(confirmation);
   }
 
-  /** Whether a source could undo anything: the row is deleted, or another source has changed it. */
+  /**
+   * Whether a source could undo anything: the row is deleted, or another source or a curator has
+   * changed it.
+   */
   public boolean isDisputed(String source) {
     return versions.stream()
         .anyMatch(
             one ->
                 one.isDeleted
+                    || one.origin.meanings().hasCurated()
                     || (versions.size() + reverted.size() > 1
                         && !one.origin.source().equals(source)));
   }

@@ -8,7 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.IntPredicate;
+import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.mesohub.Internal;
@@ -49,11 +49,20 @@ public final class SourceRepeats {
     }
   }
 
+  /** What a put may undo by repeating itself. */
+  @Internal(shared = true)
+  public enum Undoes {
+    NOTHING,
+    DELETIONS,
+    /** Also the meanings that curators have given to its values. */
+    READINGS
+  }
+
   private static final Set<Verdict> NEWS = EnumSet.of(Verdict.NEW, Verdict.UNDOES_CORRECTION);
 
   private final VersionBatch incoming;
   private final int[] putOf;
-  private final IntPredicate keepsDeletions;
+  private final IntFunction<Undoes> undoes;
   private final UnaryOperator<String> names;
   private final List<ColumnVector> columns;
   private final int[][] superseding;
@@ -64,17 +73,14 @@ public final class SourceRepeats {
   /**
    * @param incoming sorted rows; those of a key in the order of their puts
    * @param putOf per row, the index of its put
-   * @param keepsDeletions whether a put leaves deleted what it repeats
+   * @param undoes by the index of a put
    * @param names gives a source the name that its sender gave it
    */
   public SourceRepeats(
-      VersionBatch incoming,
-      int[] putOf,
-      IntPredicate keepsDeletions,
-      UnaryOperator<String> names) {
+      VersionBatch incoming, int[] putOf, IntFunction<Undoes> undoes, UnaryOperator<String> names) {
     this.incoming = incoming;
     this.putOf = putOf;
-    this.keepsDeletions = keepsDeletions;
+    this.undoes = undoes;
     this.names = names;
     this.columns = incoming.rows().columns();
     this.superseding = SupersedingColumns.of(columns);
@@ -107,7 +113,10 @@ public final class SourceRepeats {
       if (row >= from) {
         var cell = new StatedCell(incoming.originAt(row), columns.get(c), row, false);
         List<Object> subject = List.of(cell.origin().source(), c);
-        verdicts[c] = changed.contains(subject) ? Verdict.NEW : rule.judge(cell);
+        verdicts[c] =
+            changed.contains(subject)
+                ? Verdict.NEW
+                : rule.judge(cell, undoes.apply(putOf[from]) == Undoes.READINGS);
         if (verdicts[c] == Verdict.SHOWN || NEWS.contains(verdicts[c])) {
           changed.add(subject);
         }
@@ -125,7 +134,7 @@ public final class SourceRepeats {
   }
 
   private void apply(int from, int to, Verdict[] verdicts, RowHistory history) {
-    boolean keeps = keepsDeletions.test(putOf[from]);
+    boolean keeps = undoes.apply(putOf[from]) == Undoes.NOTHING;
     boolean repeatsDeleted = Arrays.asList(verdicts).contains(Verdict.DELETED);
     var omits = new BitSet();
     boolean hasNews = false;

@@ -8,6 +8,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -176,8 +177,13 @@ public record RecordedTable(
 
   /** What curators have said and not undone, oldest first. */
   public List<Made> made() {
+    return made(change -> !change.getUndone());
+  }
+
+  /** Some of all that curators have said, oldest first. */
+  public List<Made> made(Predicate<StoredSensors.Change> wanted) {
     return stored.getEntriesList().stream()
-        .filter(entry -> entry.hasChange() && !entry.getChange().getUndone())
+        .filter(entry -> entry.hasChange() && wanted.test(entry.getChange()))
         .flatMap(
             entry ->
                 changes(

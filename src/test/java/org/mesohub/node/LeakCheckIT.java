@@ -113,6 +113,7 @@ class LeakCheckIT {
         .as("without LeakCheck; only nodes that crash, fail to start or are stubs are exempt")
         .containsOnly(
             "DeploymentIT",
+            "DiskFailureIT",
             "ExhaustingNode",
             "HaltingNode",
             "PutIT",

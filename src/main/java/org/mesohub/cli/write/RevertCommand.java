@@ -162,7 +162,7 @@ public final class RevertCommand extends ClientCommand {
     }
     if (preview.getEndsCorrection()) {
       console.message(
-          "values that were put after this correction keep its meaning; to move those too, give the former meaning to 'mesohub sensors set' with --apply instead");
+          "values that were put after this correction get the former meaning too, unless release 0.5.0 has stored them");
     }
     if (preview.getDroppedDays() > 0) {
       console.message(

@@ -24,6 +24,7 @@ import org.mesohub.notice.Notice;
 import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.Meanings;
 import org.mesohub.observation.NetworkAliases;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.LinkServiceGrpcClient;
@@ -147,21 +148,23 @@ public final class Reclaim {
     rows += outcome.stored() + outcome.corrected() + outcome.unchanged();
     VersionBatch undone = commits.undoneCorrections(batch);
     if (undone != null) {
-      newRows += SingleResponseCalls.await(commits.take(undone, partner)).corrected();
+      SingleResponseCalls.await(commits.take(undone, partner));
     }
     noteMeanings(batch);
   }
 
   private void noteMeanings(VersionBatch batch) {
-    int[] station = batch.rows().station();
-    for (int row = 0; row < batch.rows().rows(); row++) {
-      if (row == 0
-          || station[row] != station[row - 1]
-          || batch.origin()[row] != batch.origin()[row - 1]) {
-        StationKey key = batch.rows().stationAt(row);
-        batch.originAt(row).meanings().fields().stream()
-            .filter(FieldMeaning::isCurated)
-            .forEach(field -> curated.computeIfAbsent(key, added -> new HashSet<>()).add(field));
+    ObservationBatch all = batch.rows();
+    for (int row = 0; row < all.rows(); row++) {
+      boolean isSuperseded =
+          row + 1 < all.rows()
+              && all.station()[row] == all.station()[row + 1]
+              && all.timeMicros()[row] == all.timeMicros()[row + 1];
+      StationKey key = all.stationAt(row);
+      for (FieldMeaning field : batch.originAt(row).meanings().fields()) {
+        if (!isSuperseded && field.isCurated()) {
+          curated.computeIfAbsent(key, added -> new HashSet<>()).add(field);
+        }
       }
     }
   }

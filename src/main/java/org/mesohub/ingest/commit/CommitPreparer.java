@@ -504,7 +504,12 @@ public final class CommitPreparer {
       VersionBatch changed = diff.changed();
       if (changed != null) {
         SourceRepeats found =
-            repeated.find(rows, putOf, changed.rows(), put -> sources.get(put).keepsDeletions());
+            repeated.find(
+                rows,
+                putOf,
+                changed.rows(),
+                row -> !diff.created()[row],
+                put -> sources.get(put).undoes());
         found.counts().forEach((put, counts) -> tallies[put] = tallies[put].plus(counts));
         if (found.omitsAny()) {
           return diffWithout(found, putOf).extendingAtMost(plain);

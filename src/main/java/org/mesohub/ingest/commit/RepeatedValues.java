@@ -3,6 +3,7 @@ package org.mesohub.ingest.commit;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,7 @@ import org.mesohub.query.StoredVersions;
 import org.mesohub.segment.RowHistory;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.SourceRepeats;
+import org.mesohub.segment.SourceRepeats.Undoes;
 import org.mesohub.segment.UndoneCells;
 import org.mesohub.segment.VersionBatch;
 
@@ -40,15 +42,21 @@ public final class RepeatedValues {
    * Applies the rule to the rows that would change the store.
    *
    * @param changing some keys of the incoming rows, in key order
+   * @param mayBeStored whether one of those keys may have a stored row
    * @param putOf per incoming row, the index of its put
    */
   public SourceRepeats find(
-      VersionBatch incoming, int[] putOf, ObservationBatch changing, IntPredicate keepsDeletions) {
-    var repeats = new SourceRepeats(incoming, putOf, keepsDeletions, Fingerprint::fileName);
+      VersionBatch incoming,
+      int[] putOf,
+      ObservationBatch changing,
+      IntPredicate mayBeStored,
+      IntFunction<Undoes> undoes) {
+    var repeats = new SourceRepeats(incoming, putOf, undoes, Fingerprint::fileName);
     ObservationBatch rows = incoming.rows();
     var next = new int[1];
     histories.forEach(
         changing,
+        mayBeStored,
         (history, changed) -> {
           RowKey key = RowKey.of(changing, changed);
           int from = next[0];
@@ -80,6 +88,7 @@ public final class RepeatedValues {
     ObservationBatch rows = late.rows();
     histories.forEach(
         rows,
+        row -> true,
         (history, first) -> {
           for (int row = first;
               row < rows.rows() && RowKey.of(rows, row).equals(RowKey.of(rows, first));

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.function.ObjIntConsumer;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
@@ -32,6 +33,7 @@ final class RowHistories {
   private final CatalogueState state;
   private final Renames renames;
   private final Map<Day, List<Tombstone>> deletions = new HashMap<>();
+  private final Map<Day, Boolean> curated = new HashMap<>();
 
   RowHistories(StoredVersions store) {
     this.store = store;
@@ -45,7 +47,7 @@ final class RowHistories {
    * @param keys in key order
    * @param action also gets the first row of the key
    */
-  void forEach(ObservationBatch keys, ObjIntConsumer<RowHistory> action) {
+  void forEach(ObservationBatch keys, IntPredicate mayBeStored, ObjIntConsumer<RowHistory> action) {
     SortedMap<RowKey, Integer> wanted = new TreeMap<>();
     boolean mayBeDisputed = false;
     long dayEnd = Long.MIN_VALUE;
@@ -55,7 +57,7 @@ final class RowHistories {
         dayEnd = Day.of(time).endMicros();
         mayBeDisputed = mayBeDisputed(RowKey.of(keys, row));
       }
-      if (mayBeDisputed) {
+      if (mayBeDisputed || (mayBeStored.test(row) && mayBeCurated(Day.of(time)))) {
         RowKey key = RowKey.of(keys, row);
         if (wanted.size() == KEYS_MAX && !wanted.containsKey(key)) {
           read(wanted, action);
@@ -78,6 +80,14 @@ final class RowHistories {
             || renames.renamed().contains(key.station())
             || deletions.computeIfAbsent(day, this::deletions).stream()
                 .anyMatch(deletion -> deletion.covers(key.station())));
+  }
+
+  private boolean mayBeCurated(Day day) {
+    return curated.computeIfAbsent(
+        day,
+        added ->
+            state.days().containsKey(day)
+                && store.mayHave(day, origin -> origin.meanings().hasCurated()));
   }
 
   private List<Tombstone> deletions(Day day) {

@@ -158,7 +158,7 @@ record SensorList(
   }
 
   /** The meanings of a heading through time. */
-  private List<Row> periods(RecordedTable table, SensorRecord base) {
+  List<Row> periods(RecordedTable table, SensorRecord base) {
     var changes =
         new FieldChanges(
             table.changes().changes().stream()

@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongUnaryOperator;
@@ -164,7 +166,7 @@ public final class SensorService implements Sensors {
             period,
             request.getSource(),
             plan.shared,
-            commit -> true,
+            (column, origin) -> true,
             ValueCorrector.SOURCE);
     forEachTable(job, "", store::check);
     try {
@@ -220,10 +222,14 @@ public final class SensorService implements Sensors {
     }
   }
 
-  /** Returns when the puts that were validated against the former records are committed. */
   private void record(ValueCorrector.Job job, String putId) {
     forEachTable(job, putId, store::set);
-    corrector.committer().exclusively(() -> putId).join();
+    awaitPuts();
+  }
+
+  /** Returns when the puts that were validated against former records are committed. */
+  private void awaitPuts() {
+    corrector.committer().exclusively(() -> "settled").join();
   }
 
   private void forEachTable(
@@ -307,9 +313,17 @@ public final class SensorService implements Sensors {
             .anyMatch(one -> one.getCommit() < state.commit());
   }
 
-  /** After a revert: ends or restores what its puts and corrections have recorded. */
-  public synchronized void followReverts(String principal) {
+  /**
+   * After a revert: ends or restores what its puts and corrections have recorded, and gives stored
+   * values the meanings that are then in force.
+   *
+   * @param revert undoes a commit that had followed an undone revert, and returns its own
+   */
+  public synchronized void followRevert(
+      Commits.Revert request, Commits.Reverted done, LongUnaryOperator revert) {
     store.followReverts(putId -> commits(putId).anyMatch(record -> isUndone(record, putId)));
+    Set<String> undone = new TreeSet<>();
+    Set<String> redone = new TreeSet<>();
     store
         .corrections()
         .forEach(
@@ -318,19 +332,17 @@ public final class SensorService implements Sensors {
                     .filter(record -> isUndone(record, putId) != wasUndone)
                     .forEach(
                         record -> {
-                          new EditReverts(writer).follow(record.getCommit(), !wasUndone, principal);
+                          new EditReverts(writer)
+                              .follow(record.getCommit(), !wasUndone, request.principal());
                           store.setUndone(putId, !wasUndone);
+                          (wasUndone ? redone : undone).add(putId);
                         }));
-  }
-
-  /**
-   * Corrects the values that a revert has brought back.
-   *
-   * @param revert undoes a commit that has corrected what an undone revert had brought back, and
-   *     returns its own
-   */
-  public synchronized void correctRestored(
-      Commits.Revert request, Commits.Reverted done, LongUnaryOperator revert) {
+    if (done.commit() == 0) {
+      return;
+    }
+    if (!undone.isEmpty() || !redone.isEmpty()) {
+      awaitPuts();
+    }
     List<Long> commits = new ArrayList<>(List.of(done.commit()));
     writer
         .catalogue()
@@ -343,9 +355,10 @@ public final class SensorService implements Sensors {
                 record.getKind() == CommitRecord.Kind.REPLACE
                     && record.getSource().equals(RestoredValues.source(request.commit())))
         .forEach(record -> commits.add(revert.applyAsLong(record.getCommit())));
+    var values = new RestoredValues(store, corrector, putIds);
+    undone.forEach(putId -> values.takeBack(putId, done.commit(), request.principal()));
     for (String network : done.rows().networks()) {
-      new RestoredValues(store, corrector, putIds)
-          .correct(network, done.rows().range(), commits, request.principal());
+      values.correct(network, done.rows().range(), commits, redone, request.principal());
     }
   }
 

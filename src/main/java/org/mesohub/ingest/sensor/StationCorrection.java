@@ -92,7 +92,8 @@ final class StationCorrection {
     this.next = correction.next();
     this.change = new FieldChanges.Change(job.station(), job.period(), next);
     this.station = station;
-    this.history = table.isField() ? List.of(ofField()) : table.history(next, List.of(station));
+    this.history =
+        table.isField() ? List.of(ofField(table, next)) : table.history(next, List.of(station));
     this.recorded = withHistory(table.given(next, station, false));
     this.ofBareValues = withHistory(table.given(next, station, true));
     this.spared =
@@ -111,7 +112,8 @@ final class StationCorrection {
         .map(FieldChanges.Change::period);
   }
 
-  private SensorRecord ofField() {
+  /** What a field means without any change. */
+  static SensorRecord ofField(RecordedTable table, SensorRecord next) {
     BigDecimal scale =
         AnswerLines.sensors(table.answer()).stream()
             .findFirst()
@@ -185,7 +187,12 @@ final class StationCorrection {
             : moved(
                 stored,
                 read,
-                new FieldMeaning(to, next.heading(), next.unitCell(), factor, follows)));
+                new FieldMeaning(
+                    to,
+                    next.heading(),
+                    next.unitCell(),
+                    factor,
+                    follows && next.basis() == SensorRecord.Basis.SET)));
   }
 
   private boolean agrees(SensorRecord record) {

@@ -5,9 +5,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.IntFunction;
-import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -38,6 +38,7 @@ import org.mesohub.query.QueryEngine;
 import org.mesohub.query.Selection;
 import org.mesohub.query.StoredVersions;
 import org.mesohub.retrieval.Pins;
+import org.mesohub.segment.Origin;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 import org.mesohub.station.Renames;
@@ -59,7 +60,7 @@ public record ValueCorrector(
    * @param station its present id; empty for all that follow the network
    * @param sources a pattern; empty for all
    * @param shared the columns that a heading of another table has too
-   * @param commits those whose values it may move
+   * @param selects the values that it may move
    * @param source its name in the journal
    */
   record Job(
@@ -69,7 +70,7 @@ public record ValueCorrector(
       TimeRange period,
       String sources,
       Set<Column> shared,
-      LongPredicate commits,
+      BiPredicate<Column, Origin> selects,
       String source) {}
 
   /**

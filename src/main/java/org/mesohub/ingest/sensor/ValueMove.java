@@ -172,7 +172,7 @@ final class ValueMove {
       }
       Origin origin = shown.origin(version);
       Outcome outcome =
-          job.commits().test(origin.commit())
+          job.selects().test(column, origin)
               ? outcome(corrections, column, origin)
               : Stay.IS_UNRELATED;
       if (outcome instanceof Move move) {

@@ -63,12 +63,7 @@ public record CommitService(
     boolean endsCorrection = sensors.checkRevert(request);
     Reverted reverted = revertAll(request);
     if (!request.dryRun()) {
-      sensors.followReverts(request.principal());
-      new FileNames(edits.writer())
-          .followRevert(reverted.commit(), reverter.engine(), request.principal());
-    }
-    if (reverted.commit() > 0) {
-      sensors.correctRestored(
+      sensors.followRevert(
           request,
           reverted,
           commit ->
@@ -85,7 +80,10 @@ public record CommitService(
                           true,
                           true))
                   .commit());
+      new FileNames(edits.writer())
+          .followRevert(reverted.commit(), reverter.engine(), request.principal());
     }
+
     return endsCorrection ? reverted.endingCorrection() : reverted;
   }
 

@@ -29,6 +29,10 @@ public record StatedCell(Origin origin, ColumnVector cells, int row, boolean isD
     return origin.meanings().in(column());
   }
 
+  public boolean isCurated() {
+    return meanings().stream().anyMatch(FieldMeaning::isCurated);
+  }
+
   /** Whether both are equal, also in convertible units. */
   public boolean hasValueOf(StatedCell other) {
     return column().equals(other.column())

@@ -24,6 +24,7 @@ import org.mesohub.ingest.NetworkRules;
 import org.mesohub.ingest.commit.CommitPreparer;
 import org.mesohub.ingest.commit.PreparedCommit;
 import org.mesohub.ingest.commit.PutSource;
+import org.mesohub.observation.Meanings;
 import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.EncodedChunk;
 import org.mesohub.segment.Origin;
@@ -32,7 +33,7 @@ import org.mesohub.segment.VersionBatch;
 
 /** A spilled put must commit the very chunks that the same rows make in memory. */
 class OrderedSpillTest {
-  private static final Origin ORIGIN = Origin.local("s", "");
+  private static final Origin ORIGIN = Origin.local("s", "").with(Meanings.DEFINED);
   private static final int CHUNK = ChunkLimits.ROWS_MAX;
   private static final int BATCH = 10_000;
 

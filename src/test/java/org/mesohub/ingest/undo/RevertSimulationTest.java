@@ -60,6 +60,7 @@ class RevertSimulationTest {
     private final UndoWorld origin;
     private final UndoWorld copy;
     private final UndoOracle<RowKey, Column> oracle = UndoWorld.newOracle();
+    private final Set<List<Object>> said = new HashSet<>();
     private int value = 1_000;
 
     Run(Random random, UndoWorld origin, UndoWorld copy) {
@@ -115,6 +116,7 @@ class RevertSimulationTest {
     }
 
     private void put() {
+      String source = "s" + random.nextInt(4);
       Set<RowKey> used = new HashSet<>();
       List<Map<RowKey, Map<Column, String>>> group = new ArrayList<>();
       for (int puts = 1 + random.nextInt(3); puts > 0; puts--) {
@@ -123,7 +125,7 @@ class RevertSimulationTest {
           var key =
               new RowKey(new StationKey("n" + random.nextInt(2), "S" + random.nextInt(2)), time());
           if (used.add(key)) {
-            rows.put(key, cells());
+            rows.put(key, news(source, key, cells()));
           }
         }
         if (!oracle.isStored(rows)) {
@@ -131,11 +133,22 @@ class RevertSimulationTest {
         }
       }
       // RepeatedCellsTest has the puts that change nothing.
-      String source = "s" + random.nextInt(4);
       List<PutOutcome> outcomes = origin.put(source, group);
       for (int i = 0; i < group.size(); i++) {
         oracle.put(outcomes.get(i).commit(), outcomes.get(i).putId(), source, group.get(i));
       }
+    }
+
+    /** Leaves out what a source repeats against the store; the model test has that rule. */
+    private Map<Column, String> news(String source, RowKey key, Map<Column, String> cells) {
+      Map<Column, String> stored = oracle.rows().getOrDefault(key, Map.of());
+      cells
+          .entrySet()
+          .removeIf(
+              cell ->
+                  !said.add(List.of(source, key, cell.getKey(), cell.getValue()))
+                      && !cell.getValue().equals(stored.get(cell.getKey())));
+      return cells;
     }
 
     private Map<Column, String> cells() {

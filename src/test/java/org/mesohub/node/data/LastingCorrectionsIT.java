@@ -175,10 +175,17 @@ class LastingCorrectionsIT extends CommandsOnNode {
   @Test
   void a_revert_keeps_the_knowledge_of_how_later_rows_were_read() {
     String corrected = "sensors set undone/X tips=rain~mm*0.5 Wind=km/h --apply";
-    put("undone", TIPS, tips(0, 1));
+    put("undone", "--source first.csv " + TIPS, tips(0, 1));
     String commit = commitOf(ok(corrected));
-    put("undone", "", tips(1, 2));
-    ok("revert --yes --commit " + commit);
+    put("undone", "", tips(0, 2));
+    String revert = ok("revert --yes --commit " + commit);
+    assertThat(revert).contains("1 corrected");
+    assertThat(distinct("undone")).containsExactlyInAnyOrder(RAIN + "0.2", "wind_speed[m/s]=10");
+    put("undone", "", tips(0, 3));
+    String redo = commitOf(ok("revert --yes --commit " + commitOf(revert)));
+    assertThat(distinct("undone")).containsExactlyInAnyOrder(RAIN + "0.5", "wind_speed[km/h]=10");
+    ok("revert --yes --commit " + redo);
+    assertThat(distinct("undone")).containsExactlyInAnyOrder(RAIN + "0.2", "wind_speed[m/s]=10");
 
     ok("sensors set undone/X tips=rain~mm*0.2 Wind=m/s --apply");
     assertThat(distinct("undone")).containsExactlyInAnyOrder(RAIN + "0.2", "wind_speed[m/s]=10");

@@ -191,12 +191,13 @@ class LastingPartnersIT {
     Path logger =
         Files.writeString(folder.resolve("logger.csv"), "time,tips\n2024-01-01T00:00Z,1\n");
     String put = "put --network soil --station EAST ";
-    String correction = "sensors set soil/EAST tips=*0.5 --apply";
+    String correction = "sensors set soil/EAST tips=mm*0.5 --apply";
     String amounts = "get -s EAST -f csv";
     all.run("lab", put + logger + " --column tips=lwe_thickness_of_precipitation_amount[mm]*0.2");
     all.run("lab", "backup --with-secrets " + folder.resolve("backup"));
     Files.writeString(logger, "2024-01-01T01:00Z,1\n", StandardOpenOption.APPEND);
     all.run("lab", put + logger);
+    all.run("lab", "sensors set soil/EAST tips=in --apply");
     all.run("lab", correction);
     all.run(
         "lab",
@@ -216,12 +217,14 @@ class LastingPartnersIT {
     all.run("lab", "peer join " + invitation("hub", "lab --replace"));
     assertThat(all.attempt("lab", "peer", "reclaim", "hub").toString())
         .contains("reclaimed soil", "'tips' of soil/EAST");
-    all.run("lab", correction);
-    all.run("lab", put + logger);
-
-    assertThat(all.run("lab", amounts + " --scope local"))
-        .hasLineCount(3)
-        .containsSubsequence("00:00:00Z,0.5", "01:00:00Z,9.5");
+    for (String step : List.of("peer reclaim hub", put + logger, correction, put + logger)) {
+      all.run("lab", step);
+      assertThat(all.run("lab", amounts + " --scope local "))
+          .as(step)
+          .hasLineCount(3)
+          .containsPattern("00:00:00Z,+0.5[,\\n]")
+          .containsPattern("01:00:00Z,+9.5");
+    }
   }
 
   @Test

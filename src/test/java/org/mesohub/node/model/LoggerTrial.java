@@ -237,14 +237,15 @@ final class LoggerTrial implements AutoCloseable {
   }
 
   private void sensorUndone() {
-    Meaning before = oracle.meaning(file.size());
-    String report = set(0, MEANINGS.get(random.nextInt(MEANINGS.size())));
+    Meaning other = MEANINGS.get(random.nextInt(MEANINGS.size()));
+    String report = set(0, other);
     send();
     if (report.contains("--commit")) {
       run("revert --yes --commit " + commitOf(report));
+      commits.keySet().removeAll(ofLogger);
+    } else {
+      corrected(0, other);
     }
-    set(0, before);
-    corrected(0, before);
   }
 
   private String set(int from, Meaning meaning) {

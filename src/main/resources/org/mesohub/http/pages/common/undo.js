@@ -45,7 +45,7 @@ const caveats = ({
 }) =>
   [
     endsCorrection &&
-      "Values that arrived after this correction keep its meaning. To move those too, change the sensor back under Sensors instead.",
+      "Values that arrived after this correction get the former meaning too.",
     changedLater && `Later changes remain in ${counted(changedLater, "row")}.`,
     kept && `Values that a later upload repeated remain in ${counted(kept, "row")} (${keptSources.join(", ")}).`,
     putAgain &&
