@@ -149,7 +149,8 @@ public interface Commits {
       String principal,
       Predicate<String> networks,
       @Internal(shared = true) boolean allSources,
-      @Internal(shared = true) boolean curates) {
+      @Internal(shared = true) boolean curates,
+      @Internal(shared = true) boolean keepsAnswers) {
     @Internal(shared = true)
     public Revert {}
 
@@ -162,7 +163,7 @@ public interface Commits {
         boolean dryRun,
         String principal,
         Predicate<String> networks) {
-      this(commit, putId, source, upTo, dryRun, principal, networks, false, true);
+      this(commit, putId, source, upTo, dryRun, principal, networks, false, true, false);
     }
 
     /** For a caller who may change all networks. */
@@ -173,7 +174,16 @@ public interface Commits {
 
     public Revert withNetworks(Predicate<String> allowed) {
       return new Revert(
-          commit, putId, source, upTo, dryRun, principal, allowed, allSources, curates);
+          commit,
+          putId,
+          source,
+          upTo,
+          dryRun,
+          principal,
+          allowed,
+          allSources,
+          curates,
+          keepsAnswers);
     }
 
     /** What is reverted, for messages and logs. */

@@ -78,7 +78,8 @@ public final class CommitCodec {
         principal,
         any -> true,
         request.getAllSources(),
-        curates);
+        curates,
+        request.getKeepAnswers());
   }
 
   public static RevertResponse reverted(Commits.Reverted outcome) {

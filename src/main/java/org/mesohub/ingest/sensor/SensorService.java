@@ -321,7 +321,9 @@ public final class SensorService implements Sensors {
    */
   public synchronized void followRevert(
       Commits.Revert request, Commits.Reverted done, LongUnaryOperator revert) {
-    store.followReverts(putId -> commits(putId).anyMatch(record -> isUndone(record, putId)));
+    if (!request.keepsAnswers()) {
+      store.followReverts(putId -> commits(putId).anyMatch(record -> isUndone(record, putId)));
+    }
     Set<String> undone = new TreeSet<>();
     Set<String> redone = new TreeSet<>();
     store

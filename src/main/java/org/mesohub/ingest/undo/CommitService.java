@@ -78,6 +78,7 @@ public record CommitService(
                           request.principal(),
                           request.networks(),
                           true,
+                          true,
                           true))
                   .commit());
       new FileNames(edits.writer())
@@ -137,6 +138,7 @@ public record CommitService(
         of.principal(),
         of.networks(),
         of.allSources(),
-        of.curates());
+        of.curates(),
+        of.keepsAnswers());
   }
 }

@@ -134,7 +134,7 @@ class SharedSourcesTest {
         .isInstanceOf(ApiException.class)
         .hasMessageContainingAll("2 sources", "--put", "--source", "--all-sources");
     assertThat(at.rows(0)).hasSize(2);
-    at.revert(new Commits.Revert(1, "", "", 0, false, "ops", any -> true, true, true));
+    at.revert(new Commits.Revert(1, "", "", 0, false, "ops", any -> true, true, true, false));
     assertThat(at.rows(0)).isEmpty();
   }
 

@@ -5,7 +5,7 @@ import { may } from "./session.js";
 import { counted, h } from "./words.js";
 import { call } from "./write.js";
 
-/** @typedef {{putId?: string, commit?: string}} Target */
+/** @typedef {{putId?: string, commit?: string, keepAnswers?: boolean}} Target */
 /** @typedef {Record<string, any>} Reverted a RevertResponse, whose numbers are strings and absent if 0 */
 
 /** @type {(network?: string) => boolean} */

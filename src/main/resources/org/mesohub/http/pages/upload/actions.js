@@ -169,7 +169,7 @@ export class Actions {
     await this.run(
       "Storing…",
       async (how) => {
-        for (const putId of replacement?.puts ?? []) await revert({ putId }, false);
+        for (const putId of replacement?.puts ?? []) await revert({ putId, keepAnswers: true }, false);
         const report = await send(file, replacement?.options ?? options, { ...how, key });
         if (report.error) throw new Refused(422, report.error);
         this.subject.stored(report, previewed, replacement?.zoned ?? []);
