@@ -44,8 +44,7 @@ const caveats = ({
   endsCorrection,
 }) =>
   [
-    endsCorrection &&
-      "Values that arrived after this correction get the former meaning too.",
+    endsCorrection && "Values that arrived after this correction get the former meaning too.",
     changedLater && `Later changes remain in ${counted(changedLater, "row")}.`,
     kept && `Values that a later upload repeated remain in ${counted(kept, "row")} (${keptSources.join(", ")}).`,
     putAgain &&
