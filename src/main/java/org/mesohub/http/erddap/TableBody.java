@@ -37,6 +37,11 @@ public final class TableBody implements BodySource {
   private final Map<String, String> trailers = new LinkedHashMap<>();
   private @Nullable TableAnswer table;
   private @Nullable AnswerStream result;
+  private @Nullable Wide wide;
+
+  /** Set for good by the first wide batch, which later ones must not overtake. */
+  private boolean defers;
+
   private boolean inputEnded;
   private boolean ended;
   private boolean closed;
@@ -70,13 +75,31 @@ public final class TableBody implements BodySource {
     if (inputEnded) {
       return vertx.executeBlocking(() -> finish(begun, current), false);
     }
-    return current
-        .next(new RowEncoder(begun))
-        .map(
-            bytes -> {
-              inputEnded = bytes == null;
-              return bytes == null ? Buffer.buffer() : bytes;
-            });
+    Wide rest = wide;
+    if (rest != null) {
+      return vertx.executeBlocking(() -> nextPiece(begun, rest), false);
+    }
+    return current.next(new RowEncoder(begun)).map(this::take);
+  }
+
+  private Buffer take(@Nullable Part part) {
+    inputEnded = part == null;
+    wide = part instanceof Wide rows ? rows : null;
+    return part instanceof Encoded encoded ? encoded.bytes() : Buffer.buffer();
+  }
+
+  /** Runs on a worker. */
+  private Buffer nextPiece(TableAnswer target, Wide rest) {
+    int rows = rest.batch().rows().rows();
+    int to = Math.min(rows, rest.from() + rest.pieceRows());
+    wide = to < rows ? new Wide(rest.batch(), to, rest.pieceRows()) : null;
+    return write(target, rest.batch().part(rest.from(), to));
+  }
+
+  private Buffer write(TableAnswer target, AnswerBatch piece) {
+    target.add(piece, text);
+    account(target);
+    return encode(false);
   }
 
   private Future<@Nullable Buffer> open() {
@@ -93,8 +116,16 @@ public final class TableBody implements BodySource {
             });
   }
 
+  /** What becomes of a batch while the read runs ahead. */
+  private sealed interface Part {}
+
+  private record Encoded(Buffer bytes) implements Part {}
+
+  /** A batch whose rows from {@code from} on are written in pieces, at the client's pace. */
+  private record Wide(AnswerBatch batch, int from, int pieceRows) implements Part {}
+
   /** Runs on a worker. */
-  private final class RowEncoder implements BatchConsumer<Buffer> {
+  private final class RowEncoder implements BatchConsumer<Part> {
     private final TableAnswer target;
 
     RowEncoder(TableAnswer target) {
@@ -102,15 +133,15 @@ public final class TableBody implements BodySource {
     }
 
     @Override
-    public Buffer apply(AnswerBatch batch) {
-      target.add(batch, text);
-      account(target);
-      return encode(false);
+    public Part apply(AnswerBatch batch) {
+      int pieceRows = target.pieceRows(batch.rows());
+      defers |= batch.rows().rows() > pieceRows;
+      return defers ? new Wide(batch, 0, pieceRows) : new Encoded(write(target, batch));
     }
 
     @Override
-    public boolean isEmpty(Buffer bytes) {
-      return bytes.length() == 0;
+    public boolean isEmpty(Part part) {
+      return part instanceof Encoded encoded && encoded.bytes().length() == 0;
     }
   }
 

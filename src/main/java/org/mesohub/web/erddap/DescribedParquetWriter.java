@@ -28,6 +28,16 @@ final class DescribedParquetWriter implements TableWriter {
   }
 
   @Override
+  public boolean isSparse() {
+    return file.isSparse();
+  }
+
+  @Override
+  public long cells() {
+    return file.cells();
+  }
+
+  @Override
   public void head(ByteBuilder out) {
     file.head(out);
   }

@@ -5,8 +5,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.ScanHint;
 import org.mesohub.web.pattern.MatchBudget;
@@ -18,6 +20,9 @@ import org.mesohub.web.table.TableColumn;
 
 /** Reads the rows of a request out of an answer: those that match, with the columns wanted. */
 final class Matching {
+  /** A text counts as a further cell for each so many characters. */
+  private static final int CELL_CHARS = 16;
+
   private final int wanted;
   private final List<TableColumn> needed;
   private final MatchBudget budget = new MatchBudget();
@@ -55,6 +60,26 @@ final class Matching {
     reader = new RowReader(needed, columns);
     speeds = calms.stream().map(filter -> filter.speeds(columns)).toList();
     summed = sums != null && columns.equals(sums.columns());
+  }
+
+  /**
+   * The cells that {@link #of} may allocate for a row of a batch, or that a writer makes of it.
+   *
+   * @param isSparse whether numbers that the batch lacks cost nothing afterwards
+   */
+  long rowCells(ObservationBatch batch, boolean isSparse) {
+    long cells = needed.size();
+    if (isSparse && filters.isEmpty()) {
+      long texts = needed.stream().filter(one -> one.type() == TableColumn.Type.TEXT).count();
+      cells = Math.min(cells, texts + batch.columns().size());
+    }
+    for (ColumnVector vector : batch.columns()) {
+      if (vector instanceof ColumnVector.Texts texts) {
+        cells +=
+            Stream.of(texts.dictionary()).mapToInt(String::length).max().orElse(0) / CELL_CHARS;
+      }
+    }
+    return cells;
   }
 
   /** A cell of marks, with the names of this table's columns. */

@@ -39,6 +39,7 @@ public final class TableAnswer {
   private final TableCredits credits;
 
   private final Set<String> names;
+  private final boolean isSparse;
 
   /** Position of {@link Quality#ADJUSTED} in the result; -1 without it. */
   private int marks = -1;
@@ -72,6 +73,7 @@ public final class TableAnswer {
       int call = i;
       functions.add(new SpillingFunction(() -> request.functions().get(call), space, cellsEach));
     }
+    this.isSparse = writer.isSparse() && functions.isEmpty();
     this.credits = new TableCredits(request, functions.size(), writer);
   }
 
@@ -83,6 +85,15 @@ public final class TableAnswer {
   public void begin(List<Column> columns) {
     matching.begin(columns);
     marks = columns.indexOf(Quality.ADJUSTED);
+  }
+
+  /**
+   * How many rows of a batch to take at once, so that what is made of them stays small. Callable
+   * from any thread.
+   */
+  @Internal(shared = true)
+  public int pieceRows(ObservationBatch batch) {
+    return Rows.pieceRows(matching.rowCells(batch, isSparse));
   }
 
   /** Takes rows, and writes them unless functions hold them back. */

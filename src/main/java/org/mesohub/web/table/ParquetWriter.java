@@ -3,6 +3,7 @@ package org.mesohub.web.table;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.ParquetFile;
 
@@ -11,6 +12,9 @@ import org.mesohub.format.ParquetFile;
  * while it is read. Times are microseconds UTC, numbers doubles, texts UTF-8.
  */
 public final class ParquetWriter implements TableWriter {
+  /** The footer is copied while it is encoded and sent. */
+  private static final long FOOTER_COPIES = 4;
+
   private final List<TableColumn> columns;
   private final Map<String, String> attributes;
   private final ParquetFile file;
@@ -37,6 +41,19 @@ public final class ParquetWriter implements TableWriter {
   @Override
   public String mediaType() {
     return "application/parquet;charset=UTF-8"; // as ERDDAP sends it
+  }
+
+  @Internal(shared = true)
+  @Override
+  public boolean isSparse() {
+    return true;
+  }
+
+  /** The footer describes every column of every piece. */
+  @Internal(shared = true)
+  @Override
+  public long cells() {
+    return FOOTER_COPIES * file.footerBytes() / RowFunction.CELL_BYTES;
   }
 
   @Override

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.mesohub.Internal;
 
 /**
  * Some rows of a table.
@@ -15,6 +16,15 @@ import java.util.stream.Stream;
  */
 public record Rows(int count, List<Cells> cells, List<Set<Credit>> credits) {
   static final Rows NONE = new Rows(0, List.of());
+
+  /** Most cells that are read, added to a function or written at once. */
+  static final int PIECE_CELLS_MAX = 1 << 18;
+
+  /** How many rows of so many cells make a piece; at least one. */
+  @Internal(shared = true)
+  public static int pieceRows(long cells) {
+    return (int) Math.max(1, PIECE_CELLS_MAX / Math.max(BufferedRows.ROW_CELLS_MIN, cells));
+  }
 
   /** Rows without credits. */
   public Rows(int count, List<Cells> cells) {

@@ -13,9 +13,6 @@ public final class SpillingFunction {
   /** Binary formats make a batch of each piece, so spilled results are cut at the same rows. */
   private static final int PIECE_ROWS = 8_192;
 
-  /** Most cells that are added at once, or are in a piece of a spilled result. */
-  private static final int PIECE_CELLS_MAX = 1 << 19;
-
   private static final int BLOCK_CELLS_MAX = 2_048;
   private static final int STEP_BLOCKS = 16;
 
@@ -56,7 +53,7 @@ public final class SpillingFunction {
       Supplier<RowFunction> functions, @Nullable SpillSpace space, long cellsMax) {
     this.functions = () -> (Spillable) functions.get();
     this.space = space;
-    this.cellsMax = Math.min(cellsMax, BufferedRows.CELLS_MAX - 2 * PIECE_CELLS_MAX);
+    this.cellsMax = Math.min(cellsMax, BufferedRows.CELLS_MAX - 2 * Rows.PIECE_CELLS_MAX);
     this.blockCells = (int) Math.min(BLOCK_CELLS_MAX, 1 + cellsMax / FAN_IN);
     this.function = this.functions.get();
   }
@@ -73,7 +70,11 @@ public final class SpillingFunction {
   }
 
   private static int pieceRows(Rows rows) {
-    return Math.max(1, PIECE_CELLS_MAX / Math.max(BufferedRows.ROW_CELLS_MIN, rows.cells().size()));
+    return Rows.pieceRows(rows.cells().size());
+  }
+
+  private int resultPieceRows() {
+    return Math.min(PIECE_ROWS, pieceRows(ready));
   }
 
   /** Spills early because memory is short, unless that would free little. */
@@ -111,7 +112,7 @@ public final class SpillingFunction {
       return nextMerged(merge);
     }
     int from = next;
-    next = Math.min(ready.count(), from + PIECE_ROWS);
+    next = Math.min(ready.count(), from + resultPieceRows());
     return ready.slice(from, next);
   }
 
@@ -131,14 +132,14 @@ public final class SpillingFunction {
     if (next == ready.count() && !from.isDone()) {
       ready = from.next();
       next = 0;
-      long rows = (long) ready.count() + Math.min(PIECE_ROWS, pieceRows(ready));
+      long rows = (long) ready.count() + resultPieceRows();
       long cells = rows * Math.max(BufferedRows.ROW_CELLS_MIN, ready.cells().size());
       outputCells = Math.max(outputCells, cells + from.cells());
     }
     if (from.isDone()) {
       Objects.requireNonNull(runs).delete();
     }
-    int rowsMax = Math.min(PIECE_ROWS, pieceRows(ready));
+    int rowsMax = resultPieceRows();
     while (next < ready.count()) {
       piece = piece == null ? BufferedRows.like(ready) : piece;
       int first = next;

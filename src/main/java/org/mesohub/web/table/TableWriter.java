@@ -1,6 +1,7 @@
 package org.mesohub.web.table;
 
 import java.util.Map;
+import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 
 /**
@@ -20,6 +21,12 @@ public interface TableWriter {
 
   /** Whether {@link #fitting} may leave rows out. */
   default boolean dropsRows() {
+    return false;
+  }
+
+  /** Whether a column without values takes next to no space, however many rows it has. */
+  @Internal(shared = true)
+  default boolean isSparse() {
     return false;
   }
 
