@@ -1,5 +1,6 @@
 package org.mesohub.grpc.web;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
@@ -12,7 +13,6 @@ import org.mesohub.grpc.StatusText;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.wire.GrpcDeframer;
-import org.mesohub.grpc.wire.Messages;
 import org.mesohub.notice.Notice;
 import org.mesohub.proto.v1.PutResponse;
 
@@ -47,7 +47,7 @@ abstract class TranscodedPutResponse extends TranscodedResponse {
     GrpcStatus status = RawStatus.parse(trailers.get(RawStatus.STATUS));
     if (status == GrpcStatus.OK) {
       byte[] payload = message.getBytes(GrpcDeframer.PREFIX_BYTES, message.length());
-      report(Messages.parse(PutResponse.parser(), payload));
+      report(parse(payload));
     } else {
       String text = StatusText.decoded(trailers.get(RawStatus.MESSAGE));
       Notice notice = NoticeCodec.ofTrailer(trailers.get(NoticeCodec.TRAILER));
@@ -55,5 +55,14 @@ abstract class TranscodedPutResponse extends TranscodedResponse {
           status, text, notice, trailers.contains(Call.TOO_LARGE) || text.contains(SIZE_LIMIT_KEY));
     }
     return Future.succeededFuture();
+  }
+
+  /** The put has been carried out, so the limits of requests must not withhold its report. */
+  private static PutResponse parse(byte[] payload) {
+    try {
+      return PutResponse.parseFrom(payload);
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalStateException("the report of a put cannot be read", e);
+    }
   }
 }

@@ -3,11 +3,11 @@ package org.mesohub.grpc.wire;
 import static org.mesohub.api.ApiException.invalid;
 
 import com.google.protobuf.CodedInputStream;
-import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
+import java.io.IOException;
 
-/** The size limit of messages, and parsing without copies. */
+/** The limits of messages, and parsing without copies. */
 public final class Messages {
   /**
    * Largest message accepted, in bytes: the 4 MiB of the 2018 contract plus an allowance for the
@@ -29,9 +29,13 @@ public final class Messages {
     return parse(parser, MessageBytes.of(bytes));
   }
 
-  /** Parses without copying bytes fields: they share {@code bytes}, which must not be modified. */
+  /**
+   * Parses without copying bytes fields: they share {@code bytes}, which must not be modified.
+   * Refuses a message whose objects would take too much memory, before it makes any.
+   */
   public static <T> T parse(Parser<T> parser, MessageBytes bytes) {
     try {
+      ParsedSize.admit(parser, bytes);
       CodedInputStream in =
           UnsafeByteOperations.unsafeWrap(bytes.array(), bytes.from(), bytes.length())
               .newCodedInput();
@@ -39,7 +43,7 @@ public final class Messages {
       T message = parser.parseFrom(in);
       in.checkLastTagWas(0);
       return message;
-    } catch (InvalidProtocolBufferException e) {
+    } catch (IOException e) {
       throw invalid(UNREADABLE);
     }
   }

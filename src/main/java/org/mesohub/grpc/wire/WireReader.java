@@ -3,7 +3,9 @@ package org.mesohub.grpc.wire;
 import static org.mesohub.api.ApiException.invalid;
 
 import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.DiscardUnknownFieldsParser;
 import com.google.protobuf.ExtensionRegistryLite;
+import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
 import java.io.IOException;
 
@@ -72,8 +74,10 @@ final class WireReader {
     in.popLimit(before);
   }
 
-  <T extends com.google.protobuf.MessageLite> T message(Parser<T> parser) throws IOException {
-    return in.readMessage(parser, ExtensionRegistryLite.getEmptyRegistry());
+  /** Drops unknown fields, each of which would take a hundred times its size. */
+  <T extends Message> T message(Parser<T> parser) throws IOException {
+    return in.readMessage(
+        DiscardUnknownFieldsParser.wrap(parser), ExtensionRegistryLite.getEmptyRegistry());
   }
 
   int int32() throws IOException {
