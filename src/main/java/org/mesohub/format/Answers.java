@@ -24,6 +24,9 @@ public record Answers(
           network -> new ColumnWriters(),
           SensorRecords.NONE);
 
+  private static final int QUESTIONS_MIN = 10;
+  private static final int NAMED_HEADINGS_MAX = 50_000;
+
   /** Stands for every column in {@link #isStored}. */
   public static final Column ANY_COLUMN = Column.text("");
 
@@ -58,6 +61,18 @@ public record Answers(
 
   private static String asStored(String id) {
     return id.strip().replace(' ', '_');
+  }
+
+  /**
+   * How many questions are put to a sender at once. Each names all headings of its table, so a wide
+   * table has fewer, unless they are accepted without being sent.
+   */
+  public int questionsMax(int headings) {
+    return mode == Mode.ACCEPT
+        ? Question.COUNT_MAX
+        : Math.max(
+            QUESTIONS_MIN,
+            Math.min(Question.COUNT_MAX, NAMED_HEADINGS_MAX / Math.max(1, headings)));
   }
 
   public Answers withMode(Mode other) {

@@ -5,16 +5,20 @@ import java.util.List;
 import java.util.Set;
 import org.mesohub.format.read.ForwardingSink;
 
-/** Refuses an input that raises questions, with all of them and the headings of their tables. */
+/**
+ * Refuses an input that raises questions, with the first of them and the headings of their tables.
+ */
 final class AskingReader extends ForwardingSink implements FormatReader {
-  private static final int QUESTIONS_MAX = 500;
 
   private final Set<Question> questions = new LinkedHashSet<>();
   private final FormatReader reader;
+  private final Answers answers;
   private List<String> current = List.of();
+  private int omitted;
 
   AskingReader(ReaderOptions options, RowSink sink) {
     super(sink);
+    answers = options.answers();
     Answers watched =
         options
             .answers()
@@ -28,9 +32,17 @@ final class AskingReader extends ForwardingSink implements FormatReader {
 
   @Override
   public void proposed(List<String> headings, Question question) {
-    if (questions.size() < QUESTIONS_MAX) {
-      questions.add(question.withHeadings(headings));
+    Question asked = question.withHeadings(headings);
+    if (questions.size() < answers.questionsMax(headings.size())) {
+      questions.add(asked);
+    } else if (!questions.contains(asked)) {
+      omitted++;
     }
+  }
+
+  @Override
+  public void omittedQuestions(int count) {
+    omitted += count;
   }
 
   @Override
@@ -44,7 +56,8 @@ final class AskingReader extends ForwardingSink implements FormatReader {
     if (!questions.isEmpty()) {
       throw FormatException.asking(
           questions.iterator().next().reason()
-              + "; nothing was stored: answer the questions, or pass --accept",
+              + "; nothing was stored: answer the questions, or pass --accept"
+              + (omitted == 0 ? "" : "; " + Question.omitted(omitted)),
           List.copyOf(questions),
           null);
     }

@@ -27,6 +27,14 @@ public record Question(
   /** The option of the question that offers a look at the columns. Nothing answers it. */
   public static final String COLUMNS = "columns";
 
+  /** The most questions of one input. */
+  public static final int COUNT_MAX = 500;
+
+  /** Says how many questions were left out. */
+  public static String omitted(int count) {
+    return "further questions that are not listed: " + count;
+  }
+
   /** A value of the option, and its meaning. */
   @Internal(shared = true)
   public record Choice(String value, Notice notice) {

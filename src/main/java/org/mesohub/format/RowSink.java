@@ -62,6 +62,12 @@ public interface RowSink {
     warn(question.warning());
   }
 
+  /** Reports how many questions of a table were not {@link #proposed}, as it has too many. */
+  @Internal(shared = true)
+  default void omittedQuestions(int count) {
+    warn(Question.omitted(count));
+  }
+
   /** Reports, before the rows, that the proposal is taken as the answer. */
   @Internal(shared = true)
   default void accepted(Question question) {

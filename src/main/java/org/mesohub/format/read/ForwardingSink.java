@@ -85,6 +85,11 @@ public abstract class ForwardingSink implements RowSink {
   }
 
   @Override
+  public void omittedQuestions(int count) {
+    sink.omittedQuestions(count);
+  }
+
+  @Override
   public void accepted(Question question) {
     sink.accepted(question);
   }

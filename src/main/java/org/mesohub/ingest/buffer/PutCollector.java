@@ -93,7 +93,6 @@ public final class PutCollector implements RowSink {
 
   private static final int NOTES_MAX = 200;
   private static final int WARNINGS_MAX = 20;
-  private static final int QUESTIONS_MAX = 500;
   private static final int VARIABLES_MAX = 500;
   private static final int TABLES_MAX = 500;
   private static final int HELD_MAX = 1_000;
@@ -407,7 +406,7 @@ public final class PutCollector implements RowSink {
   @Override
   public void proposed(List<String> headings, Question question) {
     RowSink.super.proposed(headings, question);
-    if (questions.size() < QUESTIONS_MAX) {
+    if (questions.size() < Question.COUNT_MAX) {
       questions.add(question);
     }
   }

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 /** What the words of a heading state: tags, unit, factor, height and period. */
 final class HeadingParts {
   private static final Pattern NUMBER = Pattern.compile("[0-9]{1,4}(?:[.,p][0-9]{1,3})?");
+  private static final Pattern NUMBERED_LETTER = Pattern.compile("\\p{L}[ _-]?[0-9]+");
   private static final Pattern FRACTION = Pattern.compile("(?i)\\btenths?\\b|\\b1/10(0*)");
   private static final Pattern TOWARDS =
       Pattern.compile("(?i)[ _]to(?:wards?)?(?:$|[ _](?:dir|deg))");
@@ -34,7 +35,11 @@ final class HeadingParts {
   String height = "";
   int seconds;
 
+  /** Whether the only sign of the unit is a letter before a number, as in {@code c0}. */
+  final boolean isUnitLetter;
+
   HeadingParts(Heading heading) {
+    isUnitLetter = heading.unit().isEmpty() && NUMBERED_LETTER.matcher(heading.name()).matches();
     read(heading.name());
     if (!height.isEmpty()
         && (mayHave("temp") || mayHave("hum"))

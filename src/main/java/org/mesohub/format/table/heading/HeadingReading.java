@@ -189,12 +189,19 @@ public record HeadingReading(
                 columns,
                 parts.factor,
                 isSpare && use != Use.OPTIONAL ? Use.SPARE : use,
-                rule.reason.equals("-") ? "" : rule.reason,
+                reason(rule, parts),
                 List.copyOf(unexplained),
                 isNamed,
                 parts.has("outdoor", "air"),
                 isWeak,
                 unexplained.isEmpty() ? rule.confirmedBy : List.of()));
+  }
+
+  private static String reason(Rule rule, HeadingParts parts) {
+    if (parts.isUnitLetter && rule.needs.contains("unit")) {
+      return "its letter may stand for a unit";
+    }
+    return rule.reason.equals("-") ? "" : rule.reason;
   }
 
   /** Empty if the heading's unit is one of another quantity. */

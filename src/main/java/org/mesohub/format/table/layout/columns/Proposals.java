@@ -2,9 +2,11 @@ package org.mesohub.format.table.layout.columns;
 
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Answers;
@@ -30,6 +32,9 @@ public final class Proposals {
   private final String station;
   private final List<String> headings;
   private final List<Question> open = new ArrayList<>();
+
+  /** The columns whose questions came after {@link Answers#questionsMax} others. */
+  private final Set<String> omitted = new HashSet<>();
 
   public Proposals(Answers answers, RowSink sink, String network, List<String> headings) {
     this(answers, sink, network, "", headings);
@@ -62,11 +67,16 @@ public final class Proposals {
       return false;
     }
     if (meaning.certainty() != Certainty.CERTAIN) {
-      add(question(reference, meaning, period, Notice.note("because " + meaning.reason())));
+      if (admits(reference)) {
+        add(question(reference, meaning, period, Notice.note("because " + meaning.reason())));
+      }
       return false;
     }
     Column running = running(meaning);
     if (running != null) {
+      if (!admits(reference)) {
+        return false;
+      }
       Notice reason = PutCode.NETWORK_HAS_OTHER_COLUMN.of(ColumnNames.argument(running));
       Question move = question(reference, meaning.withFormer(running), period, reason);
       // A form or a terminal would take a default, and split the series without a decision.
@@ -120,6 +130,9 @@ public final class Proposals {
 
   /** Asks about a column that is not stored at all. */
   public void addSkipped(String reference, Meaning meaning, RowPeriod period) {
+    if (!admits(reference)) {
+      return;
+    }
     Question asked = question(reference, meaning, period, Notice.note("but is not stored"));
     List<Question.Choice> choices = new ArrayList<>(asked.choices());
     choices.add(new Question.Choice("ignore : " + reference, "leave it out"));
@@ -164,7 +177,27 @@ public final class Proposals {
 
   /** Adds a question that refuses the input only where the sender can be asked. */
   public void add(Question question) {
-    open.add(question);
+    if (question.column().isEmpty() || admits(question.column())) {
+      open.add(question);
+    }
+  }
+
+  /** Whether there is room for a question about a column. If not, it counts as omitted. */
+  public boolean admits(String reference) {
+    if (open.size() < questionsMax()) {
+      return true;
+    }
+    omitted.add(reference);
+    return false;
+  }
+
+  public int questionsMax() {
+    return answers.questionsMax(headings.size());
+  }
+
+  /** How many columns have a question for which there was no room. */
+  public int omitted() {
+    return omitted.size();
   }
 
   /** Asks a question in place of any other about its column, whose choices it gains. */
@@ -186,7 +219,8 @@ public final class Proposals {
 
   /** Whether a question about a column has not been reported. */
   public boolean asksAbout(String reference) {
-    return open.stream().anyMatch(one -> one.column().equals(reference));
+    return omitted.contains(reference)
+        || open.stream().anyMatch(one -> one.column().equals(reference));
   }
 
   /** The questions that have not been reported. */
@@ -197,6 +231,10 @@ public final class Proposals {
   /** Sends the questions of an input that is not refused. */
   public void report() {
     open.forEach(question -> sink.proposed(headings, question));
+    if (!omitted.isEmpty()) {
+      sink.omittedQuestions(omitted.size());
+    }
     open.clear();
+    omitted.clear();
   }
 }

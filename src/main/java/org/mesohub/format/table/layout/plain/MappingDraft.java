@@ -80,6 +80,9 @@ public final class MappingDraft {
   /** The reasons that only a mapping answers. */
   private final Set<String> unclear = new LinkedHashSet<>();
 
+  /** How many of those got no question, as the table has too many. */
+  private int omitted;
+
   public MappingDraft(FoundTable found, ColumnMapping given) {
     this.found = found;
     this.uses = new ColumnUses(found.table);
@@ -165,7 +168,11 @@ public final class MappingDraft {
 
   /** A reason why the table needs a mapping. */
   void question(String question) {
-    ask(Question.of(ReadOption.MAPPING, question));
+    if (asked.size() < corrections.proposals.questionsMax()) {
+      ask(Question.of(ReadOption.MAPPING, question));
+    } else {
+      omitted++;
+    }
     refuse(question);
   }
 
@@ -218,8 +225,7 @@ public final class MappingDraft {
       if (index >= 0
           && corrections.target(index) == null
           && complete.stream().noneMatch(line -> line.startsWith("scale " + reference + " :"))
-          && corrections.proposals.questions().stream()
-              .noneMatch(one -> one.column().equals(reference))) {
+          && !corrections.proposals.asksAbout(reference)) {
         evidence.watch(
             NumberField.of(found.table, index, target.column()),
             reference,
@@ -239,6 +245,10 @@ public final class MappingDraft {
 
   FormatException refusal() {
     corrections.proposals.questions().forEach(this::offerAnswer);
+    int unlisted = omitted + corrections.proposals.omitted();
+    if (unlisted > 0) {
+      offered.add(0, () -> "# " + Question.omitted(unlisted));
+    }
     String text = offered.stream().map(Supplier::get).collect(Collectors.joining("\n"));
     return FormatException.asking(
         summary(text) + "\n\n" + text, List.copyOf(asked), uses.build(text));
