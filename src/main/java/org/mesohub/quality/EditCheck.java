@@ -103,9 +103,7 @@ public final class EditCheck {
   private static void check(Change.Rule rule, String reason) {
     require(!reason.isBlank(), "a flag or adjustment needs a reason; give one");
     text("variable", rule.variable(), TEXT_BYTES_MAX);
-    if (rule.isOfDays()) {
-      zone(rule.daysZone());
-    }
+    checkDaysZone(rule);
     Target target = Target.parse(rule.variable());
     if (target == null) {
       throw new IllegalArgumentException(
@@ -150,7 +148,12 @@ public final class EditCheck {
     }
   }
 
-  private static void zone(String id) {
+  /** Checks only the zone of a rule of days, which is needed to resolve the rest. */
+  public static void checkDaysZone(Change.Rule rule) {
+    if (!rule.isOfDays()) {
+      return;
+    }
+    String id = rule.daysZone();
     try {
       var unused = ZoneId.of(id);
     } catch (DateTimeException e) {

@@ -16,6 +16,7 @@ import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.access.NetworkView;
 import org.mesohub.analysis.EditPlan;
 import org.mesohub.analysis.RuleEnding;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NoticeCodec;
@@ -30,6 +31,7 @@ import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.wire.RequestCodec;
+import org.mesohub.notice.ChangeCode;
 import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.proto.v1.EditRequest;
@@ -43,11 +45,13 @@ import org.mesohub.proto.v1.ShowRequest;
 import org.mesohub.proto.v1.ShowResponse;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationServiceGrpcService;
+import org.mesohub.quality.EditCheck;
 import org.mesohub.query.Selection;
 import org.mesohub.read.Notices;
 import org.mesohub.read.PartnerHistories;
 import org.mesohub.read.ReadContext;
 import org.mesohub.routing.Scope;
+import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.NetworkDescription;
 import org.mesohub.station.Stamp;
@@ -145,10 +149,27 @@ public record StationApi(NodeApi node) {
   }
 
   private static Edit read(StationEdit message) {
+    Edit edit;
     try {
-      return EditCodec.read(TypedNotes.withNote(message)).stamped(Stamp.NONE, 0);
+      edit = EditCodec.read(TypedNotes.withNote(message)).stamped(Stamp.NONE, 0);
     } catch (IllegalArgumentException e) {
       throw invalid("edits: " + e.getMessage());
+    }
+    if (edit.change() instanceof Change.Rule rule) {
+      requireDaysZone(rule);
+    }
+    return edit;
+  }
+
+  private static void requireDaysZone(Change.Rule rule) {
+    try {
+      EditCheck.checkDaysZone(rule);
+    } catch (IllegalArgumentException e) {
+      String cause = String.valueOf(e.getMessage());
+      throw ApiException.of(
+          ApiException.Reason.INVALID,
+          "edits.days_zone: " + cause,
+          ChangeCode.INVALID_VALUE.of(cause).at("days_zone"));
     }
   }
 
