@@ -202,6 +202,7 @@ security:
     # Anonymous requests that one address may make at once.
     burst: 100
   # Addresses or CIDR ranges of reverse proxies whose `X-Forwarded-For` header names the client.
+  # A node without tokens refuses other proxies, and gives all rights to the clients of these.
   trustedProxies: []
   # Whether a configured peer that never had a token may query this cluster by its trusted certificate.
   certificateAccess: true

@@ -16,7 +16,6 @@ public final class AllowedHosts {
 
   private static final Pattern IP_ADDRESS =
       Pattern.compile("[0-9]{1,3}(\\.[0-9]{1,3}){3}|\\[[0-9a-f:.]{2,45}]");
-  private static final Pattern LOOPBACK_ADDRESS = Pattern.compile("127(\\.[0-9]{1,3}){3}|\\[::1]");
   private static final Pattern PORT = Pattern.compile(":[0-9]{0,5}\\z");
 
   /** Allows every host, for a node that is protected by tokens. */
@@ -44,27 +43,10 @@ public final class AllowedHosts {
     return host.isEmpty() || IP_ADDRESS.matcher(host).matches() || isTrusted(host);
   }
 
-  /**
-   * Whether a page's origin is a trusted host or the host that it calls. An IP address is not
-   * enough here, since any site can be served from one.
-   *
-   * @param origin an Origin header
-   * @param authorities the hosts that the request names
-   */
-  boolean acceptsOrigin(String origin, List<String> authorities) {
-    int scheme = origin.indexOf("://");
-    if (scheme < 0) {
-      return isAny();
-    }
-    String host = name(origin.substring(scheme + "://".length()));
-    return isTrusted(host) || authorities.stream().map(AllowedHosts::name).anyMatch(host::equals);
-  }
-
   private boolean isTrusted(String host) {
     // RFC 6761 reserves the names below localhost for loopback.
     return host.equals("localhost")
         || host.endsWith(".localhost")
-        || LOOPBACK_ADDRESS.matcher(host).matches()
         || names.contains(host)
         || names.stream()
             .anyMatch(name -> name.startsWith(WILDCARD) && host.endsWith(name.substring(1)));

@@ -6,7 +6,6 @@ import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.Http2Settings;
-import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.http.HttpServerRequest;
@@ -19,10 +18,8 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.Right;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.HeaderOverrideRequest;
-import org.mesohub.grpc.call.LeaderMethod;
 import org.mesohub.grpc.call.LoadShedder;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.RawStatus;
@@ -251,19 +248,18 @@ public final class GrpcServerVerticle extends VerticleBase {
       consoles.handle(request);
       return;
     }
-    var hosts =
-        new HostGuard(services.principals().requiresTokens() ? AllowedHosts.ANY : options.hosts());
+    var hosts = new HostGuard(options.hosts());
     boolean isUpload = UploadTranscoder.handles(request) && !RowsHint.applies(request);
     if ((isUpload || InfluxTranscoder.handles(request.path())) && !options.contractOnly()) {
       guard.connections().arrived(request);
-      if (hosts.admits(request)) {
+      if (hosts.admitsClient(request, services.principals())) {
         Handler<HttpServerRequest> transcoder = isUpload ? uploads::handle : influx::handle;
         transcoder.handle(request);
       }
       return;
     }
     guard.connections().requested(request);
-    if (!hosts.admits(request) || (mayChange(request) && !hosts.admitsOrigin(request))) {
+    if (!hosts.admitsClient(request, services.principals())) {
       return;
     }
     if (GrpcHandler.isGrpc(request)) {
@@ -299,14 +295,6 @@ public final class GrpcServerVerticle extends VerticleBase {
             JsonObject.of("title", "URI Too Long", "status", 414, "detail", text, "error", text)
                 .toBuffer());
     request.connection().close();
-  }
-
-  private static boolean mayChange(HttpServerRequest request) {
-    if (!request.method().equals(HttpMethod.POST)) {
-      return false;
-    }
-    LeaderMethod call = LeaderMethod.at(request.path());
-    return call == null || call.right() != Right.READ || call.changes();
   }
 
   private void call(HttpServerRequest request, Handler<HttpServerRequest> grpc) {

@@ -12,21 +12,33 @@ import java.util.Map;
 import java.util.Set;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.RawStatus;
+import org.mesohub.grpc.web.CrossOrigin;
 import org.mesohub.grpc.web.JsonResponse;
+import org.mesohub.http.PublicUrl;
 import org.mesohub.http.Responses;
 
 /**
- * Protects a node without tokens from web pages. Such a node trusts any client that can reach its
- * loopback port, and a browser on the same machine can: a page whose own name is made to resolve to
- * 127.0.0.1 (DNS rebinding) counts as same-origin. The browser still sends that name as the host,
- * so requests for unknown names are rejected. Thread-safe, immutable.
+ * Protects a node without tokens from web pages and proxies. Such a node trusts any client that can
+ * reach its loopback port, and both can. A page whose own name is made to resolve to 127.0.0.1 (DNS
+ * rebinding) even counts as same-origin. The browser still sends that name as the host, so requests
+ * for unknown names are rejected. Thread-safe, immutable.
  */
 public final class HostGuard {
   /**
-   * Paths exempt from the host check: they reveal no data, and load balancers send them with names
-   * of their own.
+   * Paths exempt from the checks: they reveal no data, and load balancers send them with names of
+   * their own.
    */
   private static final Set<String> PROBES = Set.of("/health/live", "/health/ready");
+
+  /** The call of an invited partner, whose key authenticates it. */
+  private static final String LINK = "/mesohub.v1.LinkService/Connect";
+
+  private static final Set<String> NAVIGATIONS = Set.of("document", "iframe");
+  private static final String FORWARDED_PREFIX = "x-forwarded-";
+  private static final String CREATE_TOKEN = "run 'mesohub token create' at the node";
+
+  static final String NO_TOKENS =
+      "a node without tokens refuses requests that a proxy has forwarded: " + CREATE_TOKEN;
 
   private static final String REMEDY =
       "add the name to security.allowedHosts in the node's configuration, or configure"
@@ -59,19 +71,58 @@ public final class HostGuard {
   }
 
   /**
-   * Whether the page that makes a call other than a read may do so; if not, the request has been
-   * rejected with 403. A browser's preflight rejects such calls too; this does not rely on it.
+   * Whether a request to the public port may proceed; if not, it has been rejected with 403. A node
+   * without tokens gives its callers all rights, so it serves nobody for whom a browser or a proxy
+   * only passes a request on.
    */
-  boolean admitsOrigin(HttpServerRequest request) {
-    String origin = request.getHeader(HttpHeaders.ORIGIN);
-    if (origin == null || allowed.acceptsOrigin(origin, hosts(request))) {
+  boolean admitsClient(HttpServerRequest request, Principals principals) {
+    if (principals.requiresTokens() || isProbe(request)) {
       return true;
     }
-    reject(
-        request,
-        "pages of origin '%s' may only read from a node without tokens: %s"
-            .formatted(origin, REMEDY));
+    if (!admits(request)) {
+      return false;
+    }
+    if (isForwarded(request)
+        && !principals.trustsProxy(ProxyHeaders.host(request))
+        && !(isNativeGrpc(request) && LINK.equals(request.path()))) {
+      reject(request, NO_TOKENS);
+      return false;
+    }
+    String page = CrossOrigin.of(request.headers(), PublicUrl.host(request));
+    if (page != null && !isNavigation(request)) {
+      reject(
+          request,
+          "a node without tokens gives nothing to a page of another origin (%s): %s, and let the page read with a token"
+              .formatted(page, CREATE_TOKEN));
+      return false;
+    }
+    return true;
+  }
+
+  private static boolean isForwarded(HttpServerRequest request) {
+    for (Map.Entry<String, String> header : request.headers()) {
+      String name = header.getKey();
+      if (name.equalsIgnoreCase("forwarded")
+          || name.regionMatches(true, 0, FORWARDED_PREFIX, 0, FORWARDED_PREFIX.length())) {
+        return true;
+      }
+    }
     return false;
+  }
+
+  /**
+   * Whether a browser follows a link or fills a frame. It then shows the response to its user, and
+   * not to the page. Without TLS, it names the destination only to loopback hosts.
+   */
+  private static boolean isNavigation(HttpServerRequest request) {
+    if (!request.method().equals(HttpMethod.GET)
+        || request.headers().contains(HttpHeaders.ORIGIN)) {
+      return false;
+    }
+    String destination = request.getHeader("sec-fetch-dest");
+    return destination == null
+        ? String.valueOf(request.getHeader(HttpHeaders.ACCEPT)).startsWith("text/html")
+        : NAVIGATIONS.contains(destination);
   }
 
   /**
@@ -102,9 +153,6 @@ public final class HostGuard {
     }
     return hosts;
   }
-
-  static final String NO_TOKENS =
-      "this address publishes only nodes with tokens: run 'mesohub token create' at the node, or configure security.tokens";
 
   /** Whether a proxy relies on tokens that this node does not require. */
   static boolean lacksTokens(HttpServerRequest request, Principals principals) {

@@ -426,6 +426,10 @@ public final class Principals implements Authenticator {
         "this member lacks recent changes of tokens or peers; nothing was done: try again, or use another member");
   }
 
+  boolean trustsProxy(String connection) {
+    return rules.proxies.isTrusted(connection);
+  }
+
   /** The client of a connection, given its {@code X-Forwarded-For} headers. */
   @Internal(shared = true)
   public String address(String connection, List<String> forwardedFor) {

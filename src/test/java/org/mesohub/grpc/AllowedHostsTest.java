@@ -3,7 +3,6 @@ package org.mesohub.grpc;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -51,15 +50,5 @@ class AllowedHostsTest {
   void rejects(String host) {
     assertThat(hosts.acceptsHost(host)).isFalse();
     assertThat(AllowedHosts.ANY.acceptsHost(host)).isTrue();
-  }
-
-  @Test
-  void anOriginMustBeTrustedOrTheHostItself() {
-    List<String> own = List.of("192.0.2.7:8080");
-    assertThat(List.of("http://localhost:3000", "https://wx.example.org", "http://192.0.2.7:8080"))
-        .allMatch(origin -> hosts.acceptsOrigin(origin, own));
-    assertThat(List.of("null", "https://evil.example", "http://192.0.2.8"))
-        .noneMatch(origin -> hosts.acceptsOrigin(origin, own))
-        .allMatch(origin -> AllowedHosts.ANY.acceptsOrigin(origin, own));
   }
 }

@@ -4,6 +4,7 @@ import io.vertx.core.MultiMap;
 import java.util.Set;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 
 /**
  * Recognizes requests that a browser makes for a page of another origin. A page can POST a form or
@@ -11,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * neither CORS nor tokens protect a route that takes any content type. Another port of the same
  * host is another origin.
  */
-final class CrossOrigin {
+@Internal
+public final class CrossOrigin {
   private static final Set<String> OWN_SITES = Set.of("same-origin", "none");
   private static final Pattern URL = Pattern.compile("https?://([^/?#]+).*");
 
@@ -22,7 +24,7 @@ final class CrossOrigin {
    *
    * @param authority the host and port that the request names
    */
-  static @Nullable String of(MultiMap headers, String authority) {
+  public static @Nullable String of(MultiMap headers, String authority) {
     // Old browsers send no Origin with a form.
     String page = headers.get(headers.contains("origin") ? "origin" : "referer");
     if (page != null) {

@@ -142,9 +142,12 @@ class HttpCompletenessIT {
             member ->
                 new NodeFixture(
                     NodeFixture.config(
-                        folder.resolve(member.id()),
-                        new Members(member.id(), members),
-                        federation)));
+                            folder.resolve(member.id()),
+                            new Members(member.id(), members),
+                            federation)
+                        .toBuilder()
+                        .access(new NodeConfig.Access(false, 600, 100, List.of("127.0.0.1")))
+                        .build()));
     try {
       NodeFixture.eventually("a leader", () -> nodes.get(0).put(row("HERE", "16T22:00")));
       for (NodeFixture node : nodes) {

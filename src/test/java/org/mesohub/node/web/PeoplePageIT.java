@@ -172,7 +172,9 @@ class PeoplePageIT {
         assertThat(post(http, path, "{}", "origin", OTHER).status()).as(path).isIn(403, 404, 415);
         assertThat(allowsJson(http, path)).as(path).isFalse();
       }
-      assertThat(allowsJson(http, "/mesohub.v1.ObservationService/Query")).as("a read").isTrue();
+      assertThat(allowsJson(http, "/mesohub.v1.ObservationService/Query"))
+          .as("a read")
+          .isEqualTo(!config.isEmpty());
     }
   }
 

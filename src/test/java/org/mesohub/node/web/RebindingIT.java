@@ -44,6 +44,7 @@ class RebindingIT {
   private static final String TABLE = "/erddap/tabledap/observations.csv";
   private static final String JSON = "application/json";
   private static final String ROWS = "{\"selection\":{\"networks\":[\"rows\"]}}";
+  private static final String FILE = "network,station,time,TMPF\nrows,A,2018-03-17T00:00:00Z,1\n";
   private static final String EMPTY_MESSAGE = "\0\0\0\0\0";
 
   @TempDir Path folder;
@@ -112,13 +113,81 @@ class RebindingIT {
             .startsWith("415");
       }
       String[] foreign = {"content-type", JSON, "origin", "https://" + EVIL};
-      assertRejected(post(http1, port, "localhost", DELETE, ROWS, foreign));
-      assertThat(post(http1, port, "localhost", DAYS, "{}", foreign)).startsWith("200");
+      assertNeedsToken(post(http1, port, "localhost", DELETE, ROWS, foreign));
       assertThat(node.count(QueryRequest.newBuilder())).isOne();
 
-      String[] own = {"content-type", JSON, "origin", "https://wx.example.org"};
+      String[] own = {"content-type", JSON, "origin", "https://wx.example.org:" + port};
       assertThat(post(http1, port, "wx.example.org", DELETE, ROWS, own)).startsWith("200");
       assertThat(node.count(QueryRequest.newBuilder())).isZero();
+    }
+  }
+
+  @Test
+  void withoutTokensAPageOfAnotherOriginGetsNothing() throws Exception {
+    try (NodeFixture node = node("security: {allowedHosts: ['*']}")) {
+      int port = node.port();
+      node.put(FILE.getBytes(StandardCharsets.UTF_8));
+      for (HttpClient client : List.of(http1, http2)) {
+        for (String origin : List.of("https://" + EVIL, "http://localhost:1", "null")) {
+          for (String path : List.of(TABLE, "/v2/networks", "/stats.csv", "/metrics")) {
+            assertNeedsToken(get(client, port, "localhost", path, "origin", origin));
+          }
+          assertNeedsToken(
+              post(client, port, "localhost", DAYS, "{}", "content-type", JSON, "origin", origin));
+        }
+        for (String destination : List.of("script", "image", "document")) {
+          String[] headers = {"sec-fetch-site", "cross-site", "sec-fetch-dest", destination};
+          assertThat(get(client, port, "localhost", TABLE, headers))
+              .startsWith(destination.equals("document") ? "200" : "403");
+        }
+        String page = "https://" + EVIL + "/";
+        assertNeedsToken(get(client, port, "localhost", TABLE, "referer", page));
+        assertThat(get(client, port, "localhost", TABLE, "referer", page, "accept", "text/html"))
+            .startsWith("200");
+        assertThat(get(client, port, "localhost", TABLE, "origin", "http://localhost:" + port))
+            .startsWith("200");
+      }
+    }
+  }
+
+  @Test
+  void withoutTokensAForwardedRequestIsRefused() throws Exception {
+    try (NodeFixture node = node("security: {trustedProxies: [192.0.2.1]}")) {
+      int port = node.port();
+      node.put(FILE.getBytes(StandardCharsets.UTF_8));
+      for (String header : List.of("forwarded", "x-forwarded-for", "X-Forwarded-Proto")) {
+        String[] headers = {"content-type", JSON, header, "192.0.2.1"};
+        assertNeedsToken(get(http1, port, "localhost", TABLE, header, "192.0.2.1"));
+        for (String path : List.of(DELETE, "/observations", "/write?db=rows")) {
+          assertNeedsToken(post(http1, port, "localhost", path, ROWS, headers));
+        }
+        assertThat(get(http1, port, "localhost", "/health/live", header, "192.0.2.1"))
+            .startsWith("200");
+      }
+      assertThat(node.count(QueryRequest.newBuilder())).isOne();
+    }
+  }
+
+  @Test
+  void aTrustedProxyPassesTheOwnPagesOnly() throws Exception {
+    try (NodeFixture node = node("security: {trustedProxies: [127.0.0.1]}")) {
+      for (String page : List.of("wx.example.org", EVIL)) {
+        String[] headers = {
+          "content-type", JSON, "x-forwarded-host", "wx.example.org", "origin", "https://" + page
+        };
+        assertThat(post(http1, node.port(), "localhost", DAYS, "{}", headers))
+            .startsWith(page.equals(EVIL) ? "403" : "200");
+      }
+    }
+  }
+
+  @Test
+  void anonymousReadsReachProxiesAndOtherOrigins() throws Exception {
+    try (NodeFixture node = node("security: {anonymous: [read]}")) {
+      String[] headers = {
+        "content-type", JSON, "x-forwarded-for", "192.0.2.1", "origin", "https://" + EVIL
+      };
+      assertThat(post(http1, node.port(), "localhost", DAYS, "{}", headers)).startsWith("200");
     }
   }
 
@@ -189,17 +258,27 @@ class RebindingIT {
     assertThat(response).startsWith("403").contains(EVIL, KEY);
   }
 
-  private static String get(HttpClient client, int port, String host, String path) {
-    return send(client, request(port, host, path), "");
+  private static void assertNeedsToken(String response) {
+    assertThat(response).startsWith("403").contains("mesohub token create");
+  }
+
+  private static String get(
+      HttpClient client, int port, String host, String path, String... headers) {
+    return send(client, request(port, host, path).setHeaders(headers(headers)), "");
   }
 
   private static String post(
       HttpClient client, int port, String host, String path, String body, String... headers) {
+    RequestOptions options = request(port, host, path).setMethod(HttpMethod.POST);
+    return send(client, options.setHeaders(headers(headers)), body);
+  }
+
+  private static MultiMap headers(String... pairs) {
     MultiMap all = MultiMap.caseInsensitiveMultiMap();
-    for (int i = 0; i < headers.length; i += 2) {
-      all.add(headers[i], headers[i + 1]);
+    for (int i = 0; i < pairs.length; i += 2) {
+      all.add(pairs[i], pairs[i + 1]);
     }
-    return send(client, request(port, host, path).setMethod(HttpMethod.POST).setHeaders(all), body);
+    return all;
   }
 
   /** The host goes into the request only; the connection is to loopback. */

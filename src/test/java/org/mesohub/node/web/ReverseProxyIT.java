@@ -62,7 +62,11 @@ class ReverseProxyIT {
   void responsesAreWholeOrVisiblyTruncated() throws Exception {
     Nginx.assumeInstalled();
     var http = new HttpProbe(FreePorts.some(1).get(0));
-    try (var node = new NodeProcess(folder.resolve("data"), "", "-XX:TieredStopAtLevel=1");
+    try (var node =
+            new NodeProcess(
+                folder.resolve("data"),
+                "security: {trustedProxies: [127.0.0.1]}",
+                "-XX:TieredStopAtLevel=1");
         var client = new NodeFixture(node.port())) {
       client.put(HttpProbe.rows(ROWS));
       Nginx nginx = nginx(http.port(), node.port());
@@ -86,7 +90,7 @@ class ReverseProxyIT {
   }
 
   @Test
-  void theLocationsPassLargeUploadsAndGrpcOnlyWithTokens() throws Exception {
+  void theLocationsPassRequestsOnlyWithTokens() throws Exception {
     Nginx.assumeInstalled();
     int port = FreePorts.one();
     String url = "https://localhost:" + port;
@@ -98,8 +102,8 @@ class ReverseProxyIT {
               "server { listen 127.0.0.1:%d ssl http2; ssl_certificate cert.pem; ssl_certificate_key key.pem; %s }"
                   .formatted(port, locations(node.port())));
       try (nginx) {
-        assertThat(curl("-T", largeFile("A"), url + "/weather/observations")).contains("3000");
-        assertThat(cli(url, "", "get --count")).contains("security.tokens");
+        assertThat(curl(url + "/weather" + TABLE)).contains("mesohub token create");
+        assertThat(cli(url, "", "get --count")).contains("mesohub token create");
         String token =
             cli(
                     "http://127.0.0.1:" + node.port(),
@@ -108,6 +112,9 @@ class ReverseProxyIT {
                 .lines()
                 .findFirst()
                 .orElseThrow();
+        String bearer = "Authorization: Bearer " + token;
+        assertThat(curl("-H", bearer, "-T", largeFile("A"), url + "/weather/observations"))
+            .contains("3000");
         assertThat(cli(url, token, "get --count")).isEqualTo("3000\n");
         assertTokenIsNotLogged(url + "/weather", token);
       }
