@@ -24,7 +24,7 @@ plain:
 metrics:
   # Whether `/metrics` is served.
   enabled: true
-  # Whether `/metrics` needs a token that may read all networks. The metrics name all networks, private ones included.
+  # Whether `/metrics` needs a token that may read all networks. Otherwise only the series of a network need a token.
   requireToken: false
 
 log:

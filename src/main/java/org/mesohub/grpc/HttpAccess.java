@@ -2,6 +2,7 @@ package org.mesohub.grpc;
 
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
@@ -54,8 +55,8 @@ public record HttpAccess(Principals principals) implements Web.Access {
 
   @Internal(shared = true)
   @Override
-  public void scrape(@Nullable String token) {
-    principals.authorizeScrape(token);
+  public Predicate<String> scrape(@Nullable String token) {
+    return principals.authorizeScrape(token);
   }
 
   /** Records the path only: the query may contain a token. */

@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -330,20 +331,26 @@ public final class Principals implements Authenticator {
     metricsProtected = required;
   }
 
-  /** Metrics name all networks, so protected ones need a token that may read all of them. */
-  void authorizeScrape(@Nullable String token) {
-    if (!metricsProtected) {
-      return;
-    }
+  /**
+   * Returns the networks that the metrics may name to the sender of a token. Visitors get none,
+   * because what they may read also depends on the sharing policies of other clusters. Protected
+   * metrics need a token that may read all networks.
+   */
+  Predicate<String> authorizeScrape(@Nullable String token) {
     Principal principal = authenticate(header(token));
-    if (principal.isAnonymous() || principal.equals(Principal.STRANGER)) {
-      throw unauthenticated(
-          "the metrics need a token (metrics.requireToken): send Authorization: Bearer <token>");
+    NetworkScope scope = principal.scope();
+    if (metricsProtected) {
+      if (principal.isAnonymous() || principal.equals(Principal.STRANGER)) {
+        throw unauthenticated(
+            "the metrics need a token (metrics.requireToken): send Authorization: Bearer <token>");
+      }
+      demand(principal, Right.READ);
+      if (!scope.isAll()) {
+        throw scope.forbidden("the metrics of all networks");
+      }
     }
-    demand(principal, Right.READ);
-    if (!principal.scope().isAll()) {
-      throw principal.scope().forbidden("the metrics of all networks");
-    }
+    boolean reads = principal.rights().contains(Right.READ) && !scope.publicOnly();
+    return network -> reads && scope.permits(network);
   }
 
   static @Nullable String header(@Nullable String token) {

@@ -14,6 +14,9 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -52,6 +55,8 @@ public final class HttpRoutes {
 
   private static final String TEXT = "text/plain; charset=utf-8";
   private static final String PROMETHEUS = "text/plain; version=0.0.4; charset=utf-8";
+
+  private static final Pattern NETWORK_LABEL = Pattern.compile("[{,]network=\"(.*?)\"[,}]");
 
   private static final String ABOUT =
       """
@@ -131,14 +136,14 @@ public final class HttpRoutes {
         getOrHead(router, path).handler(assets::help);
       }
       getOrHead(router, "/").handler(assets::index);
-      getOrHead(router, "/metrics").handler(rc -> admitScrape(web, rc));
+      getOrHead(router, "/metrics").handler(rc -> routes.admitScrape(web, rc));
       String description = OpenApi.text();
       getOrHead(router, "/openapi.json").handler(rc -> describe(web, rc, description));
     }
     getOrHead(router, "/").handler(HttpRoutes::about);
     getOrHead(router, "/health/live").handler(routes::live);
     getOrHead(router, "/health/ready").handler(routes::ready);
-    getOrHead(router, "/metrics").handler(routes::metrics);
+    getOrHead(router, "/metrics").handler(rc -> routes.metrics(rc, network -> true));
     router.errorHandler(404, HttpRoutes::notFound);
     router.errorHandler(405, rc -> error(rc, 405, "this path supports only GET"));
     router.errorHandler(500, rc -> error(rc, 500, "internal error; the node's log has the cause"));
@@ -246,18 +251,19 @@ public final class HttpRoutes {
             });
   }
 
-  private static void admitScrape(Web web, RoutingContext rc) {
+  private void admitScrape(Web web, RoutingContext rc) {
+    Predicate<String> readable;
     try {
-      web.access().scrape(Credentials.token(rc.request().getHeader("authorization")));
+      readable = web.access().scrape(Credentials.token(rc.request().getHeader("authorization")));
     } catch (ApiException e) {
       Exchange.sendRefusal(web, rc, e);
       return;
     }
-    rc.next();
+    metrics(rc, readable);
   }
 
   /** Scrapes on a worker, at most once a second however many clients there are. */
-  private void metrics(RoutingContext rc) {
+  private void metrics(RoutingContext rc, Predicate<String> readable) {
     PrometheusMeterRegistry meters = registry;
     if (meters == null) {
       error(rc, 404, "metrics are disabled; set metrics.enabled to true and restart the node");
@@ -270,9 +276,21 @@ public final class HttpRoutes {
         .onSuccess(
             text -> {
               rc.response().putHeader("content-type", PROMETHEUS);
-              Responses.end(rc.request(), text);
+              Responses.end(rc.request(), readableSeries(text, readable));
             })
         .onFailure(rc::fail);
+  }
+
+  /** A scrape without the series whose label {@code network} names one that is not readable. */
+  private static String readableSeries(String scrape, Predicate<String> readable) {
+    return scrape
+        .lines()
+        .filter(
+            line -> {
+              Matcher label = NETWORK_LABEL.matcher(line);
+              return !label.find() || readable.test(label.group(1));
+            })
+        .collect(Collectors.joining("\n", "", "\n"));
   }
 
   private static void error(RoutingContext rc, int code, String message) {

@@ -4,6 +4,7 @@ import io.vertx.core.http.HttpServerRequest;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -257,9 +258,14 @@ public record Web(
       return Set.of(Right.READ);
     }
 
-    /** Throws UNAUTHENTICATED or FORBIDDEN unless a token, or none, may read the metrics. */
+    /**
+     * The networks that the metrics may name. Throws UNAUTHENTICATED or FORBIDDEN unless a token,
+     * or none, may read the metrics.
+     */
     @Internal(shared = true)
-    default void scrape(@Nullable String token) {}
+    default Predicate<String> scrape(@Nullable String token) {
+      return network -> true;
+    }
 
     /** Audits a request that was denied or rate-limited. */
     default void refused(
