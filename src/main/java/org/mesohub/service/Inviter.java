@@ -215,6 +215,7 @@ public record Inviter(
           PartnerSetting stored = old == null ? PartnerSetting.getDefaultInstance() : old;
           PartnerSetting next = redeemed(stored, fingerprint, request);
           response.clear().addAllShares(next.getSharesList()).setRepeated(next.equals(stored));
+          response.setReplaces(stored.hasRenewal() && !next.hasRenewal());
           if (request.getDryRun()) {
             return old;
           }

@@ -72,10 +72,15 @@ public record Joiner(
     var inviter = new InviterClient(vertx, invitation, link);
     PartnerSetting known = partners.getOrDefault(peer, PartnerSetting.getDefaultInstance());
     PartnerLink joined = known.getLink().toBuilder().clearMembers().clearVerified().build();
-    if (trial(inviter, trial, known).getRepeated() && joined.equals(link)) {
+    RedeemResponse offer = trial(inviter, trial, known);
+    if (offer.getRepeated() && joined.equals(link)) {
       throw ApiException.invalidField("token", ChangeCode.INVITATION_WAS_USED.of(peer));
     }
 
+    boolean continues = known.hasLink() && (offer.getRepeated() || offer.getReplaces());
+    if (!continues && !request.getReplace()) {
+      endFormerGrants(peer);
+    }
     copies.beforeLink(peer, known, link.getFingerprint());
     settings.update(PendingRemovals.KIND, peer, undelivered -> null);
     PinnedKey key = keys.getOrCreate();
@@ -101,6 +106,20 @@ public record Joiner(
       lines.add(ChangeCode.LINK_IS_ONE_WAY.of());
     }
     return lines;
+  }
+
+  /**
+   * A new partnership starts from the shares of its request. This precedes the redemption, after
+   * which the inviter can read again, even if the join is interrupted.
+   */
+  private void endFormerGrants(String peer) {
+    settings.update(
+        Partner.KIND,
+        peer,
+        old ->
+            old == null
+                ? null
+                : old.toBuilder().clearShares().clearPausedShares().clearMayReclaim().build());
   }
 
   /** If both have invited each other, the first join has ended the other invitation. */
@@ -174,8 +193,7 @@ public record Joiner(
   }
 
   /**
-   * Returns the stored shares. Joining without naming any keeps those of the partner, or of an
-   * unused invitation for it.
+   * Returns the stored shares. A partnership that continues keeps its own, unless any are named.
    */
   private List<NetworkShare> store(
       String peer, PartnerLink link, List<NetworkShare> shared, boolean replaces) {

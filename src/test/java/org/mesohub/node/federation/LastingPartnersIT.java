@@ -347,6 +347,20 @@ class LastingPartnersIT {
   }
 
   @Test
+  void a_replaced_partnership_keeps_its_shares_and_a_new_one_has_none() throws Exception {
+    all.start("hub");
+    all.start("lab");
+    put("PIT", 1, 4.5);
+    all.run("lab", "peer join " + invitation("hub", "lab") + " --share soil");
+    assertThat(all.run("lab", "peer join " + invitation("hub", "lab --replace")))
+        .contains("hub can read soil");
+
+    all.run("hub", "peer remove lab");
+    assertThat(all.run("lab", "peer join " + invitation("hub", "lab"))).doesNotContain("soil");
+    assertThat(all.attempt("hub", GET.split(" ")).out()).doesNotContain("PIT");
+  }
+
+  @Test
   void a_join_replaces_the_own_unused_invitation_and_a_share_names_the_grants_that_end()
       throws Exception {
     all.start("hub");
@@ -355,11 +369,13 @@ class LastingPartnersIT {
     String ofHub = invitation("hub", "lab");
     String ofLab = invitation("lab", "hub --share soil --allow forward,anonymous");
     assertThat(all.run("lab", "peer join " + ofHub))
-        .contains("own invitation for hub is not needed", "hub can read soil");
+        .contains("own invitation for hub is not needed")
+        .doesNotContain("soil");
     assertThat(all.refused("hub", "peer join " + ofLab))
         .contains("is already a partner")
         .doesNotContain("peer remove");
-    assertThat(all.run("hub", GET)).contains("soil@lab,PIT");
+    all.run("lab", "peer share hub soil --allow forward,anonymous");
+    eventually("the share", () -> assertThat(all.run("hub", GET)).contains("soil@lab,PIT"));
     assertThat(all.run("lab", "peer share hub soil --allow copy"))
         .contains("ended for soil: forward,anonymous");
   }
