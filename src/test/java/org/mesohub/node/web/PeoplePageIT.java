@@ -19,6 +19,7 @@ import org.mesohub.config.ConfigFile;
 import org.mesohub.grpc.call.LeaderMethod;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.access.Client;
 
 /** Signing in, partners, and the table of who can read what. */
 @Tag("long")
@@ -104,6 +105,26 @@ class PeoplePageIT {
                       .contains("MILL")
                       .doesNotContain("TOP", "PARK"));
       owner.press("Remove").press("Remove").press("Done").sees("valley anna None");
+    }
+  }
+
+  @Test
+  void aFailedPreviewIsShownAndRevokingEndsConsoleKeys() throws Exception {
+    try (NodeFixture node = start("node", "")) {
+      node.put(ROWS.getBytes(UTF_8));
+      try (User owner = open(node)) {
+        owner.in("hills Everyone").press("Indoor sensors");
+        owner.sees("reading needs no token here").press("Cancel");
+
+        owner.press("Become the administrator").fill("Name", "anna").press("Create token");
+        var anna = new Client(node.port(), owner.valueOf("Token"), List.of());
+        String token = anna.ok("token create feed --rights read,put").strip();
+        new Client(node.port(), token, List.of()).ok("console create hills/TOP");
+        assertThat(anna.ok("console list")).contains("TOP");
+        owner.press("Done").in("feed", "Uploader").press("Revoke");
+        owner.sees("Also end these console keys").press("Revoke").seesNo("feed");
+        assertThat(anna.ok("console list")).doesNotContain("TOP");
+      }
     }
   }
 

@@ -142,7 +142,8 @@ export function revoke({ id, principal }, isOwn, others, keys) {
       h(
         "p",
         {},
-        `It stops working within seconds. Uploads and edits that were made with it stay. Any console keys that ${principal} created keep working.`,
+        "It stops working within seconds. Uploads and edits that were made with it stay.",
+        options.length > 0 && " A console key that is not ticked keeps working.",
         others > 0 && ` The other ${others > 1 ? `${others} tokens` : "token"} of ${principal} will still work.`,
         isOwn && " If you signed in with it, you will be signed out.",
       ),
@@ -151,6 +152,8 @@ export function revoke({ id, principal }, isOwn, others, keys) {
         label: "Also end these console keys",
         type: "checkboxes",
         options,
+        // The keys end first, and revoking one's own token can still be refused after that.
+        value: isOwn ? [] : options.map(([key]) => key),
         when: () => options.length > 0,
       },
     ],

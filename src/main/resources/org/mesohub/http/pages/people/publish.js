@@ -1,6 +1,7 @@
 /** The forms that make a network public, after showing what that reveals, and private again. */
 
 import { formDialog } from "../common/form.js";
+import { errorMessage } from "../common/widgets.js";
 import { h, variable } from "../common/words.js";
 import { call } from "../common/write.js";
 import { paragraphs, result } from "./access.js";
@@ -17,10 +18,18 @@ const labels = (variables) => variables.map(({ id }) => variable(id)).join(", ")
 /**
  * For a network that is public already, it offers only the choice about indoor sensors.
  * @param {string} network
+ * @returns {Promise<boolean>} whether the form was submitted
  */
 export async function publish(network) {
   /** @type {Publication} */
-  const preview = await call("SettingsService/PreviewPublication", { network });
+  let preview;
+  try {
+    preview = await call("SettingsService/PreviewPublication", { network });
+  } catch (failure) {
+    const fields = [errorMessage(failure)];
+    const retry = await formDialog(`What visitors see of ${network}`, { fields, submit: "Try again", onSubmit() {} });
+    return retry && publish(network);
+  }
   const { alreadyPublic, variables = [], stations = "0", positions = "0" } = preview;
   return formDialog(alreadyPublic ? `What visitors see of ${network}` : `Make ${network} public`, {
     fields: [
