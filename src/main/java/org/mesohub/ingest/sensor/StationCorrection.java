@@ -60,7 +60,7 @@ final class StationCorrection {
     COPY("are copies from another cluster, and stay; correct them there"),
     TEXT("stay, because text and numbers cannot become each other; put their files again");
 
-    /** What the curator is told; may be empty. */
+    /** The warning about such values; empty for none. */
     final String doubt;
 
     Stay(String doubt) {

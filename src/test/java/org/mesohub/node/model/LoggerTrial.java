@@ -257,7 +257,7 @@ final class LoggerTrial implements AutoCloseable {
                 from == 0 ? "" : " --from " + time(from)));
   }
 
-  /** A correction has stored the logger's values anew, so their puts no longer hold them. */
+  /** A correction has stored the logger's values again, so their puts no longer hold them. */
   private void corrected(int from, Meaning meaning) {
     oracle.correct(from, meaning);
     commits.keySet().removeAll(ofLogger);
