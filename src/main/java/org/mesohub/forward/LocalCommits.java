@@ -60,7 +60,8 @@ public interface LocalCommits {
   Future<PutOutcome> take(VersionBatch rows, String principal);
 
   /**
-   * The corrections among taken rows that a source has undone meanwhile by repeating itself, with the present time; null for none. Blocks.
+   * The corrections among taken rows that a source has undone meanwhile by repeating itself, with
+   * the present time; null for none. Blocks.
    */
   @Internal(shared = true)
   default @Nullable VersionBatch undoneCorrections(VersionBatch taken) {

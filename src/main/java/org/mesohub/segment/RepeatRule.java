@@ -40,7 +40,7 @@ record RepeatRule(RowHistory history, UnaryOperator<String> names) {
       return shown != null && wasCorrected(cell, shown) ? Verdict.UNDOES_CORRECTION : Verdict.NEW;
     }
     StatedCell last = own.get(own.size() - 1);
-    if (!cell.repeats(last)) {
+    if (!cell.repeats(last) && !cell.mayRepeat(last)) {
       return Verdict.NEW;
     }
     shown = shown == null ? shown(last.column()) : shown;

@@ -374,6 +374,30 @@ class StoredFormatsIT {
     }
   }
 
+  /** The fixture has one tip of sensors.csv, which was stored without its factor. */
+  @Test
+  void a_new_factor_lets_no_earlier_file_undo_a_correction_by_hand() throws IOException {
+    unpack("b55aea83");
+    Path logger =
+        Files.writeString(folder.resolve("sensors.csv"), "time,Temp,tips\n2024-02-01 12:00,28,1\n");
+    Path fix =
+        Files.writeString(
+            folder.resolve("fix.csv"),
+            "time,lwe_thickness_of_precipitation_amount[mm]\n2024-02-01T10:00Z,9.5\n");
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("sensors").toString()).succeeded();
+      RecoveryRig.run(node, "put", fix.toString(), "--network=lab", "--station=A").succeeded();
+      RecoveryRig.run(node, "sensors", "set", "lab/A", "tips=*0.5", "--apply").succeeded();
+      assertThat(
+              RecoveryRig.run(node, "put", logger.toString(), "--network=lab", "--station=A")
+                  .succeeded()
+                  .err())
+          .contains("not stored: 1 value");
+      assertThat(RecoveryRig.run(node, "get", "--station=A", "--var=tips", "-f", "csv").out())
+          .endsWith("Z,9.5\n");
+    }
+  }
+
   /** The fixture also has the secrets of its token and of its console key. */
   @Test
   void a_restored_service_keeps_its_name_access_and_partner() throws IOException {

@@ -79,7 +79,8 @@ public final class RepeatedValues {
   }
 
   /**
-   * The corrections among some stored versions that a repetition hides, with the present time; null for none.
+   * The corrections among some stored versions that a repetition hides, with the present time; null
+   * for none.
    *
    * @param late in key order
    */

@@ -64,6 +64,17 @@ public record StatedCell(Origin origin, ColumnVector cells, int row, boolean isD
     return hasValueOf(other);
   }
 
+  /**
+   * Whether a curator's meaning may be all that makes it differ from a value that was stored
+   * without meanings.
+   */
+  public boolean mayRepeat(StatedCell earlier) {
+    return isCurated()
+        && !isMissing()
+        && !earlier.isMissing()
+        && !earlier.origin.meanings().areKnown();
+  }
+
   /** Whether both are known to come from one heading. */
   public boolean hasHeadingOf(StatedCell other) {
     return meanings().stream()
