@@ -28,6 +28,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Ticket;
 import org.mesohub.station.Change;
+import org.mesohub.station.Disclosure;
 import org.mesohub.station.Dismissal;
 import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
@@ -173,7 +174,7 @@ public record NetworkView(
     if (!scope.publicOnly()) {
       return history;
     }
-    RecordHistory sensors = history.withSensors(sensor -> shows(network, sensor.variable()));
+    RecordHistory sensors = Disclosure.DEFAULT.history(history);
     List<Edit> notes =
         history.notes().stream()
             .filter(note -> showsNote(network, (Change.Note) note.change()))

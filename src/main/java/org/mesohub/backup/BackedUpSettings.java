@@ -26,6 +26,7 @@ import org.mesohub.settings.RememberedAnswers;
 import org.mesohub.settings.Settings;
 import org.mesohub.settings.StoredAccess;
 import org.mesohub.settings.StoredConsoles;
+import org.mesohub.settings.StoredDisclosures;
 import org.mesohub.settings.StoredSite;
 
 /** Selects the settings of a cluster for its backup, each kind by its {@link BackupPolicy}. */
@@ -45,6 +46,7 @@ final class BackedUpSettings {
           RegisterFamily.of(StoredAccess.PAUSED_PUBLISHED),
           RegisterFamily.of(StoredAccess.OUTDOOR),
           RegisterFamily.of(StoredAccess.PAUSED_OUTDOOR),
+          RegisterFamily.of(StoredDisclosures.KIND),
           RegisterFamily.of(Settings.ALERT_RULES),
           RegisterFamily.of(StoredSite.KIND),
           RegisterFamily.of(RememberedAnswers.KIND),

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.mesohub.Internal;
 import org.mesohub.observation.QualifiedName;
+import org.mesohub.station.Disclosures;
 
 /**
  * Decides what other clusters and anonymous readers may read, at one moment.
@@ -22,6 +23,7 @@ import org.mesohub.observation.QualifiedName;
  * @param unreached the owners whose grants are unknown, and of which no rows are stored here.
  *     Queries are forwarded to them, so that their absence is reported.
  * @param transit whether peers that are not partners read through this cluster
+ * @param chosen what everybody outside the organisation gets of the networks that it may read
  */
 @Internal(shared = true)
 public record AccessRules(
@@ -31,7 +33,8 @@ public record AccessRules(
     Map<String, Set<Grant>> received,
     Set<String> owners,
     Set<String> unreached,
-    boolean transit) {
+    boolean transit,
+    Disclosures chosen) {
   /**
    * Prefix of the registers that mark former partners, with their key's fingerprint if they had
    * one; the name follows.
@@ -40,7 +43,8 @@ public record AccessRules(
 
   /** For a cluster without partners. */
   public static AccessRules of(Sharing policy) {
-    return new AccessRules(policy, Map.of(), Set.of(), Map.of(), Set.of(), Set.of(), false);
+    return new AccessRules(
+        policy, Map.of(), Set.of(), Map.of(), Set.of(), Set.of(), false, Disclosures.DEFAULT);
   }
 
   /** Whether a cluster is a current or former partner. */
@@ -56,6 +60,24 @@ public record AccessRules(
   /** What a request with the path of a {@link Ticket} may read. */
   public NetworkAccess along(List<String> path) {
     return along(path, policy.denied(path));
+  }
+
+  /**
+   * What a request with the path of a {@link Ticket} gets of the networks that it may read. Peers
+   * that are not partners belong to the organisation.
+   */
+  public Disclosures disclosedAlong(List<String> path) {
+    if (path.stream().noneMatch(reader -> reader.equals(Ticket.ANONYMOUS) || isPartner(reader))) {
+      return Disclosures.WHOLE;
+    }
+    Disclosures disclosed = chosen;
+    if (path.size() == 1) {
+      for (String network :
+          having(partners.getOrDefault(path.get(0), Map.of()), Set.of(Grant.INDOOR))) {
+        disclosed = disclosed.with(network, chosen.of(network).withIndoor(true));
+      }
+    }
+    return disclosed;
   }
 
   /** What the authenticated users of a cluster may read. */
@@ -120,6 +142,8 @@ public record AccessRules(
               !switch (grant) {
                 case FORWARD -> beyond.allows(network);
                 case ANONYMOUS -> anonymous.allows(network);
+                case INDOOR, PRIVATE ->
+                    shared != null && shared.getOrDefault(network, Set.of()).contains(grant);
                 case COPY, JOINT ->
                     !isForeign(network)
                         && (shared == null

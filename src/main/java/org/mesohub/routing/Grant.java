@@ -11,6 +11,10 @@ public enum Grant {
   ANONYMOUS,
   /** Keeping a copy. */
   COPY,
+  /** Reading its indoor sensors. */
+  INDOOR,
+  /** Having its private parts in a copy, where no reader gets them. */
+  PRIVATE,
   /** Contributing to it: the peer's network of this name is merged with the own one. */
   JOINT
 }

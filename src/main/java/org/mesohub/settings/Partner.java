@@ -118,6 +118,8 @@ public record Partner(Map<String, Set<Grant>> shares, Set<String> copies) {
               case FORWARD -> share.getForward();
               case ANONYMOUS -> share.getAnonymous();
               case COPY -> share.getCopy();
+              case INDOOR -> share.getIndoor();
+              case PRIVATE -> share.getPrivateParts();
               case JOINT -> share.getJoint();
             });
     return Collections.unmodifiableSet(grants);
@@ -129,6 +131,8 @@ public record Partner(Map<String, Set<Grant>> shares, Set<String> copies) {
         .setForward(grants.contains(Grant.FORWARD))
         .setAnonymous(grants.contains(Grant.ANONYMOUS))
         .setCopy(grants.contains(Grant.COPY))
+        .setIndoor(grants.contains(Grant.INDOOR))
+        .setPrivateParts(grants.contains(Grant.PRIVATE))
         .setJoint(grants.contains(Grant.JOINT))
         .build();
   }

@@ -21,6 +21,9 @@ public record Period(
     Map<String, String> attributes,
     List<Sensor> sensors)
     implements Located {
+  /** The attribute that says how often a station reports. */
+  static final String INTERVAL = "interval";
+
   /** All times, with nothing but a description. */
   public static Period always(Description description) {
     return new Period(TimeRange.ALL, description, Map.of(), Map.of(), List.of());
@@ -28,7 +31,7 @@ public record Period(
 
   /** The attribute {@code interval}, such as {@code 10min}; 0 unless it is a duration. */
   public long intervalMicros() {
-    String text = attributes.get("interval");
+    String text = attributes.get(INTERVAL);
     long seconds = text == null ? 0 : TimeExpression.seconds(text).orElse(0);
     return TimeUnit.SECONDS.toMicros(Math.min(seconds, 366 * 86_400));
   }

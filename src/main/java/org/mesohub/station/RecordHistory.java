@@ -6,7 +6,6 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
@@ -154,17 +153,14 @@ public record RecordHistory(List<Period> periods, List<Edit> notes, List<String>
     return new RecordHistory(others, List.of(), formerIds);
   }
 
-  /** The history without the other sensors, and without the periods that only they began. */
-  public RecordHistory withSensors(Predicate<Change.Sensor> kept) {
-    if (periods.stream().allMatch(period -> period.sensors().stream().allMatch(kept))) {
+  /** The history with other facts. Neighbouring periods whose facts become equal are merged. */
+  RecordHistory mapPeriods(UnaryOperator<Period> change) {
+    List<Period> changed = periods.stream().map(change).toList();
+    if (changed.equals(periods)) {
       return this;
     }
     var merged = new ArrayList<Period>();
-    for (Period whole : periods) {
-      List<Change.Sensor> sensors = whole.sensors().stream().filter(kept).toList();
-      var period =
-          new Period(
-              whole.range(), whole.description(), whole.identifiers(), whole.attributes(), sensors);
+    for (Period period : changed) {
       int last = merged.size() - 1;
       if (last >= 0 && merged.get(last).hasFactsOf(period)) {
         long fromMicros = merged.get(last).range().fromMicros();

@@ -11,6 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.station.Disclosures;
 
 class AccessRulesTest {
   private static final List<String> NETWORKS =
@@ -31,7 +32,8 @@ class AccessRulesTest {
         Map.of("a@lab", Set.of(ANONYMOUS), "f@lab", Set.of(FORWARD, COPY)),
         Set.of("lab", "farm"),
         Set.of(),
-        transit);
+        transit,
+        Disclosures.DEFAULT);
   }
 
   @ParameterizedTest
@@ -65,7 +67,14 @@ class AccessRulesTest {
     assertThat(rules(false).to("lab").allowsObject("radar/1")).isFalse();
     var rules =
         new AccessRules(
-            Sharing.OPEN, rules(false).partners(), Set.of(), Map.of(), Set.of(), Set.of(), false);
+            Sharing.OPEN,
+            rules(false).partners(),
+            Set.of(),
+            Map.of(),
+            Set.of(),
+            Set.of(),
+            false,
+            Disclosures.DEFAULT);
     assertThat(rules.to("farm").allowsObject("radar/1")).isTrue();
     assertThat(rules.to("farm").allowsObject("sources/1")).isFalse();
   }

@@ -10,7 +10,7 @@ import picocli.CommandLine.Option;
 /** The options that choose what a new partner may read. */
 final class ShareOptions {
   static final String ALLOW =
-      "What the peer may do besides reading: forward (pass the networks on to other clusters), anonymous (show them to readers without a token), copy (keep a copy).";
+      "What the peer may do besides reading: forward (pass the networks on to other clusters), anonymous (show them to readers without a token), indoor (read indoor sensors), copy (keep a copy), private (have the private parts in that copy, unread).";
 
   @Option(
       names = "--share",
@@ -47,9 +47,11 @@ final class ShareOptions {
         case "forward" -> share.setForward(true);
         case "anonymous" -> share.setAnonymous(true);
         case "copy" -> share.setCopy(true);
+        case "indoor" -> share.setIndoor(true);
+        case "private" -> share.setPrivateParts(true);
         default ->
             throw CliException.usage(
-                "--allow '" + grant + "': expected forward, anonymous or copy");
+                "--allow '" + grant + "': expected forward, anonymous, indoor, copy or private");
       }
     }
     return share.build();

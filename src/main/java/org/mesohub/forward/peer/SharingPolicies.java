@@ -48,6 +48,7 @@ import org.mesohub.routing.Ticket;
 import org.mesohub.settings.ArchivedCopy;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.PeerTable;
+import org.mesohub.settings.StoredDisclosures;
 
 /**
  * Determines which networks other clusters may read, as peers are added and removed: what the
@@ -185,7 +186,8 @@ public final class SharingPolicies implements PassedPolicies {
         received,
         Set.copyOf(owners),
         unreached,
-        settings.transit());
+        settings.transit(),
+        StoredDisclosures.of(commits.now().registers(), settings.names().get().aliases()));
   }
 
   /** The grants of the better of two routes. Their union could allow what neither does. */

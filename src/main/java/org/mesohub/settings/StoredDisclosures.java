@@ -1,0 +1,61 @@
+package org.mesohub.settings;
+
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import org.mesohub.Internal;
+import org.mesohub.catalog.Registers;
+import org.mesohub.proto.v1.NetworkDisclosure;
+import org.mesohub.station.Disclosure;
+import org.mesohub.station.Disclosures;
+
+/** What this cluster has chosen to show outside its organisation. */
+@Internal(shared = true)
+public final class StoredDisclosures {
+  /** By the name that a network had at its last choice. */
+  public static final Settings.Kind<NetworkDisclosure> KIND =
+      new Settings.Kind<>(
+          "disclosure",
+          NetworkDisclosure.parser(),
+          BackupPolicy.of(
+              BackupPolicy.Part.MEANING,
+              "choices of what networks show",
+              (network, value) -> network));
+
+  private StoredDisclosures() {}
+
+  /**
+   * @param aliases the stored name of a network, by each of its other names
+   */
+  public static Disclosures of(Registers registers, Map<String, String> aliases) {
+    var chosen = new HashMap<String, Disclosure>();
+    KIND.in(registers)
+        .forEach(
+            (name, stored) -> {
+              String network = aliases.getOrDefault(name, name);
+              if (network.equals(name) || !chosen.containsKey(network)) {
+                chosen.put(network, read(stored));
+              }
+            });
+    return new Disclosures(chosen, Disclosure.DEFAULT);
+  }
+
+  public static Disclosure read(NetworkDisclosure message) {
+    return new Disclosure(
+        false,
+        message.getIndoor(),
+        Set.copyOf(message.getShownList()),
+        Set.copyOf(message.getWithheldList()),
+        Set.copyOf(message.getAttributesList()));
+  }
+
+  public static NetworkDisclosure write(String network, Disclosure disclosure) {
+    return NetworkDisclosure.newBuilder()
+        .setNetwork(network)
+        .setIndoor(disclosure.indoor())
+        .addAllShown(disclosure.shown())
+        .addAllWithheld(disclosure.withheld())
+        .addAllAttributes(disclosure.attributes())
+        .build();
+  }
+}

@@ -1,0 +1,152 @@
+package org.mesohub.station;
+
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import org.mesohub.Internal;
+import org.mesohub.observation.LoggedStatistic;
+import org.mesohub.observation.Sensitivity;
+
+/**
+ * What a reader gets of a network. It is the one definition of what leaves the organisation, for
+ * visitors, partners and packages: weather variables, the standard fields of stations, and whatever
+ * else the owner has chosen. Equal ones have equal texts, for cache keys.
+ *
+ * @param isWhole whether the reader belongs to the organisation, and gets everything
+ * @param indoor whether indoor sensors are shown
+ * @param shown the further variables that are shown
+ * @param withheld the weather variables that are not shown
+ * @param attributes the names of the free attributes that are shown
+ */
+@Internal(shared = true)
+public record Disclosure(
+    boolean isWhole,
+    boolean indoor,
+    Set<String> shown,
+    Set<String> withheld,
+    Set<String> attributes) {
+  public static final Disclosure WHOLE = new Disclosure(true, true, Set.of(), Set.of(), Set.of());
+
+  /** Of an owner who has chosen nothing. */
+  public static final Disclosure DEFAULT =
+      new Disclosure(false, false, Set.of(), Set.of(), Set.of());
+
+  /** Stands for the reason of an edit, which an adjustment must have. */
+  public static final String PRIVATE_REASON = "(private)";
+
+  public Disclosure {
+    shown = Collections.unmodifiableSortedSet(new TreeSet<>(shown));
+    withheld = Collections.unmodifiableSortedSet(new TreeSet<>(withheld));
+    attributes = Collections.unmodifiableSortedSet(new TreeSet<>(attributes));
+  }
+
+  public Disclosure withIndoor(boolean isShown) {
+    return new Disclosure(isWhole, isShown, shown, withheld, attributes);
+  }
+
+  public boolean shows(String variable) {
+    if (isWhole) {
+      return true;
+    }
+    String measured = Sensitivity.measured(variable);
+    return switch (Sensitivity.of(measured)) {
+      case WEATHER -> withheld.isEmpty() || !isWithheld(measured);
+      case INDOOR -> indoor || shown.contains(measured);
+      case UNKNOWN -> shown.contains(measured);
+      case PRIVATE -> false;
+    };
+  }
+
+  /** A logger's extreme is also read as the dictionary's. */
+  private boolean isWithheld(String variable) {
+    return withheld.contains(variable)
+        || LoggedStatistic.extremeNamed(variable).filter(withheld::contains).isPresent();
+  }
+
+  /** The attributes that say how to read the values go with them. */
+  public boolean showsAttribute(String name) {
+    return isWhole
+        || attributes.contains(name)
+        || name.equals(Period.INTERVAL)
+        || GaugeKind.isAttribute(name);
+  }
+
+  /** What it shows of an edit, which keeps its id; empty for nothing. */
+  public Optional<Edit> edit(Edit edit) {
+    if (isWhole) {
+      return Optional.of(edit);
+    }
+    Stamp own = edit.stamp();
+    var stamp =
+        new Stamp(own.batch(), own.cluster(), own.commit(), own.timeMicros(), "", own.source());
+    String reason = edit.reason().isEmpty() ? "" : PRIVATE_REASON;
+    return change(edit.change())
+        .map(
+            change -> new Edit(edit.station(), edit.period(), change, reason, stamp, edit.index()));
+  }
+
+  private Optional<Change> change(Change change) {
+    if (change instanceof Change.Describe fields) {
+      return Optional.of(
+          new Change.Describe(
+              fields.values(),
+              fields.cleared(),
+              fields.identifiers(),
+              attributes(fields.attributes()),
+              fields.keepsHistory()));
+    }
+    boolean isShown = true;
+    if (change instanceof Change.Sensor sensor) {
+      isShown = shows(sensor.variable());
+    } else if (change instanceof Change.Note note) {
+      isShown = showsNote(note);
+    } else if (change instanceof Change.Rule rule) {
+      // The rule of a withheld weather variable also covers others, such as its extremes.
+      String variable = rule.variable().split("[@#/]", 2)[0];
+      isShown = variable.equals("all") || shows(variable) || withheld.contains(variable);
+    }
+    return isShown ? Optional.of(change) : Optional.empty();
+  }
+
+  /** The notes that the product writes change results, and have no free text. */
+  private boolean showsNote(Change.Note note) {
+    return note.equals(Maintenance.NOTE)
+        || Dismissal.of(note)
+            .filter(one -> one.alert().isEmpty() && one.variables().stream().allMatch(this::shows))
+            .isPresent();
+  }
+
+  private Map<String, String> attributes(Map<String, String> all) {
+    var kept = new HashMap<>(all);
+    kept.keySet().removeIf(name -> !showsAttribute(name));
+    return kept.size() == all.size() ? all : Map.copyOf(kept);
+  }
+
+  /** What it shows of a history; the same instance if that is all of it. */
+  public RecordHistory history(RecordHistory history) {
+    if (isWhole) {
+      return history;
+    }
+    RecordHistory facts = history.mapPeriods(this::period);
+    return history.notes().isEmpty()
+        ? facts
+        : new RecordHistory(
+            facts.periods(),
+            history.notes().stream().flatMap(note -> edit(note).stream()).toList(),
+            history.formerIds());
+  }
+
+  private Period period(Period whole) {
+    return whole.attributes().isEmpty() && whole.sensors().isEmpty()
+        ? whole
+        : new Period(
+            whole.range(),
+            whole.description(),
+            whole.identifiers(),
+            attributes(whole.attributes()),
+            whole.sensors().stream().filter(sensor -> shows(sensor.variable())).toList());
+  }
+}
