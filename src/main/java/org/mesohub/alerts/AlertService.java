@@ -4,6 +4,7 @@ import static java.util.concurrent.TimeUnit.DAYS;
 import static java.util.concurrent.TimeUnit.MILLISECONDS;
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import java.util.function.Function;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -97,6 +98,7 @@ public final class AlertService implements Alerts {
    *
    * @param address the URL of its public port
    * @param node a view of all networks, which reads this cluster unless it is given a reach
+   * @param healthWithin the stations of some networks, with findings that rest on no others
    * @param untracked the networks that {@code health} lacks
    * @param featureLevel the highest that all voters support
    */
@@ -107,6 +109,7 @@ public final class AlertService implements Alerts {
       Supplier<String> address,
       NodeApi node,
       Supplier<Future<List<Health>>> health,
+      Function<Set<String>, List<Health>> healthWithin,
       Supplier<FederationHealth> federation,
       Supplier<List<KnownHoldings>> holdings,
       Supplier<Set<String>> untracked,

@@ -2,6 +2,7 @@ package org.mesohub.alerts;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
 
+import org.mesohub.config.AlertSettings;
 import io.vertx.core.Context;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -118,11 +119,23 @@ final class Evaluator {
     FederationHealth seen =
         coversPeers(rule, asked, round)
             ? parts.federation().get()
-            : new FederationHealth(round.stations(), Set.of());
+            : new FederationHealth(stations(rule, selection, round), Set.of());
     List<Health> covered =
         seen.stations().stream().filter(one -> selection.covers(one.station())).toList();
     List<String> unmatched = BlindSpots.unmatched(asked, covered, round.renames()::idsOf);
     return new Coverage(selection, seen, covered, unmatched);
+  }
+
+  /**
+   * A local rule that names its networks, as those of a limited token do, gets no findings that rest
+   * on other networks.
+   */
+  private List<Health> stations(Rule rule, Selection selection, Round round) {
+    return rule.when().equals(AlertSettings.SUSPECT)
+            && rule.scope().equals("local")
+            && !selection.networks().isEmpty()
+        ? parts.healthWithin().apply(selection.networks())
+        : round.stations();
   }
 
   /**

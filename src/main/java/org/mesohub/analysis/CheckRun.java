@@ -148,20 +148,20 @@ final class CheckRun {
     if (query.rules() == RuleMode.RAW) {
       return List.of();
     }
-    if (anonymous) {
-      results.notices.add(ReadCode.FLAGS_IGNORED.of());
-      return List.of();
-    }
-    var all =
-        new StationEdits.Filter(
-            Selection.ALL, Set.of("flag"), false, query.asOfCommit(), any -> true);
     var flags = new ArrayList<Edit>();
-    source.await(() -> source.reads.edits(all)).forEach(entry -> flags.add(entry.edit()));
-    if (query.asOfCommit() == 0) {
+    long commit = query.asOfCommit();
+    if (anonymous) {
+      // It may not list edits, but gets the flags of the rows that it reads.
+      flags.addAll(source.await(() -> source.reads.local().flags(Selection.ALL, commit)));
+    } else {
+      var all = new StationEdits.Filter(Selection.ALL, Set.of("flag"), false, commit, any -> true);
+      source.await(() -> source.reads.edits(all)).forEach(entry -> flags.add(entry.edit()));
+    }
+    Selection rows = query.selection().filteredBy(null, List.of());
+    if (commit == 0 && source.await(() -> source.reads.asksPeers(rows))) {
       Set<String> stored = flags.stream().map(Edit::id).collect(Collectors.toSet());
-      Selection rows = query.selection().filteredBy(null, List.of());
-      source.await(() -> source.reads.peerFlags(rows)).stream()
-          .filter(flag -> !stored.contains(flag.id()))
+      source.await(() -> source.reads.flags(rows, 0)).stream()
+          .filter(flag -> !flag.stamp().cluster().isEmpty() && !stored.contains(flag.id()))
           .forEach(flags::add);
     }
     return flags;

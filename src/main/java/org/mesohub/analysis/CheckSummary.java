@@ -32,7 +32,7 @@ final class CheckSummary {
 
   /** The notices of results that are part of the summary. */
   private static final Set<Code> NOTES =
-      Set.of(ReadCode.FLAGS_IGNORED, ReadCode.DISMISSED_FINDINGS);
+      Set.of(ReadCode.DISMISSED_FINDINGS);
 
   private CheckSummary() {}
 

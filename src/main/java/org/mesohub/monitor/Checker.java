@@ -1,5 +1,6 @@
 package org.mesohub.monitor;
 
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -27,10 +28,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks changed stations on one background thread, a part at a time, until it has caught up with
+ * Checks changed stations for one audience in the background, a part at a time, until it has caught up with
  * the last board. Stations that a request waits for come first and without a pause. Thread-safe.
  */
-final class Checker implements AutoCloseable {
+final class Checker {
   private static final Logger LOG = LoggerFactory.getLogger(Checker.class);
   private static final int PART_STATIONS_MAX = 1_000;
 
@@ -55,10 +56,11 @@ final class Checker implements AutoCloseable {
 
   private record Waiter(List<Status> stations, CompletableFuture<Void> done) {}
 
+  private final Audience audience;
   private final Supplier<PinnedReads> snapshots;
   private final PeerReads peers;
   private final Supplier<Board> own;
-  private final ScheduledExecutorService thread = Threads.lowPriorityScheduler("mesohub-checks");
+  private final ScheduledExecutorService thread;
   private final Map<StationKey, Checked> results = new ConcurrentHashMap<>();
   private final Queue<Waiter> waiters = new ConcurrentLinkedQueue<>();
 
@@ -68,7 +70,11 @@ final class Checker implements AutoCloseable {
   private final Set<String> unlisted = ConcurrentHashMap.newKeySet();
 
   private final AtomicBoolean woken = new AtomicBoolean();
-  private volatile Board board = Board.EMPTY;
+
+  /** Null once it has caught up, so that an idle audience does not keep old stations. */
+  private final AtomicReference<@Nullable Board> board = new AtomicReference<>();
+
+  private volatile int size;
   private volatile Survey routes = Survey.NONE;
 
   // Confined to the thread.
@@ -78,7 +84,9 @@ final class Checker implements AutoCloseable {
   private boolean failed;
 
   /** Neighbours are the stations of {@code own} and of the peers. */
-  Checker(Supplier<PinnedReads> snapshots, PeerReads peers, Supplier<Board> own) {
+  Checker(Audience audience, ScheduledExecutorService thread, Supplier<PinnedReads> snapshots, PeerReads peers, Supplier<Board> own) {
+    this.audience = audience;
+    this.thread = thread;
     this.peers = peers;
     this.own = own;
     this.snapshots = snapshots;
@@ -89,12 +97,19 @@ final class Checker implements AutoCloseable {
     return results.get(station);
   }
 
+  /** The stations of the last board that its audience sees. */
+  int size() {
+    return size;
+  }
+
   /** Starts to check what has changed. Boards must come in the order of their snapshots. */
   void follow(Board next) {
     Survey before = routes;
     routes = peers.routes();
     outdateSince(before);
-    board = next;
+    Board visible = audience.narrow(next);
+    size = visible.stations().size();
+    board.set(visible);
     wake();
   }
 
@@ -146,11 +161,16 @@ final class Checker implements AutoCloseable {
     }
     // Before the board, which is then at least as new as theirs.
     List<Waiter> waiting = List.copyOf(waiters);
-    Board current = board;
+    Board current = board.get();
+    if (current == null) {
+      waiting.forEach(waiter -> waiter.done.complete(null));
+      return;
+    }
     List<Status> due = due(current.stations(), current.timeMicros());
     List<Status> awaited = awaited(waiting, due, current.timeMicros());
     if (due.isEmpty()) {
       forgetOthers(current);
+      board.compareAndSet(current, null);
       return;
     }
     List<Status> urgent = due.stream().filter(this::isUrgent).toList();
@@ -248,15 +268,16 @@ final class Checker implements AutoCloseable {
       Map<StationKey, String> unreadable) {
     long now = current.timeMicros();
     var lacking = new HashSet<String>();
-    Survey survey = survey(snapshot, now, lacking);
+    Survey survey = audience.narrow(survey(snapshot, now, lacking));
+    Board stored = audience.narrow(own.get());
     while (true) {
       List<Status> part =
           current.stations().stream()
               .filter(one -> keys.contains(one.key()) && !unreadable.containsKey(one.key()))
               .toList();
-      var near = new Neighbours(own.get(), survey, now);
+      var near = new Neighbours(stored, survey, now);
       near.available.keySet().removeAll(unreadable.keySet());
-      PinnedReads reads = peers.extend(snapshot, survey);
+      PinnedReads reads = audience.narrow(peers.extend(snapshot, survey));
       try {
         var checked = new SnapshotChecks(reads, survey, now).run(part, near.available.values());
         for (Status one : part) {
@@ -281,6 +302,9 @@ final class Checker implements AutoCloseable {
    * @param lacking receives the clusters that a completed survey lacks
    */
   private Survey survey(PinnedReads snapshot, long nowMicros, Set<String> lacking) {
+    if (!audience.isWhole() && routes.networks(any -> true).stream().noneMatch(audience::sees)) {
+      return Survey.NONE;
+    }
     try {
       Survey survey = peers.recentSurvey(snapshot, nowMicros);
       lacking.addAll(survey.down());
@@ -299,9 +323,8 @@ final class Checker implements AutoCloseable {
     }
   }
 
-  @Override
-  public void close() {
-    thread.shutdownNow();
+  /** Ends the waiting of all requests. */
+  void release() {
     waiters.forEach(waiter -> waiter.done.complete(null));
   }
 }

@@ -46,7 +46,7 @@ final class PeerMonitor implements AutoCloseable {
   }
 
   final PeerReads reads;
-  final Checker checker;
+  final Checkers checkers;
   private final StationMonitor.Store store;
   private final LongSupplier spareBytes;
   private final LongSupplier clockMicros;
@@ -72,7 +72,7 @@ final class PeerMonitor implements AutoCloseable {
     this.store = store;
     this.spareBytes = spareBytes;
     this.clockMicros = clockMicros;
-    this.checker = new Checker(store::pin, reads, own);
+    this.checkers = new Checkers(store::pin, audience -> reads, own);
   }
 
   /** The result of an update that begins after this call; if that is late, {@link #recent}. */
@@ -139,7 +139,7 @@ final class PeerMonitor implements AutoCloseable {
     try (PinnedReads own = store.pin()) {
       last = read(own, reads.survey(own, now, confirm), now);
     }
-    checker.follow(new Board(List.copyOf(last.read.values()), now, List.of()));
+    checkers.follow(new Board(List.copyOf(last.read.values()), now, List.of()));
     endedNanos = System.nanoTime();
     tookNanos = endedNanos - begun;
     return last;
@@ -203,7 +203,7 @@ final class PeerMonitor implements AutoCloseable {
           tracks.clear();
           last = Peers.NONE;
           endedNanos -= CURRENT_NANOS;
-          checker.follow(Board.EMPTY);
+          checkers.free();
         });
   }
 
@@ -211,6 +211,6 @@ final class PeerMonitor implements AutoCloseable {
   public void close() {
     thread.shutdownNow();
     worker.shutdownNow();
-    checker.close();
+    checkers.close();
   }
 }

@@ -1,5 +1,7 @@
 package org.mesohub.monitor;
 
+import org.mesohub.station.Disclosures;
+import org.mesohub.overview.Withholding;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Collections;
@@ -101,6 +103,18 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   /** A board, and the networks that it lacks. */
   private record Update(Board board, Set<String> untracked) {}
 
+  /** The stations that a request selects, and the checks of its audience. */
+  private record Selected(View view, List<Status> stations, Checker own, Checker ofPeers) {
+    Stream<StationStatus> reports(Predicate<String> evidence) {
+      return stations.stream()
+          .map(one -> view.report(one, checkerOf(one).result(one.key()), evidence));
+    }
+
+    Checker checkerOf(Status station) {
+      return view.isFederated(station) ? ofPeers : own;
+    }
+  }
+
   private final Vertx vertx;
   private final Capacity capacity;
   private final Store store;
@@ -110,7 +124,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
       Threads.pool("mesohub-today", WORKERS, WORKER_IDLE_SECONDS, new LinkedBlockingQueue<>());
   private final ExecutorService tables =
       Threads.pool("mesohub-overview-table", 1, WORKER_IDLE_SECONDS, new LinkedBlockingQueue<>());
-  private final Checker checker;
+  private final Checkers checkers;
   private final PeerMonitor peers;
 
   /** Reads as an anonymous client, so that the peers themselves withhold what it may not see. */
@@ -140,7 +154,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     this.clockMicros = clockMicros;
     this.peers = peerMonitor(false);
     this.publicPeers = peerMonitor(true);
-    this.checker = new Checker(store::pin, peers.reads, () -> followed);
+    this.checkers = new Checkers(store::pin, audience -> peersOf(audience.anonymous()).reads, () -> followed);
   }
 
   private PeerMonitor peerMonitor(boolean anonymous) {
@@ -199,7 +213,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
    * are due, and returns the last findings without waiting for them.
    */
   public Future<List<Health>> health() {
-    return health(board(true).map(Update::board), network -> true);
+    return health(board(true).compose(update -> onWorker(() -> checkers.start(Audience.WHOLE)).map(update.board)), network -> true);
   }
 
   @Override
@@ -213,11 +227,23 @@ public final class StationMonitor implements Overviews, AutoCloseable {
             board ->
                 onWorker(
                     board.stations().size(),
-                    () -> health(new View(board, Peers.NONE), networks.and(copies()::isOwn)))));
+                    () -> health(new View(board, Peers.NONE), checkers.whole(), networks.and(copies()::isOwn)))));
   }
 
-  private List<Health> health(View view, Predicate<String> networks) {
-    return reports(view, peers, view.visible(networks), networks)
+  /**
+   * The stations of the last {@link #health()} that belong to some networks, with findings that rest
+   * on no others. It starts the checks that are due.
+   */
+  public List<Health> healthWithin(Set<String> networks) {
+    Predicate<String> named = networks::contains;
+    return health(
+        new View(followed, Peers.NONE),
+        checkers.start(Audience.of(networks, Disclosures.WHOLE, false)),
+        named.and(copies()::isOwn));
+  }
+
+  private List<Health> health(View view, Checker own, Predicate<String> networks) {
+    return new Selected(view, view.visible(networks).toList(), own, peers.checkers.whole()).reports(networks)
         .filter(one -> one.status().hasRows() || one.state() == State.UNAVAILABLE)
         .map(StationStatus::health)
         .toList();
@@ -228,9 +254,10 @@ public final class StationMonitor implements Overviews, AutoCloseable {
    */
   public FederationHealth federationHealth() {
     var view = new View(followed, peers.recent());
+    peers.checkers.start(Audience.WHOLE);
     StoredCopies copies = copies();
     return new FederationHealth(
-        health(view, any -> true).stream()
+        health(view, checkers.whole(), any -> true).stream()
             .filter(one -> !one.cluster().isEmpty() || copies.isOwn(one.station().network()))
             .toList(),
         Set.copyOf(view.down(any -> true)));
@@ -246,23 +273,37 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     Set<String> archived = store.hiddenCopies(request.selection().namedNetworks());
     Predicate<String> networks = readable.and(network -> !archived.contains(network));
     return translated(
-        board(request, networks)
+        Future.all(board(request, networks), onWorker(() -> isDisclosed(request, ofOwners)))
             .compose(
-                board ->
-                    ofOwners == null
-                        ? view(request, board)
-                        : Future.succeededFuture(new View(board, Peers.NONE)))
-            .compose(
-                view ->
-                    checked(request, view, networks, request.filter())
-                        .compose(
-                            selected -> {
-                              List<StationStatus> others =
-                                  Objects.requireNonNullElse(ofOwners, List.of());
-                              return onWorker(
-                                  selected.size() + others.size(),
-                                  () -> table(request, view, selected, others, networks));
-                            })));
+                both -> {
+                  Board board = both.resultAt(0);
+                  boolean usesOwners = both.resultAt(1);
+                  List<StationStatus> others = usesOwners && ofOwners != null ? ofOwners : List.of();
+                  Future<View> view =
+                      usesOwners
+                          ? Future.succeededFuture(new View(board, Peers.NONE))
+                          : view(request, board);
+                  return view.compose(
+                          all ->
+                              checked(
+                                  request,
+                                  all,
+                                  readable,
+                                  request.filter().and(one -> networks.test(one.key().network()))))
+                      .compose(
+                          selected ->
+                              onWorker(
+                                  selected.stations.size() + others.size(),
+                                  () -> table(request, selected, others, networks)));
+                }));
+  }
+
+  /** Whether the owners have responded, and with states that rest on no withheld variable. */
+  private static boolean isDisclosed(
+      OverviewRequest request, @Nullable List<StationStatus> ofOwners) {
+    var withholding = new Withholding(request.disclosures());
+    return ofOwners != null
+        && ofOwners.stream().allMatch(one -> withholding.withheld(one.status()).isEmpty());
   }
 
   @Override
@@ -280,9 +321,8 @@ public final class StationMonitor implements Overviews, AutoCloseable {
                       .compose(
                           selected ->
                               onWorker(
-                                  selected.size(),
-                                  () ->
-                                      reports(request, view, selected, networks)
+                                  selected.stations.size(),
+ () -> reports(selected, networks)
                                           .map(one -> one.detached(board.timeMicros()))
                                           .toList()));
                 }));
@@ -292,11 +332,13 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     return board(true).map(update -> complete(update, request.selection(), networks));
   }
 
-  private List<Status> select(View view, Predicate<String> networks, Predicate<Status> filter) {
+  private List<Status> select(
+      OverviewRequest request, View view, Predicate<String> networks, Predicate<Status> filter) {
     StoredCopies copies = copies();
     return view.visible(networks)
         .filter(one -> !(copies.isDeleted(one.key().network()) && view.isOnlyStored(one.key())))
         .filter(filter)
+        .map(new Withholding(request.disclosures())::of)
         .toList();
   }
 
@@ -311,65 +353,68 @@ public final class StationMonitor implements Overviews, AutoCloseable {
             && own.networks().containsAll(named))) {
       return Future.succeededFuture(new View(own, Peers.NONE));
     }
-    return onContext(peersOf(request).current().thenApply(read -> new View(own, read)));
+    return onContext(peersOf(request.anonymous()).current().thenApply(read -> new View(own, read)));
   }
 
   /** The selected stations, once their checks are current or the request's wait is over. */
-  private Future<List<Status>> checked(
-      OverviewRequest request, View view, Predicate<String> networks, Predicate<Status> filter) {
-    Checker ofPeers = peersOf(request).checker;
-    return onWorker(() -> select(view, networks, filter))
+  private Future<Selected> checked(
+      OverviewRequest request, View view, Predicate<String> readable, Predicate<Status> filter) {
+    return onWorker(
+            () -> {
+              var audience = Audience.of(request, networks(view), readable);
+              Checkers ofPeers = peersOf(request.anonymous()).checkers;
+              return new Selected(
+                  view,
+                  select(request, view, readable, filter),
+                  checkers.start(audience),
+                  view.hasFederated() ? ofPeers.start(audience) : ofPeers.whole());
+            })
         .compose(
             selected -> {
-              long waitMillis = request.waitMillis(selected.size());
+              long waitMillis = request.waitMillis(selected.stations.size());
               Function<Checker, CompletableFuture<Void>> await =
                   checks ->
                       checks.await(
-                          selected.stream()
+                          selected.stations.stream()
                               .filter(
-                                  one ->
-                                      waitMillis > 0
-                                          && view.isFederated(one) == checks.equals(ofPeers))
+                                  one -> waitMillis > 0 && checks.equals(selected.checkerOf(one)))
                               .filter(
                                   one ->
                                       request.waitsForEveryRow(view.size()) || checks.isUrgent(one))
                               .toList(),
                           view.own.timeMicros(),
                           waitMillis);
-              return onContext(CompletableFuture.allOf(await.apply(checker), await.apply(ofPeers)))
+              return onContext(CompletableFuture.allOf(await.apply(selected.own), await.apply(selected.ofPeers)))
                   .map(selected);
             });
   }
 
-  private PeerMonitor peersOf(OverviewRequest request) {
-    return request.anonymous() ? publicPeers : peers;
+  private PeerMonitor peersOf(boolean anonymous) {
+    return anonymous ? publicPeers : peers;
   }
 
   private Overview table(
       OverviewRequest request,
-      View view,
-      List<Status> selected,
+      Selected selected,
       List<StationStatus> ofOwners,
       Predicate<String> networks) {
-    Predicate<Status> withholds = one -> request.withoutIndoor().contains(one.key().network());
+    View view = selected.view;
+    var withholding = new Withholding(request.disclosures());
     Predicate<String> stored =
         name ->
             Stream.concat(view.visible(networks), ofOwners.stream().map(StationStatus::status))
-                .anyMatch(one -> one.has(name) && !(withholds.test(one) && Indoor.is(name)));
+                .anyMatch(one -> one.has(name) && withholding.of(one).has(name));
     Set<String> named = request.selection().namedNetworks();
     StoredCopies copies = copies();
     List<StationStatus> rows =
-        Stream.concat(reports(request, view, selected, networks), ofOwners.stream())
-            .map(
-                row ->
-                    withholds.test(row.status()) ? row.withoutIndoor(view.own.timeMicros()) : row)
+        Stream.concat(reports(selected, networks), ofOwners.stream())
             .sorted(Comparator.comparing(row -> row.status().key()))
             .toList();
     return OverviewTable.of(
             request, rows, stored, store.federation().cluster(), view.own.timeMicros())
         .withDamaged(view.own.damaged(request.selection(), networks))
         .withNotices(
-            selected.stream()
+            selected.stations.stream()
                 .map(Status::key)
                 .filter(key -> view.isOnlyStored(key) || copies.isFrozen(key.network()))
                 .map(StationKey::network)
@@ -380,32 +425,16 @@ public final class StationMonitor implements Overviews, AutoCloseable {
         .without(view.down(networks.and(one -> named.isEmpty() || named.contains(one))));
   }
 
-  private Stream<StationStatus> reports(
-      OverviewRequest request, View view, List<Status> selected, Predicate<String> networks) {
-    Predicate<String> evidence = networks.and(evidence(request, view.own)::contains);
-    return reports(view, peersOf(request), selected.stream(), evidence).map(copies()::mark);
+  /** A finding quotes no values of a network that can no longer be read. */
+  private Stream<StationStatus> reports(Selected selected, Predicate<String> networks) {
+    return selected.reports(networks.and(networks(selected.view)::contains)).map(copies()::mark);
   }
 
-  /**
-   * The networks whose values a finding may quote: those that can still be read, and for an
-   * anonymous reader none that a peer holds without having announced it as public.
-   */
-  private Set<String> evidence(OverviewRequest request, Board own) {
-    Survey routes = peers.reads.routes();
-    var networks = new HashSet<>(own.networks());
-    networks.addAll(routes.networks(any -> true));
-    networks.removeIf(network -> request.anonymous() && !routes.isOpen(network));
+  /** Those of this cluster and of its peers. */
+  private Set<String> networks(View view) {
+    var networks = new HashSet<>(view.own.networks());
+    networks.addAll(peers.reads.routes().networks(any -> true));
     return networks;
-  }
-
-  private Stream<StationStatus> reports(
-      View view, PeerMonitor others, Stream<Status> stations, Predicate<String> evidence) {
-    return stations.map(
-        one ->
-            view.report(
-                one,
-                (view.isFederated(one) ? others.checker : checker).result(one.key()),
-                evidence));
   }
 
   private Future<Update> board(boolean checks) {
@@ -434,7 +463,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
       Board board = update(snapshot);
       if (checks) {
         followed = board;
-        checker.follow(board);
+        checkers.follow(board);
       }
       return new Update(board, untracked);
     }
@@ -509,7 +538,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   private void free() {
     tracker.clear();
     followed = Board.EMPTY;
-    checker.follow(Board.EMPTY);
+    checkers.free();
     peers.free();
     publicPeers.free();
     heapBytes = 0;
@@ -546,7 +575,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     if (queued != null) {
       queued.completeExceptionally(ApiException.shuttingDown(null));
     }
-    checker.close();
+    checkers.close();
     peers.close();
     publicPeers.close();
   }

@@ -31,7 +31,12 @@ record Survey(
    * @param open those that it has announced for anonymous readers
    */
   record Route(
-      String cluster, String peer, Set<String> networks, Set<String> open, boolean connected) {}
+      String cluster, String peer, Set<String> networks, Set<String> open, boolean connected) {
+    Route only(Predicate<String> kept) {
+      return new Route(
+          cluster, peer, networks.stream().filter(kept).collect(Collectors.toSet()), open, connected);
+    }
+  }
 
   /** A station and the cluster at which it reports, which is empty for this one. */
   record Entry(Listing listing, String cluster) {}

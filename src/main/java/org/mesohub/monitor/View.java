@@ -55,6 +55,10 @@ final class View {
         .filter(one -> !one.listing().isRetiredAt(own.timeMicros()));
   }
 
+  boolean hasFederated() {
+    return !peers.read().isEmpty();
+  }
+
   /** Whether a station's state comes from federated reads. */
   boolean isFederated(Status station) {
     return peers.read().containsKey(station.key());

@@ -269,6 +269,7 @@ final class NodeServices {
                         : members.self().publicAddress()),
             parts.api().calledBy(new Caller("(alerts)", Long.MAX_VALUE)),
             started(monitor)::health,
+            started(monitor)::healthWithin,
             started(monitor)::federationHealth,
             started(peers).api()::holdings,
             started(monitor)::untracked,

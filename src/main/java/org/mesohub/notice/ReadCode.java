@@ -197,10 +197,6 @@ public enum ReadCode implements Code {
       WARNING,
       "The values were not checked for faults of sensors ({cause})",
       Remedy.everywhere("check them before use.")),
-  FLAGS_IGNORED(
-      NOTE,
-      "flags are ignored, because listing them needs a token",
-      new Remedy("--qc remove leaves out bad values", "qc=remove leaves out bad values", "")),
   DISMISSED_FINDINGS(
       NOTE,
       "dismissed findings are left out",

@@ -1,5 +1,8 @@
 package org.mesohub.overview;
 
+import java.util.stream.Collectors;
+import java.util.LinkedHashSet;
+import java.util.Comparator;
 import java.util.AbstractList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +18,7 @@ public final class Faults extends AbstractList<String> {
    * @param isFlagged whether a person has caused the fault, by a flag
    */
   @Internal(shared = true)
-  public record OfSensor(String sensor, String cause, boolean isFlagged, String phrase) {}
+  public record OfSensor(String variable, String sensor, String cause, boolean isFlagged, String phrase) {}
 
   private final List<String> phrases;
   private final List<OfSensor> sensors;
@@ -29,6 +32,39 @@ public final class Faults extends AbstractList<String> {
   public static List<OfSensor> sensorsOf(@Nullable Object cell) {
     Object faults = cell instanceof OpenFindings open ? open.faults() : cell;
     return faults instanceof Faults known ? known.sensors : List.of();
+  }
+
+  /** Orders some sensors by cause, and gives those of a cause one phrase. */
+  static List<OfSensor> phrased(List<OfSensor> sensors) {
+    return sensors.stream()
+        .map(one -> new OfSensor(one.variable, one.sensor, one.cause, one.isFlagged, phrase(one.cause, sensors)))
+        .distinct()
+        .sorted(Comparator.comparing(OfSensor::cause))
+        .toList();
+  }
+
+  private static String phrase(String cause, List<OfSensor> sensors) {
+    return sensors.stream()
+        .filter(one -> one.cause.equals(cause))
+        .map(OfSensor::sensor)
+        .distinct()
+        .collect(Collectors.joining(", ", cause + ": ", ""));
+  }
+
+  /** The faults that a station would have without some variables. */
+  static List<String> without(List<String> variables, List<String> faults) {
+    List<OfSensor> all = sensorsOf(faults);
+    List<OfSensor> kept =
+        phrased(all.stream().filter(one -> !variables.contains(one.variable)).toList());
+    var phrases = new LinkedHashSet<String>();
+    for (String phrase : faults) {
+      if (all.stream().anyMatch(one -> one.phrase.equals(phrase))) {
+        kept.forEach(one -> phrases.add(one.phrase));
+      } else if (!phrase.equals(Today.DOUBTFUL_RAIN) || variables.stream().noneMatch(Today::isRain)) {
+        phrases.add(phrase);
+      }
+    }
+    return new Faults(List.copyOf(phrases), kept);
   }
 
   @Override

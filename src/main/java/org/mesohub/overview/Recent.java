@@ -134,46 +134,16 @@ public final class Recent {
 
   /** The sensors that {@link #faults} names. */
   public List<Faults.OfSensor> sensorFaults() {
-    return Stream.concat(sensorFaults(false).stream(), sensorFaults(true).stream()).toList();
-  }
-
-  /** Indoor sensors have phrases of their own, so that those can be withheld. */
-  private List<Faults.OfSensor> sensorFaults(boolean indoor) {
-    var labels = new TreeMap<String, Set<String>>();
+    var faults = new ArrayList<Faults.OfSensor>();
     marked.forEach(
         (column, last) -> {
-          String fault = last.timeMicros < currentFromMicros() ? "" : fault(column, last);
-          if (!fault.isEmpty() && Indoor.is(column.variable()) == indoor) {
-            labels
-                .computeIfAbsent(fault, absent -> new LinkedHashSet<>())
-                .add(Wording.label(column));
+          String cause = last.timeMicros < currentFromMicros() ? "" : fault(column, last);
+          boolean isFlagged = cause.equals(FLAGGED_BAD) || cause.equals(FLAGGED_SUSPECT);
+          if (!cause.isEmpty()) {
+            faults.add(new Faults.OfSensor(column.variable(), Wording.label(column), cause, isFlagged, ""));
           }
         });
-    var faults = new ArrayList<Faults.OfSensor>();
-    labels.forEach(
-        (cause, sensors) -> {
-          boolean isFlagged = cause.equals(FLAGGED_BAD) || cause.equals(FLAGGED_SUSPECT);
-          String phrase = cause + ": " + String.join(", ", sensors);
-          sensors.forEach(one -> faults.add(new Faults.OfSensor(one, cause, isFlagged, phrase)));
-        });
-    return faults;
-  }
-
-  /**
-   * Removes the {@link #faults()} of indoor sensors. A peer's arrive only as phrases. That of a
-   * failed read stays: it ends with its cause in parentheses, which may quote any station.
-   */
-  static List<String> withoutIndoor(List<String> faults) {
-    List<String> kept =
-        faults.stream()
-            .filter(
-                phrase ->
-                    phrase.endsWith(")")
-                        || Stream.of(phrase.split("[:,] ", -1)).noneMatch(Indoor::is))
-            .toList();
-    return new Faults(
-        kept,
-        Faults.sensorsOf(faults).stream().filter(one -> kept.contains(one.phrase())).toList());
+    return Faults.phrased(faults);
   }
 
   /** Empty if the sensor has recovered, or has failed only some of its current values. */

@@ -33,7 +33,7 @@ public record StationStatus(
     long maintenanceEndMicros) {
   /**
    * @param checked null before the first check
-   * @param networks those that the caller may read
+   * @param networks those whose values a finding may quote
    */
   public static StationStatus of(
       Status status, @Nullable Checked checked, Predicate<String> networks, long nowMicros) {
@@ -86,25 +86,6 @@ public record StationStatus(
         maintenanceEndMicros);
   }
 
-  /** The station as if it had no indoor sensors. Those have faults, but no checks. */
-  public StationStatus withoutIndoor(long nowMicros) {
-    List<String> open = findings;
-    if (open != null) {
-      List<String> faults = open instanceof OpenFindings all ? all.faults() : open;
-      open = new OpenFindings(Recent.withoutIndoor(faults), OpenFindings.eventsOf(open));
-    }
-    boolean isCleared = state == State.SUSPECT && open != null && open.isEmpty();
-    return new StationStatus(
-        status.withoutIndoor(),
-        isCleared ? State.of(nowMicros - status.lastMicros(), intervalMicros, false) : state,
-        intervalMicros,
-        open,
-        unchecked,
-        checked,
-        cluster,
-        maintenanceEndMicros);
-  }
-
   /** This station at a peer, of which nothing is known while that is down. */
   public StationStatus at(String peer, boolean down) {
     return down
@@ -134,14 +115,6 @@ public record StationStatus(
         || checked.hasFailed()
         || (open.isEmpty() && (checked.partial() || checked.lacksRowsAfterFlag(status)))) {
       return status.faults().isEmpty() ? null : status.faults();
-    }
-    if (!networks.test(status.key().network())) {
-      // An event quotes values, which may come from a peer that does not show them to this caller.
-      Stream<String> bare =
-          open.stream()
-              .map(Event::cause)
-              .map(one -> Wording.label(one.column()) + " fails the check " + one.check());
-      return Stream.concat(status.faults().stream(), bare).toList();
     }
     return new OpenFindings(status.faults(), open);
   }

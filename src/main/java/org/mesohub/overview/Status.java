@@ -131,34 +131,6 @@ public record Status(
         0);
   }
 
-  /** The station as if it had no indoor sensors. */
-  Status withoutIndoor() {
-    var outdoor =
-        new Listing(
-            key(),
-            listing.description(),
-            listing.firstMicros(),
-            listing.lastMicros(),
-            listing.rows(),
-            listing.variables().stream().filter(variable -> !Indoor.is(variable)).toList(),
-            listing.places(),
-            listing.history());
-    List<Value> values =
-        current.values().stream().filter(one -> !Indoor.is(one.column().variable())).toList();
-    return new Status(
-        outdoor,
-        lastMicros,
-        lastRowMicros,
-        gapMicros,
-        values.size() == current.values().size() ? current : new Current.Factory().of(values),
-        today,
-        flags,
-        Recent.withoutIndoor(faults),
-        unreadable,
-        changed,
-        revised);
-  }
-
   private static String text(double number) {
     return Double.isNaN(number) ? "" : Double.toString(number);
   }

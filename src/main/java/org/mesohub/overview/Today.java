@@ -37,6 +37,7 @@ import org.mesohub.statistics.precipitation.Reports;
 @Internal(shared = true)
 public final class Today {
   static final String TEMPERATURE = "air_temperature";
+  static final String DOUBTFUL_RAIN = "Today's rain has a step that may be a fault";
   private static final String SUMMARY = "daily_temperature";
   private static final int HOUR_SECONDS = 3_600;
   private static final List<String> EXTREMES = Subject.extremes(TEMPERATURE);
@@ -79,7 +80,21 @@ public final class Today {
       String temperatureUnit,
       double rain,
       boolean trace,
-      String rainUnit) {}
+      String rainUnit) {
+    /** Without the figures to which one of some variables may have contributed. */
+    Figures without(List<String> variables) {
+      boolean hasExtremes = variables.stream().noneMatch(Today::isTemperature);
+      boolean hasRain = variables.stream().noneMatch(Today::isRain);
+      return new Figures(
+          zone,
+          hasExtremes ? min : Double.NaN,
+          hasExtremes ? max : Double.NaN,
+          hasExtremes ? temperatureUnit : "",
+          hasRain ? rain : Double.NaN,
+          hasRain && trace,
+          hasRain ? rainUnit : "");
+    }
+  }
 
   private final ZoneId zone;
   private final TimeRange range;
@@ -140,7 +155,7 @@ public final class Today {
 
   /** A phrase for each reason to distrust its figures. */
   public Stream<String> faults() {
-    return doubtful ? Stream.of("Today's rain has a step that may be a fault") : Stream.empty();
+    return doubtful ? Stream.of(DOUBTFUL_RAIN) : Stream.empty();
   }
 
   public boolean isStale(Part part) {
@@ -170,7 +185,7 @@ public final class Today {
   /** Takes rows of the station that the statistics of a part have read. */
   public void observe(Part part, ObservationBatch batch, int from, int to) {
     for (ColumnVector cells : batch.columns()) {
-      if (part == Part.RAIN && isRain(cells.column())) {
+      if (part == Part.RAIN && isRain(cells.column().variable())) {
         observeRain(cells, batch.timeMicros(), from, to);
       } else if (part == Part.EXTREMES) {
         for (int row = to - 1; row >= from && batch.timeMicros()[row] > range.fromMicros(); row--) {
@@ -249,7 +264,7 @@ public final class Today {
         if ((variable.equals(TEMPERATURE) || EXTREMES.contains(variable))
             && column.kind() != ValueKind.TEXT) {
           appendTemperature(column, variable, batch, row, Value.number(cells, row));
-        } else if (isRain(column)) {
+        } else if (isRain(column.variable())) {
           appendRain(column, time, amount(cells, row));
         } else if (column.equals(Day.TABLE_DATE)) {
           stale.addAll(List.of(Part.values()));
@@ -315,9 +330,13 @@ public final class Today {
     gauge.add(time, amount);
   }
 
-  /** Whether totals read a column, including the texts that say how to read others. */
-  private static boolean isRain(Column column) {
-    String variable = column.variable();
+  private static boolean isTemperature(String variable) {
+    return variable.equals(TEMPERATURE)
+        || EXTREMES.contains(LoggedStatistic.extremeNamed(variable).orElse(variable));
+  }
+
+  /** Whether totals read a variable, including the texts that say how to read others. */
+  static boolean isRain(String variable) {
     return Reports.VARIABLES.contains(variable)
         || variable.equals(Reports.METAR)
         || variable.equals(Reports.FLAGS);

@@ -394,13 +394,8 @@ public final class ReadContext {
   }
 
   /** See {@link PeerRules#flags}. Records no outcome: a read of the same rows does. */
-  public Future<List<Edit>> peerFlags(Selection rows) {
-    return asksPeers(rows)
-        .compose(
-            asks ->
-                asks
-                    ? read(node -> PeerRules.flags(node, rows))
-                    : Future.succeededFuture(List.of()));
+  public Future<List<Edit>> flags(Selection rows, long asOfCommit) {
+    return read(node -> PeerRules.flags(node, rows, asOfCommit));
   }
 
   // Reads of this cluster alone.

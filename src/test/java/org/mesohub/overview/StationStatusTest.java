@@ -70,8 +70,6 @@ class StationStatusTest {
     String phrase = "Temperature unlike nearby stations on Fri 5 Feb 1971 00:00 UTC (20.0 °C";
     assertThat(StationStatus.of(status, checked, "open"::equals, NOW).findings())
         .containsExactly(phrase + ")");
-    assertThat(StationStatus.of(status, checked, any -> false, NOW).findings())
-        .containsExactly("temperature fails the check neighbours");
     assertThat(StationStatus.of(status, checked, any -> true, NOW).findings())
         .containsExactly(phrase + ", expected about 5.0 °C)");
   }

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.service;
 
+import org.mesohub.config.AlertSettings;
 import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
 import java.util.ArrayList;
@@ -293,11 +294,21 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
     return ApiErrors.translated(alerts.replay(by.scope(), draft));
   }
 
+  /** Findings rest on all networks, except for a local rule that names its own. */
+  private static boolean hasVisibleEvidence(NetworkView view, RuleState rule) {
+    AlertDefinition stored = rule.definition();
+    return !rule.when().equals(AlertSettings.SUSPECT)
+        || (stored != null
+            && stored.getScope().equals("local")
+            && stored.getNetworksCount() > 0
+            && stored.getNetworksList().stream().allMatch(view::showsWhole));
+  }
+
   /** Returns the visible rule with a name, or all visible rules for an empty name. */
   private List<RuleState> visible(NetworkView view, String name) {
     var all = new ArrayList<RuleState>();
     for (RuleState rule : alerts.rules()) {
-      if (view.scope().isAll() || rule.concerns(view::showsWhole)) {
+      if (view.scope().isAll() || (rule.concerns(view::showsWhole) && hasVisibleEvidence(view, rule))) {
         all.add(view.scope().publicOnly() ? rule.named("rule-" + (all.size() + 1)) : rule);
       }
     }

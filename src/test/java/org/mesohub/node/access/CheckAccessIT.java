@@ -34,7 +34,6 @@ class CheckAccessIT {
       Client.Result anonymous = new Client(port, "").run("check --scope=local", "");
       assertThat(anonymous.code()).as(anonymous.err()).isZero();
       assertThat(anonymous.out()).contains("open,A,air_temperature[Cel],range,");
-      assertThat(anonymous.err()).contains("flags are ignored");
 
       var http = new HttpProbe(port);
       http.get("/check.csv").expect(503);
@@ -53,6 +52,10 @@ class CheckAccessIT {
 
       ops.ok("check --flag --scope=local");
       assertThat(ops.ok("flag --list")).contains("check range");
+      assertThat(new Client(port, "").ok("check --scope=local"))
+          .as("a flag settles a finding for visitors too")
+          .isEqualTo(ops.ok("check --scope=local"))
+          .doesNotContain("range,");
 
       String flag = "flag -v air_temperature --from 2018-03-01 --as good --reason hot -s ";
       assertThat(ops.run(flag + "A", "").err()).contains("cluster far did not list");

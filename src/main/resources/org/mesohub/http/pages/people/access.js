@@ -168,3 +168,13 @@ export function revoke({ id, principal }, isOwn, others, keys) {
     },
   });
 }
+
+/** @type {(key: ConsoleKey) => Promise<boolean>} */
+export const revokeKey = ({ id, network, station }) =>
+  formDialog(`End the key of console ${id}`, {
+    fields: [h("p", {}, `The console can then send no more data to ${network}/${station}. Its stored rows stay.`)],
+    submit: "End key",
+    async onSubmit() {
+      await call("ConsoleService/Revoke", { id });
+    },
+  });

@@ -9,8 +9,8 @@ import { titleOf } from "../common/site.js";
 import { fetched, showPartial } from "../common/ask.js";
 import { now, setClock } from "../common/clock.js";
 import { whileLate } from "../common/late.js";
-import { firstAdministrator, giveAccess, revoke, roleOf } from "./access.js";
-import { publish, unpublish } from "./publish.js";
+import { firstAdministrator, giveAccess, revoke, revokeKey, roleOf } from "./access.js";
+import { chooseShown, publish, unpublish } from "./publish.js";
 import { acceptInvitation, changeSharing, grantsText, inviteNode, invitePartner, removePartner } from "./partners.js";
 import { may, partnerOf, refreshSession } from "../common/session.js";
 import { siteTime } from "../common/time.js";
@@ -85,10 +85,20 @@ function accessSection(tokens, user, networks, keys) {
         !configured && button("Revoke", () => revoke(token, principal === user, others, keys)),
       );
     });
+  const remaining = keys
+    .filter((key) => !tokens.some((token) => token.principal === key.createdBy))
+    .map((key) =>
+      entry(
+        `Console ${key.id}`,
+        [`Can still send data to ${key.network}/${key.station}`],
+        key.createdBy ? `Its key was created by ${key.createdBy}, who has no token` : "Its key was created without a token",
+        button("End key", () => revokeKey(key)),
+      ),
+    );
   return section(
     "Access",
     [button("Give access", () => giveAccess(networks), "primary")],
-    h("ul", { className: "entries" }, items),
+    h("ul", { className: "entries" }, items, remaining),
   );
 }
 
@@ -147,8 +157,9 @@ function partnerSection({ partners = [], unnamed = false }, { cluster, peers = [
   );
 }
 
-/** @type {(networks: Readers[] | undefined, peers: Peer[]) => HTMLElement} */
-function readerSection(networks = [], peers) {
+/** @type {(networks: Readers[] | undefined, partners: Partner[] | undefined, peers: Peer[]) => HTMLElement} */
+function readerSection(networks = [], partners = [], peers) {
+  const shared = partners.flatMap(({ shares = [] }) => shares.map(({ network }) => network));
   const received = peers.flatMap((peer) => peer.received ?? []);
   const mayPublish = (/** @type {string} */ name) =>
     !partnerOf(name) || received.some((one) => one.network === name && one.anonymous);
@@ -180,8 +191,8 @@ function readerSection(networks = [], peers) {
         "td",
         {},
         published && button("Make private", () => unpublish(network)),
-        (anonymous || mayPublish(network)) &&
-          button(anonymous ? "Indoor sensors" : "Make public", () => publish(network)),
+        !anonymous && mayPublish(network) && button("Make public", () => publish(network)),
+        (anonymous || shared.includes(network)) && button("What others see", () => chooseShown(network)),
       ),
     ),
   );
@@ -211,7 +222,7 @@ async function sections() {
   return [
     accessSection(tokens, principal, networks, consoles),
     partnerSection(access, status, networks),
-    readerSection(access.networks, status.peers ?? []),
+    readerSection(access.networks, access.partners, status.peers ?? []),
     section(
       "Nodes",
       [button("Invite a node", inviteNode)],

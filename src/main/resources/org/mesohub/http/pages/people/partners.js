@@ -11,7 +11,13 @@ import { call } from "../common/write.js";
 /** @typedef {{cluster: string, shares?: Share[], expiresUs?: string}} Partner */
 /** @typedef {import("../common/form.js").Field} Field */
 
-const GRANTS = Object.entries({ anonymous: "show to the public", copy: "keep a copy", forward: "pass on" });
+const GRANTS = Object.entries({ anonymous: "show to the public", copy: "keep a copy", forward: "pass on", indoor: "read indoor sensors", privateParts: "hold private parts in their copy" });
+
+/** @type {Record<string, string>} */
+const HINTS = {
+  indoor: "Only their signed-in users get them.",
+  privateParts: "Notes, attributes and withheld columns, so that you can reclaim them. Their readers never get them, but whoever runs their server can read its files.",
+};
 const RESTART_WAIT_MS = 90_000;
 const RETRY_MS = 1000;
 
@@ -29,8 +35,7 @@ function shareFields(networks, shares = []) {
   const grants = GRANTS.map(([grant, text]) => ({
     ...networkBoxes(grant, `They may also ${text}`, all),
     value: shared.filter((network, i) => shares[i][grant]),
-    hint:
-      grant === "anonymous" ? "They get indoor sensors too, and decide whether their visitors see them." : undefined,
+    hint: HINTS[grant],
     when: ({ more }) => more,
   }));
   return all.length
