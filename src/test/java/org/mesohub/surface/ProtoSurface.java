@@ -1,5 +1,7 @@
 package org.mesohub.surface;
 
+import java.util.ArrayList;
+import java.util.List;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
@@ -13,22 +15,30 @@ import org.mesohub.Mesohub;
  * The services, messages and enums of all protos. Internal ones are included, because they are
  * stored, and exchanged between releases during a rolling upgrade.
  */
-final class ProtoSurface {
+public final class ProtoSurface {
   private final Surface surface = new Surface();
 
   private ProtoSurface() {}
 
-  static Surface read() throws Exception {
-    var reader = new ProtoSurface();
+  /** The descriptors of all proto files. */
+  public static List<FileDescriptor> files() throws Exception {
+    var files = new ArrayList<FileDescriptor>();
     for (Class<?> type :
         ClassFiles.beside(Mesohub.class, name -> name.startsWith("org.mesohub.proto."))) {
       // One generated class builds the descriptor of each file.
       if (ClassFiles.mentions(type, "internalBuildGeneratedFileFrom")) {
-        var file = (FileDescriptor) type.getMethod("getDescriptor").invoke(null);
-        file.getServices().forEach(reader::describe);
-        file.getMessageTypes().forEach(reader::describe);
-        file.getEnumTypes().forEach(reader::describe);
+        files.add((FileDescriptor) type.getMethod("getDescriptor").invoke(null));
       }
+    }
+    return files;
+  }
+
+  static Surface read() throws Exception {
+    var reader = new ProtoSurface();
+    for (FileDescriptor file : files()) {
+      file.getServices().forEach(reader::describe);
+      file.getMessageTypes().forEach(reader::describe);
+      file.getEnumTypes().forEach(reader::describe);
     }
     return reader.surface;
   }

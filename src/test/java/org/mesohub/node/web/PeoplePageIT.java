@@ -91,10 +91,12 @@ class PeoplePageIT {
 
       owner.press("Change sharing").press("hills").press("valley").press("Allow more than reading");
       owner.in("keep a copy").press("valley").look("sharing");
+      owner.in("read indoor sensors").press("valley");
+      owner.in("hold private parts").press("valley");
       owner
           .press("Save")
           .press("Done")
-          .sees("hills anna None", "valley anna lab (may keep a copy)")
+          .sees("hills anna None", "valley anna lab (may keep a copy, read indoor sensors, hold private parts in their copy)")
           .look("partners");
       var atLab = new HttpProbe(lab.port());
       guest
@@ -104,26 +106,71 @@ class PeoplePageIT {
                   assertThat(atLab.get("/pages/stations?q=").text())
                       .contains("MILL")
                       .doesNotContain("TOP", "PARK"));
+      owner.in("valley anna").press("What others see").sees("Temperature").press("Cancel");
       owner.press("Remove").press("Remove").press("Done").sees("valley anna None");
     }
   }
 
   @Test
-  void aFailedPreviewIsShownAndRevokingEndsConsoleKeys() throws Exception {
+  void theFormOfAPublicationChoosesWhatVisitorsGet() throws Exception {
+    try (NodeFixture node = start("node", "")) {
+      node.put(
+          """
+          network,station,time,air_temperature[Cel],wind_speed[m/s],indoor_temperature[Cel],pump,valve
+          hills,TOP,2024-01-01T00:00Z,11.5,22.5,33.5,44.5,55.5
+          """
+              .getBytes(UTF_8));
+      var visitor = new Client(node.port(), "", List.of());
+      try (User owner = open(node)) {
+        owner.press("Become the administrator").fill("Name", "anna").press("Create token");
+        new Client(node.port(), owner.valueOf("Token"), List.of())
+            .ok("station set hills/TOP --attribute=soil=loam --attribute=gate=4711");
+        owner.press("Done").press("Make public").sees("Always withheld: notes");
+        owner.press("Wind speed").press("pump").press("soil").look("choices");
+        owner.press("Make public").press("Done");
+        assertThat(visitor.ok("latest") + visitor.ok("station show hills/TOP"))
+            .contains("11.5", "44.5", "loam")
+            .doesNotContain("22.5", "33.5", "55.5", "4711");
+
+        owner.press("What others see").press("pump").press("Indoor temperature");
+        owner.press("Save").seesNo("Always withheld");
+        assertThat(visitor.ok("latest")).contains("11.5", "33.5").doesNotContain("22.5", "44.5");
+      }
+    }
+  }
+
+  @Test
+  void aFailedListOfChoicesIsShown() throws Exception {
     try (NodeFixture node = start("node", "")) {
       node.put(ROWS.getBytes(UTF_8));
       try (User owner = open(node)) {
-        owner.in("hills Everyone").press("Indoor sensors");
-        owner.sees("reading needs no token here").press("Cancel");
+        owner.sees("hills Everyone");
+        node.stop();
+        owner.in("hills Everyone").press("What others see");
+        owner.sees("What others see of hills", "Try again");
+        node.start();
+      }
+    }
+  }
 
+  @Test
+  void revokingEndsConsoleKeysAndListsThoseThatRemain() throws Exception {
+    try (NodeFixture node = start("node", "")) {
+      node.put(ROWS.getBytes(UTF_8));
+      try (User owner = open(node)) {
         owner.press("Become the administrator").fill("Name", "anna").press("Create token");
         var anna = new Client(node.port(), owner.valueOf("Token"), List.of());
         String token = anna.ok("token create feed --rights read,put").strip();
-        new Client(node.port(), token, List.of()).ok("console create hills/TOP");
+        var feed = new Client(node.port(), token, List.of());
+        feed.ok("console create hills/TOP");
         assertThat(anna.ok("console list")).contains("TOP");
         owner.press("Done").in("feed", "Uploader").press("Revoke");
-        owner.sees("Also end these console keys").press("Revoke").seesNo("feed");
-        assertThat(anna.ok("console list")).doesNotContain("TOP");
+        feed.ok("console create town/PARK"); // the form does not know it
+        owner.sees("Also end these console keys").press("Revoke");
+        owner.sees("Can still send data to town/PARK", "created by feed").seesNo("hills/TOP");
+        assertThat(anna.ok("console list")).contains("PARK").doesNotContain("TOP");
+        owner.press("End key").press("End key").seesNo("feed");
+        assertThat(anna.ok("console list")).doesNotContain("PARK");
       }
     }
   }

@@ -183,11 +183,10 @@ class VisitorIT {
       visitor.sees("Soil temperature").seesNo("71.3");
     }
     try (User admin = us.signIn(ManagedNode.ADMIN, "desktop")) {
-      admin.press("People").in("nyc", "Indoor sensors are withheld").press("Indoor sensors");
-      admin
-          .sees("In this network: Indoor temperature")
-          .choose("Indoor sensors", "Make them public too");
-      admin.press("Save").press("Done").sees("Indoor sensors are public too");
+      admin.press("People").in("nyc", "Indoor sensors are withheld").press("What others see");
+      admin.sees("Indoor sensors to show", "Indoor temperature");
+      admin.press("Show all indoor sensors, including future ones");
+      admin.press("Save").sees("Indoor sensors are public too");
     }
     try (User visitor = atStation(us, "nyc/GARDEN&tab=table")) {
       visitor.sees("71.3");
