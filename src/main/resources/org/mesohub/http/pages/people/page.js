@@ -91,7 +91,9 @@ function accessSection(tokens, user, networks, keys) {
       entry(
         `Console ${key.id}`,
         [`Can still send data to ${key.network}/${key.station}`],
-        key.createdBy ? `Its key was created by ${key.createdBy}, who has no token` : "Its key was created without a token",
+        key.createdBy
+          ? `Its key was created by ${key.createdBy}, who has no token`
+          : "Its key was created without a token",
         button("End key", () => revokeKey(key)),
       ),
     );

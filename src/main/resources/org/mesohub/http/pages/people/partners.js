@@ -11,12 +11,19 @@ import { call } from "../common/write.js";
 /** @typedef {{cluster: string, shares?: Share[], expiresUs?: string}} Partner */
 /** @typedef {import("../common/form.js").Field} Field */
 
-const GRANTS = Object.entries({ anonymous: "show to the public", copy: "keep a copy", forward: "pass on", indoor: "read indoor sensors", privateParts: "hold private parts in their copy" });
+const GRANTS = Object.entries({
+  anonymous: "show to the public",
+  copy: "keep a copy",
+  forward: "pass on",
+  indoor: "read indoor sensors",
+  privateParts: "hold private parts in their copy",
+});
 
 /** @type {Record<string, string>} */
 const HINTS = {
   indoor: "Only their signed-in users get them.",
-  privateParts: "Notes, attributes and withheld columns, so that you can reclaim them. Their readers never get them, but whoever runs their server can read its files.",
+  privateParts:
+    "Notes, attributes and withheld columns, so that you can reclaim them. Their readers never get them, but whoever runs their server can read its files.",
 };
 const RESTART_WAIT_MS = 90_000;
 const RETRY_MS = 1000;
