@@ -22,17 +22,14 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Day;
-import org.mesohub.observation.Indoor;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.query.Selection;
+import org.mesohub.routing.AccessRules;
+import org.mesohub.routing.Grant;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Ticket;
-import org.mesohub.station.Change;
 import org.mesohub.station.Disclosure;
-import org.mesohub.station.Dismissal;
-import org.mesohub.station.Edit;
-import org.mesohub.station.RecordHistory;
-import org.mesohub.station.Stamp;
+import org.mesohub.station.Disclosures;
 
 /**
  * A caller's scope with the sharing policies of one moment. Callers with equal views get equal
@@ -40,11 +37,15 @@ import org.mesohub.station.Stamp;
  *
  * @param restricted what policies hide from this caller
  * @param access what policies and the grants of other owners leave to this caller
+ * @param open the networks that a limited token reads because they are public; null for none
+ * @param disclosures what the caller gets of the networks that it sees
  */
 public record NetworkView(
     NetworkScope scope,
     SortedSet<String> restricted,
-    @Internal(shared = true) NetworkAccess access) {
+    @Internal(shared = true) NetworkAccess access,
+    @Internal(shared = true) @Nullable NetworkAccess open,
+    @Internal(shared = true) Disclosures disclosures) {
   public static final NetworkView ALL =
       new NetworkView(NetworkScope.ALL, Collections.emptySortedSet());
 
@@ -55,31 +56,82 @@ public record NetworkView(
 
   /** For a cluster without partners. */
   public NetworkView(NetworkScope scope, SortedSet<String> restricted) {
-    this(scope, restricted, NetworkAccess.allBut(restricted));
+    this(
+        scope,
+        restricted,
+        NetworkAccess.allBut(restricted),
+        null,
+        scope.path().isEmpty() ? Disclosures.WHOLE : Disclosures.DEFAULT);
   }
 
   /** The view of a scope now. */
   public static NetworkView of(NetworkScope scope, @Nullable FederationApi federation) {
-    NetworkAccess access =
-        scope.publicOnly() && federation != null
-            ? federation.accessOf(Ticket.ANONYMOUS, false)
-            : NetworkAccess.ALL;
-    return new NetworkView(scope, access.denied(), access);
+    NetworkScope visitor = scope.visitor().get();
+    if (federation == null || (scope.path().isEmpty() && visitor == null)) {
+      return new NetworkView(scope, Collections.emptySortedSet());
+    }
+    AccessRules rules = federation.shares();
+    NetworkAccess access = scope.publicOnly() ? rules.to(Ticket.ANONYMOUS) : NetworkAccess.ALL;
+    NetworkAccess open = visitor == null ? null : open(visitor, rules, federation);
+    Disclosures disclosures =
+        rules.disclosedAlong(scope.path().isEmpty() ? NetworkScope.PUBLIC.path() : scope.path());
+    if (scope.path().isEmpty()) {
+      for (String network : scope.networks()) {
+        disclosures = disclosures.with(network, Disclosure.WHOLE);
+      }
+    }
+    return new NetworkView(scope, access.denied(), access, open, disclosures);
+  }
+
+  /**
+   * A token's queries do not tell peers to withhold what they restrict, so that is left out here.
+   */
+  private static NetworkAccess open(
+      NetworkScope visitor, AccessRules rules, FederationApi federation) {
+    NetworkAccess access = rules.to(Ticket.ANONYMOUS);
+    var denied = new TreeSet<>(access.denied());
+    federation.announced().stream()
+        .filter(one -> !one.grants().contains(Grant.ANONYMOUS))
+        .forEach(one -> denied.add(one.network()));
+    return new NetworkAccess(
+        visitor.networks().isEmpty() ? null : new TreeSet<>(visitor.networks()),
+        denied,
+        access.owners(),
+        access.granted());
   }
 
   public boolean shows(String network) {
-    return scope.permits(network) && access.allows(network);
+    return (scope.permits(network) && access.allows(network))
+        || (open != null && open.allows(network));
   }
 
-  /** Whether it shows a network with all its columns. */
+  /** Whether it shows a network with all its columns and records. */
   @Internal(shared = true)
   public boolean showsWhole(String network) {
-    return shows(network) && !scope.withholdsIndoor(network);
+    return shows(network) && disclosures.of(network).isWhole();
   }
 
-  /** Whether no network or column of this cluster is hidden. */
+  /** Whether no network of this cluster is hidden. */
   boolean showsAll() {
-    return scope.networks().isEmpty() && scope.withoutIndoor().isEmpty() && access.allowsAll();
+    return scope.networks().isEmpty() && access.allowsAll();
+  }
+
+  /** The networks that it may show, as a new set; empty if they have no list. */
+  Set<String> candidates() {
+    var networks = new TreeSet<>(scope.networks());
+    if (open != null) {
+      SortedSet<String> only = open.only();
+      if (only == null) {
+        return new TreeSet<>();
+      }
+      networks.addAll(only);
+    }
+    return networks;
+  }
+
+  /** The view without the networks that it shows only because they are public. */
+  NetworkView own() {
+    return new NetworkView(scope, restricted, access, null, disclosures);
   }
 
   /** A short text for cache keys; empty for an unlimited caller. */
@@ -88,13 +140,13 @@ public record NetworkView(
       return "";
     }
     String text =
-        scope.publicOnly()
-            + "\n"
-            + String.join("\t", scope.networks())
-            + "\n"
-            + String.join("\t", restricted)
-            + (access.owners().isEmpty() ? "" : "\n" + access.owners() + access.granted())
-            + (scope.withoutIndoor().isEmpty() ? "" : "\nwithout indoor " + scope.withoutIndoor());
+        String.join(
+            "\n",
+            String.valueOf(scope.publicOnly()),
+            String.join("\t", scope.networks()),
+            access.toString(),
+            String.valueOf(open),
+            disclosures.toString());
     return HexFormat.of().formatHex(Sha256.of(text), 0, 16);
   }
 
@@ -128,80 +180,11 @@ public record NetworkView(
     return networks.stream().filter(this::shows).collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /**
-   * The visible stations, each with its visible variables and {@link #history}; the same list if
-   * nothing is hidden.
-   */
+  /** The stations of the visible networks; the same list if none is hidden. */
   public List<StationInfo> stations(List<StationInfo> all) {
     List<StationInfo> visible =
         showsAll() ? all : all.stream().filter(station -> shows(station.key().network())).toList();
-    if (visible.stream().anyMatch(this::mayHidePartOf)) {
-      return visible.stream().map(one -> mayHidePartOf(one) ? station(one) : one).toList();
-    }
     return visible.size() == all.size() ? all : visible;
-  }
-
-  private boolean mayHidePartOf(StationInfo one) {
-    return scope.withholdsIndoor(one.key().network())
-        || (scope.publicOnly() && !one.history().notes().isEmpty());
-  }
-
-  private StationInfo station(StationInfo one) {
-    String network = one.key().network();
-    return new StationInfo(
-        one.key(),
-        one.description(),
-        one.firstMicros(),
-        one.lastMicros(),
-        one.rows(),
-        one.source(),
-        one.variables().stream().filter(variable -> shows(network, variable)).toList(),
-        one.places(),
-        one.listed(),
-        history(network, one.history()));
-  }
-
-  /** Whether it shows a variable of a visible network. */
-  boolean shows(String network, String variable) {
-    return !(scope.withholdsIndoor(network) && Indoor.is(variable));
-  }
-
-  /**
-   * Anonymous readers learn neither the reasons of notes nor their authors, who are principals, nor
-   * the names of alert rules.
-   */
-  RecordHistory history(String network, RecordHistory history) {
-    if (!scope.publicOnly()) {
-      return history;
-    }
-    RecordHistory sensors = Disclosure.DEFAULT.history(history);
-    List<Edit> notes =
-        history.notes().stream()
-            .filter(note -> showsNote(network, (Change.Note) note.change()))
-            .map(NetworkView::anonymized)
-            .toList();
-    return new RecordHistory(sensors.periods(), notes, history.formerIds());
-  }
-
-  private boolean showsNote(String network, Change.Note note) {
-    return Dismissal.of(note)
-        .map(
-            one ->
-                one.alert().isEmpty()
-                    && one.variables().stream().anyMatch(variable -> shows(network, variable)))
-        .orElse(true);
-  }
-
-  private static Edit anonymized(Edit note) {
-    Stamp stamp = note.stamp();
-    return new Edit(
-        note.station(),
-        note.period(),
-        note.change(),
-        "",
-        new Stamp(
-            stamp.batch(), stamp.cluster(), stamp.commit(), stamp.timeMicros(), "", stamp.source()),
-        note.index());
   }
 
   /** A day without its hidden networks. If it has any, its rows are unknown and given as 0. */

@@ -1,8 +1,6 @@
 package org.mesohub.access;
 
 import io.vertx.core.Future;
-import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -10,12 +8,11 @@ import java.util.SortedMap;
 import java.util.function.Predicate;
 import org.mesohub.api.StationEdits;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.Indoor;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.RecordHistory;
 
-/** The edits of a token's networks. Anonymous readers see only histories, without authors. */
+/** The edits of a token's networks. Anonymous readers see only histories. */
 record ScopedEdits(StationEdits edits, NetworkView view) implements StationEdits {
   @Override
   public Future<Outcome> edit(Request request) {
@@ -33,56 +30,23 @@ record ScopedEdits(StationEdits edits, NetworkView view) implements StationEdits
 
   @Override
   public Future<SortedMap<StationKey, RecordHistory>> histories(Filter filter) {
-    return edits
-        .histories(filter.withNetworks(view::shows))
-        .map(
-            all -> {
-              all.replaceAll((station, history) -> view.history(station.network(), history));
-              return all;
-            });
+    return edits.histories(filter.withNetworks(view::shows));
   }
 
   @Override
   public Future<String> digest(
       TimeRange range, long asOfCommit, boolean withRecords, Predicate<String> networks) {
-    return edits.digest(range, asOfCommit, withRecords, networks.and(view.scope()::permits));
+    return edits.digest(range, asOfCommit, withRecords, networks.and(view::shows));
   }
 
   @Override
   public Future<List<String>> variablesOf(String heading, Predicate<String> networks) {
-    Future<List<String>> whole = edits.variablesOf(heading, networks.and(view::showsWhole));
-    if (view.scope().withoutIndoor().isEmpty()) {
-      return whole;
-    }
-    return whole.compose(
-        some ->
-            edits
-                .variablesOf(heading, networks.and(view::shows))
-                .map(
-                    all ->
-                        all.stream().filter(id -> some.contains(id) || !Indoor.is(id)).toList()));
+    return edits.variablesOf(heading, networks.and(view::shows));
   }
 
   @Override
   public Future<Map<StationKey, Set<Column>>> held(Predicate<String> networks) {
-    return edits.held(networks.and(view::shows)).map(this::visible);
-  }
-
-  private Map<StationKey, Set<Column>> visible(Map<StationKey, Set<Column>> all) {
-    if (view.scope().withoutIndoor().isEmpty()) {
-      return all;
-    }
-    var visible = new LinkedHashMap<StationKey, Set<Column>>();
-    all.forEach(
-        (station, columns) ->
-            columns.stream()
-                .filter(column -> view.shows(station.network(), column.variable()))
-                .forEach(
-                    column ->
-                        visible
-                            .computeIfAbsent(station, key -> new LinkedHashSet<>())
-                            .add(column)));
-    return visible;
+    return edits.held(networks.and(view::shows));
   }
 
   private <T> Future<T> forbidden() {

@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
@@ -36,13 +37,14 @@ import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
+import org.mesohub.station.Disclosures;
 import org.mesohub.station.Edit;
 import org.mesohub.store.RejectStore.Rejected;
 
 /**
  * Limits a node to the {@link NetworkScope} of its caller. Reads are narrowed before they are
  * planned, so limits, aggregates, cache keys and forwarded queries need no filter of their own.
- * Only indoor columns are removed afterwards, by {@link IndoorReads}.
+ * What the caller gets of a network is left to a {@link DisclosedNode}.
  *
  * <p>It serves no data before {@link #calledBy}, so a route that forgets its caller fails instead
  * of leaking. An unlimited caller gets the underlying node.
@@ -88,10 +90,6 @@ public final class ScopedNode implements NodeApi {
     return NetworkView.of(scope(), shared.federation);
   }
 
-  private IndoorReads indoor() {
-    return new IndoorReads(node, scope());
-  }
-
   private NodeApi over(NodeApi other) {
     return new ScopedNode(other, shared, scope, federated);
   }
@@ -99,9 +97,14 @@ public final class ScopedNode implements NodeApi {
   @Override
   public NodeApi calledBy(Caller caller) {
     NetworkScope first = scope == null ? caller.scope() : scope;
-    return first.isAll()
-        ? node.calledBy(caller)
-        : new ScopedNode(node.calledBy(caller), shared, first, federated);
+    NodeApi called = node.calledBy(caller);
+    if (first.isAll()) {
+      return called;
+    }
+    Supplier<Disclosures> disclosures =
+        () -> NetworkView.of(first, shared.federation).disclosures();
+    return new ScopedNode(
+        scope == null ? new DisclosedNode(called, disclosures) : called, shared, first, federated);
   }
 
   @Override
@@ -145,6 +148,13 @@ public final class ScopedNode implements NodeApi {
     return over(node.relayed(clusters));
   }
 
+  /** A condition on a withheld weather variable must be able to exclude its network by name. */
+  private static boolean needsNoList(NetworkView view) {
+    return view.showsAll()
+        && view.disclosures().byNetwork().values().stream()
+            .allMatch(one -> one.withheld().isEmpty());
+  }
+
   private Future<Selection> narrow(NetworkView view, Selection asked, boolean withPeers) {
     return narrow(view, asked, withPeers, node);
   }
@@ -155,13 +165,13 @@ public final class ScopedNode implements NodeApi {
         .map(named -> view.resolve(named, withPeers ? names::canonical : names::canonicalHere))
         .compose(
             selection -> {
-              if (view.showsAll() || !selection.namedNetworks().isEmpty()) {
+              if (needsNoList(view) || !selection.namedNetworks().isEmpty()) {
                 return Future.succeededFuture(selection);
               }
               Future<Set<String>> candidates =
-                  scope().networks().isEmpty()
+                  view.candidates().isEmpty()
                       ? shared.networks.of(node, selection, withPeers)
-                      : Future.succeededFuture(scope().networks());
+                      : Future.succeededFuture(view.candidates());
               return candidates.map(networks -> view.select(selection, networks));
             });
   }
@@ -178,7 +188,6 @@ public final class ScopedNode implements NodeApi {
         .map(rows -> before.showsAll() ? rows : before.select(rows, rows.namedNetworks()))
         .map(selection -> query.of(selection, query.limit()).hinting(query.hint()))
         .compose(narrowed -> requireVisibleVariables(before, narrowed).map(narrowed))
-        .map(indoor()::narrow)
         .compose(open)
         .compose(
             result -> {
@@ -191,28 +200,25 @@ public final class ScopedNode implements NodeApi {
   }
 
   private Future<?> requireVisibleVariables(NetworkView view, Query query) {
-    return view.showsAll()
+    return view.showsAll() && view.disclosures().isWhole()
         ? Future.succeededFuture()
-        : VisibleVariables.require(this::rows, query, () -> narrow(view, Selection.ALL, federated));
-  }
-
-  private Future<AnswerStream> rows(Query narrowed) {
-    return indoor().open(narrowed, node::query);
+        : VisibleVariables.require(
+            node::query, query, () -> narrow(view, Selection.ALL, federated));
   }
 
   @Override
   public Future<AnswerStream> query(Query query) {
-    return read(query, this::rows, AnswerStream::close);
+    return read(query, node::query, AnswerStream::close);
   }
 
   @Override
   public Future<AnswerStream> latest(Query query) {
-    return read(query, narrowed -> indoor().open(narrowed, node::latest), AnswerStream::close);
+    return read(query, node::latest, AnswerStream::close);
   }
 
   @Override
   public Future<PreparedRead> prepare(Query query, boolean latest) {
-    return read(query, narrowed -> indoor().prepare(narrowed, latest), PreparedRead::close);
+    return read(query, narrowed -> node.prepare(narrowed, latest), PreparedRead::close);
   }
 
   @Override
@@ -224,7 +230,7 @@ public final class ScopedNode implements NodeApi {
   public Future<Counted> count(Selection selection, long asOfCommit, Quality quality) {
     return read(
         Query.builder(selection).asOfCommit(asOfCommit).build(),
-        narrowed -> indoor().count(narrowed, quality),
+        narrowed -> node.count(narrowed.selection(), asOfCommit, quality),
         counted -> {});
   }
 
@@ -238,7 +244,7 @@ public final class ScopedNode implements NodeApi {
       Selection selection, PutOptions.@Nullable Token token, boolean dryRun, String principal) {
     return selection.equals(Selection.ALL)
         ? forbidden("all networks")
-        : narrow(view(), selection, false, shared.root)
+        : narrow(view().own(), selection, false, shared.root)
             .compose(
                 narrowed ->
                     node.delete(
@@ -252,7 +258,7 @@ public final class ScopedNode implements NodeApi {
   public Future<Erased> erase(Selection selection, boolean dryRun) {
     return selection.equals(Selection.ALL)
         ? forbidden("all networks")
-        : narrow(view(), selection, false, shared.root)
+        : narrow(view().own(), selection, false, shared.root)
             .compose(narrowed -> node.erase(narrowed, dryRun));
   }
 
@@ -266,19 +272,23 @@ public final class ScopedNode implements NodeApi {
         .map(named -> view().resolve(named, canonical))
         .map(
             selection ->
-                !selection.namedNetworks().isEmpty()
-                        || (scope().publicOnly() && scope().networks().isEmpty())
+                !selection.namedNetworks().isEmpty() || view().candidates().isEmpty()
                     ? selection
-                    : view().select(selection, scope().networks()));
+                    : view().select(selection, view().candidates()));
   }
 
   @Override
   @Internal(shared = true)
   public Future<Optional<SplitRead>> split(Query query) {
-    // Peers would compute statistics of all their values.
-    return IndoorReads.namesIndoor(query) && !scope().withoutIndoor().isEmpty()
-        ? Future.succeededFuture(Optional.empty())
-        : read(query, node::split, planned -> {});
+    return read(query, node::split, planned -> {});
+  }
+
+  @Override
+  @Internal(shared = true)
+  public Future<Set<String>> withoutEarlierValues(Selection selection) {
+    return listed(selection, node::canonicalHere)
+        .compose(node::withoutEarlierValues)
+        .map(all -> view().visible(all));
   }
 
   @Override
@@ -339,7 +349,7 @@ public final class ScopedNode implements NodeApi {
     return node.fingerprints(range)
         .compose(
             all ->
-                view().showsAll()
+                view().showsAll() && view().disclosures().isWhole()
                     ? Future.succeededFuture(all)
                     : shared.days.fingerprints(this, view(), all));
   }

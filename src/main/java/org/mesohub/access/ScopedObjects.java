@@ -10,15 +10,15 @@ import org.mesohub.segment.ChunkId;
 
 /**
  * Objects belong to no network. A token that is limited to networks has no access to them;
- * anonymous readers see those that sharing policies leave public, and no source file while indoor
- * columns are withheld.
+ * anonymous readers see those that sharing policies leave public, and no source file, which has all
+ * columns.
  */
 record ScopedObjects(ObjectApi objects, NetworkView view) implements ObjectApi {
 
   private boolean shows(String id) {
     return view.scope().networks().isEmpty()
         && !Sharing.hides(view.restricted(), id)
-        && !Sharing.hides(view.scope().withoutIndoor(), id);
+        && (view.disclosures().isWhole() || !Sharing.hides(NetworkView.NO_NETWORK, id));
   }
 
   private <T> Future<T> forbidden(String id) {

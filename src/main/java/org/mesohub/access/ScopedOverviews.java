@@ -27,7 +27,7 @@ record ScopedOverviews(NodeApi node, NetworkView view) implements Overviews {
   }
 
   private OverviewRequest scoped(OverviewRequest request) {
-    return view.scope().publicOnly() ? request.anonymously(view.scope().withoutIndoor()) : request;
+    return view.scope().publicOnly() ? request.anonymously() : request;
   }
 
   @Override

@@ -4,11 +4,9 @@ import io.vertx.core.Future;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import org.mesohub.Internal;
 import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.access.NetworkView;
@@ -51,27 +49,24 @@ public record Answerer(
       ReadContext local = context.local();
       return (rows.query().deletions() ? local.aside() : local)
           .select(question.selection(), question.asOfCommit())
-          .map(this::warnOfWithheldHistory);
+          .compose(this::warnOfWithheldHistory);
     }
     return context.select(question.selection(), question.asOfCommit());
   }
 
-  private Selected warnOfWithheldHistory(Selected selected) {
-    Set<String> named =
-        selected.stations().isEmpty()
-            ? context.canonical(selected.selection()).namedNetworks()
-            : selected.stations().stream()
-                .map(one -> one.key().network())
-                .collect(Collectors.toSet());
-    NetworkView view = context.view();
-    List<String> withheld =
-        view.scope().withoutIndoor().stream()
-            .filter(network -> view.shows(network) && (named.isEmpty() || named.contains(network)))
-            .toList();
-    if (!withheld.isEmpty()) {
-      context.notices().add(ReadCode.HISTORY_WITHHELD.of(withheld));
-    }
-    return selected;
+  private Future<Selected> warnOfWithheldHistory(Selected selected) {
+    return context
+        .local()
+        .withoutEarlierValues(selected.selection())
+        .map(
+            withheld -> {
+              if (!withheld.isEmpty()) {
+                context
+                    .notices()
+                    .add(ReadCode.HISTORY_WITHHELD.of(withheld.stream().sorted().toList()));
+              }
+              return selected;
+            });
   }
 
   private Future<Query> query(Question.OfRows question) {

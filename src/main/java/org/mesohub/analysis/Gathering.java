@@ -14,8 +14,8 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
+import org.mesohub.access.NetworkView;
 import org.mesohub.analysis.Owners.Owner;
-import org.mesohub.api.NetworkScope;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.SplitRead;
@@ -93,7 +93,7 @@ public final class Gathering {
               if (owners.isEmpty()) {
                 return Future.succeededFuture(Optional.empty());
               }
-              requireNoWithheldColumn(question, owners, answerer.context().caller().scope());
+              requireNoWithheldColumn(question, owners, answerer.context().view());
               if (question instanceof Question.Overview) {
                 requireNoRecentRules(owners, answerer.context().nowMicros());
               }
@@ -110,17 +110,25 @@ public final class Gathering {
   }
 
   /**
-   * An owner computes with all its columns, and may know any other name than the dictionary's as
-   * the heading of an indoor sensor. The states of an overview are filtered when they arrive.
+   * An owner may disclose more to this cluster than this cluster does to its caller, and may know
+   * any other name than the dictionary's as the heading of such a column. The states of an overview
+   * are filtered when they arrive.
    */
   private static void requireNoWithheldColumn(
-      Question question, List<Owner> owners, NetworkScope scope) {
+      Question question, List<Owner> owners, NetworkView view) {
     Stream<String> names =
         Stream.concat(
             question.variables().stream(),
             question.selection().where().stream().map(Condition::variable));
-    if (owners.stream().flatMap(one -> one.networks().stream()).anyMatch(scope::withholdsIndoor)
-        && names.anyMatch(StoredNames::mayBeOwnColumn)) {
+    boolean namesOwn = names.anyMatch(StoredNames::mayBeOwnColumn);
+    if (owners.stream()
+        .flatMap(one -> one.networks().stream())
+        .filter(network -> !view.showsWhole(network))
+        .anyMatch(
+            network ->
+                namesOwn
+                    || !view.scope().permits(network)
+                    || !view.disclosures().of(network).withheld().isEmpty())) {
       throw Owners.declined("it may name a column that is withheld from its caller");
     }
   }
@@ -145,9 +153,11 @@ public final class Gathering {
       Answerer answerer, Question question, UnaryOperator<String> shownAs) {
     return owners(answerer, question)
         .compose(
-            owners ->
-                ownSelection(answerer.context(), question.selection())
-                    .map(own -> new Gathering(answerer, question, owners, own, shownAs)));
+            owners -> {
+              requireNoWithheldColumn(question, owners, answerer.context().view());
+              return ownSelection(answerer.context(), question.selection())
+                  .map(own -> new Gathering(answerer, question, owners, own, shownAs));
+            });
   }
 
   private static Future<List<Owner>> owners(Answerer answerer, Question question) {

@@ -87,7 +87,7 @@ final class ReportQuery implements ReportAnswer {
     ZoneId zone =
         StationZones.of(options.zone, site.key(), site.timeline().at(site.rows().toMicros() - 1));
     Selection checked = site.selection().withRange(request.range(zone));
-    boolean listsRules = !view.scope().publicOnly();
+    boolean listsRules = !view.scope().publicOnly() && view.scope().permits(site.key().network());
     // Only the end of a record within reach of the period decides whether an event is ongoing.
     long end = Math.min(site.rows().toMicros(), checked.range().toMicros() + 3 * Day.MICROS);
     return ReportFindings.of(context, checked, view.key() + listsRules + end, workspaces)
@@ -179,7 +179,7 @@ final class ReportQuery implements ReportAnswer {
       return rows.addAll(page);
     }
 
-    /** Null for a reader without a token. */
+    /** Null for a reader without a token for the network. */
     private Future<@Nullable List<Edit>> rules() {
       if (!subject.listsRules) {
         return Future.succeededFuture();

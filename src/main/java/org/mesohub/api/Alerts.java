@@ -95,19 +95,6 @@ public interface Alerts {
       Evaluation evaluation,
       @Nullable AlertDefinition definition,
       @Nullable AlertTerms terms) {
-    public RuleState named(String other) {
-      return new RuleState(
-          other,
-          when,
-          lasting,
-          networks,
-          firing,
-          destinations,
-          problems,
-          evaluation,
-          definition,
-          terms);
-    }
 
     public boolean concerns(Predicate<String> network) {
       return networks == null || networks.stream().anyMatch(network);

@@ -1,34 +1,57 @@
 package org.mesohub.api;
 
 import java.util.Collections;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.notice.ChangeCode;
+import org.mesohub.routing.NetworkAccess;
+import org.mesohub.routing.Ticket;
 
 /**
  * The networks that a caller may read and change.
  *
  * @param networks the permitted ones, by their stored names; empty for no such limit
  * @param publicOnly whether networks that a sharing policy restricts are excluded
- * @param withoutIndoor the networks whose indoor columns are withheld, by their stored names
+ * @param path how a request has come to this cluster, as in a {@link Ticket}; empty for a user of
+ *     its own. It decides what is disclosed.
+ * @param visitor supplies the present scope of a caller without a token, or null if that has none.
+ *     A limited token reads those networks too.
  */
 public record NetworkScope(
-    Set<String> networks, boolean publicOnly, @Internal(shared = true) Set<String> withoutIndoor) {
+    Set<String> networks,
+    boolean publicOnly,
+    @Internal(shared = true) List<String> path,
+    @Internal(shared = true) Supplier<@Nullable NetworkScope> visitor) {
+  private static final Supplier<@Nullable NetworkScope> NO_VISITOR = () -> null;
+
   public static final NetworkScope ALL = new NetworkScope(Set.of(), false);
 
   /** The scope of anonymous readers. */
   public static final NetworkScope PUBLIC = new NetworkScope(Set.of(), true);
 
+  /** A visitor's scope within some networks. */
+  private record Within(Supplier<@Nullable NetworkScope> visitor, Set<String> networks)
+      implements Supplier<@Nullable NetworkScope> {
+    @Override
+    public @Nullable NetworkScope get() {
+      NetworkScope all = visitor.get();
+      return all == null ? null : all.within(networks);
+    }
+  }
+
   @Internal(shared = true)
   public NetworkScope {
     networks = Collections.unmodifiableSortedSet(new TreeSet<>(networks));
-    withoutIndoor = Collections.unmodifiableSortedSet(new TreeSet<>(withoutIndoor));
+    path = List.copyOf(path);
   }
 
-  /** With all columns. */
+  /** Of a client of this cluster. */
   public NetworkScope(Set<String> networks, boolean publicOnly) {
-    this(networks, publicOnly, Set.of());
+    this(networks, publicOnly, publicOnly ? List.of(Ticket.ANONYMOUS) : List.of(), NO_VISITOR);
   }
 
   /** The scope of a token with this list of networks; an empty list does not limit it. */
@@ -36,14 +59,32 @@ public record NetworkScope(
     return new NetworkScope(networks, false);
   }
 
-  public boolean isAll() {
-    return networks.isEmpty() && !publicOnly && withoutIndoor.isEmpty();
+  /** The same networks, with only what is disclosed along a path. */
+  @Internal(shared = true)
+  public NetworkScope outside(List<String> other) {
+    return new NetworkScope(networks, publicOnly, other, visitor);
   }
 
-  /** Whether the indoor columns of a network do not exist for this caller. */
+  /** A scope that also reads what a visitor may. Suppliers are compared, so pass a lasting one. */
   @Internal(shared = true)
-  public boolean withholdsIndoor(String network) {
-    return withoutIndoor.contains(network);
+  public NetworkScope orAs(Supplier<@Nullable NetworkScope> other) {
+    return networks.isEmpty() || publicOnly ? this : new NetworkScope(networks, false, path, other);
+  }
+
+  /** What it has of some networks. */
+  @Internal(shared = true)
+  public NetworkScope within(Set<String> some) {
+    var permitted = new TreeSet<>(some);
+    permitted.removeIf(network -> !permits(network));
+    return new NetworkScope(
+        permitted.isEmpty() ? Set.of(NetworkAccess.NO_NETWORK) : permitted,
+        publicOnly,
+        path,
+        new Within(visitor, Set.copyOf(some)));
+  }
+
+  public boolean isAll() {
+    return networks.isEmpty() && !publicOnly && path.isEmpty();
   }
 
   /** Whether this is an anonymous reader of only the networks that were made public. */

@@ -130,6 +130,12 @@ public interface NodeApi {
     return Future.succeededFuture(Optional.empty());
   }
 
+  /** The selected networks of which the caller gets no values of earlier versions or commits. */
+  @Internal(shared = true)
+  default Future<Set<String>> withoutEarlierValues(Selection selection) {
+    return Future.succeededFuture(Set.of());
+  }
+
   /** Lists this cluster's stations that have rows or a description, in key order. */
   Future<List<StationInfo>> stations(Selection selection);
 

@@ -97,6 +97,7 @@ final class BackedUpSettings {
             : FAMILIES.stream().flatMap(family -> family.removeSecrets(kept).stream()).toList();
     var notes =
         BackupNotes.newBuilder()
+            .setKnowsDisclosures(true)
             .setClusterName(service.clusterName())
             .addAllConfiguredTokens(service.configuredTokens())
             .addAllOmitted(omitted)

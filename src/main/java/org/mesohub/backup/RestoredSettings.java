@@ -30,6 +30,7 @@ import org.mesohub.settings.Partner;
 import org.mesohub.settings.PausedAccess;
 import org.mesohub.settings.Settings;
 import org.mesohub.settings.StoredAccess;
+import org.mesohub.settings.StoredDisclosures;
 
 /**
  * The settings that a restore adds to a cluster. Whatever shows rows to other clusters or to the
@@ -70,6 +71,12 @@ final class RestoredSettings {
       pause(StoredAccess.OUTDOOR, StoredAccess.PAUSED_OUTDOOR, network -> true);
       pause(ClusterKeys.KIND, ClusterKeys.PAUSED, key -> true);
       BackedUpSettings.PARTNERS.replaceIn(added, RestoredSettings::paused);
+      if (!known.getKnowsDisclosures()) {
+        StoredDisclosures.offered(backup, true)
+            .forEach(
+                network ->
+                    added.put(StoredDisclosures.PENDING + network, ByteString.copyFromUtf8("1")));
+      }
     } else {
       leaveAccessOut();
     }

@@ -18,6 +18,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.access.NetworkView;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Backups;
@@ -58,7 +59,6 @@ import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Scope;
-import org.mesohub.routing.Ticket;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
@@ -403,6 +403,11 @@ record FederatedNode(
   }
 
   @Override
+  public Future<Set<String>> withoutEarlierValues(Selection selection) {
+    return resolvedRows(selection, true).compose(local::withoutEarlierValues);
+  }
+
+  @Override
   public Future<Version> version() {
     return local.version();
   }
@@ -560,10 +565,7 @@ record FederatedNode(
   }
 
   Predicate<String> visible(NetworkScope scope) {
-    return network ->
-        scope.permits(network)
-            && !(scope.publicOnly()
-                && !federation.accessOf(Ticket.ANONYMOUS, false).allows(network));
+    return NetworkView.of(scope, federation)::shows;
   }
 
   private Future<Selection> resolved(Selection selection) {

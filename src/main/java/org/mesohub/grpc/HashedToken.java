@@ -76,21 +76,20 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
   }
 
   /**
-   * A caller without a token. A member that does not know what is withheld from it does not know
-   * its credential either, and so refuses it.
+   * A caller without a token. Its credential changes with its networks, so that its open requests
+   * end.
    *
    * @param readsAll whether the configuration allows it more than the networks that were published
    */
   static Principal visitor(StoredAccess stored, Map<String, String> aliases, boolean readsAll) {
-    Set<String> networks = readsAll ? Set.of() : current(stored.published(), aliases);
-    Set<String> withoutIndoor = current(stored.withoutIndoor(), aliases);
-    if (readsAll && withoutIndoor.isEmpty()) {
+    if (readsAll) {
       return Principal.PUBLIC;
     }
-    if (!readsAll && networks.isEmpty()) { // an empty scope would permit all
+    Set<String> networks = current(stored.published(), aliases);
+    if (networks.isEmpty()) { // an empty scope would permit all
       return Principal.STRANGER;
     }
-    var scope = new NetworkScope(networks, true, withoutIndoor);
+    var scope = new NetworkScope(networks, true);
     Set<Right> rights = Principal.PUBLIC.rights();
     return new Principal(
         Principal.PUBLIC.name(), rights, scope, REPLICATED + credential("", rights, scope));
@@ -113,8 +112,8 @@ record HashedToken(Principal principal, byte[] hash, TokenInfo origin) {
   }
 
   private static String credential(String secret, Set<Right> rights, NetworkScope scope) {
-    String withheld = scope.withoutIndoor().isEmpty() ? "" : " " + scope.withoutIndoor();
-    byte[] grant = Sha256.of(secret + " " + new TreeSet<>(rights) + scope.networks() + withheld);
+
+    byte[] grant = Sha256.of(secret + " " + new TreeSet<>(rights) + scope.networks());
     return HexFormat.of().formatHex(grant, 0, CREDENTIAL_BYTES);
   }
 

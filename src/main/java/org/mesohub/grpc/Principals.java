@@ -46,6 +46,8 @@ public final class Principals implements Authenticator {
   private static final Set<Right> CLUSTER_RIGHTS = Set.of(Right.PEER);
 
   private final RefusalLog refusals = new RefusalLog(System::nanoTime);
+  private final Supplier<@Nullable NetworkScope> visitorScope =
+      () -> rules().visitor.scope().publicOnly() ? rules().visitor.scope() : null;
   private volatile boolean metricsProtected;
   private volatile boolean certificateAccess = true;
   private volatile boolean neverOpen;
@@ -366,6 +368,9 @@ public final class Principals implements Authenticator {
       return Principal.ANONYMOUS;
     }
     Principal principal = authenticate(authorization);
+    if (right == Right.READ && !principal.rights().contains(right) && visitorScope.get() != null) {
+      return rules().visitor; // a token never reads less than no token
+    }
     if (principal.equals(Principal.STRANGER)
         || (principal.isAnonymous() && !principal.rights().contains(right))) {
       throw new ApiException(ApiException.Reason.UNAUTHENTICATED, FailureCode.NO_CREDENTIALS.of());
@@ -459,7 +464,7 @@ public final class Principals implements Authenticator {
     return new Caller(
         principal.isAnonymous() ? address : principal.name(),
         deadlineNanos,
-        principal.scope(),
+        principal.scope().orAs(visitorScope),
         () -> isRevoked(principal));
   }
 
@@ -475,11 +480,11 @@ public final class Principals implements Authenticator {
     StoredAccess access = rules().stored;
     String credential = principal.credential();
     if (credential.startsWith(HashedToken.REPLICATED)) {
-      return !validity.getOrDefault(credential, false);
+      return principal.scope().publicOnly()
+          ? !principal.scope().equals(rules().visitor.scope())
+          : !validity.getOrDefault(credential, false);
     }
-    if (principal.equals(Principal.PUBLIC)) { // was admitted with all columns
-      return !access.withoutIndoor().isEmpty();
-    }
+
     if (credential.isEmpty() && principal.rights().equals(CLUSTER_RIGHTS)) {
       return certificateRefusal(principal.name()) != null;
     }

@@ -25,6 +25,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
 import org.mesohub.report.ReportRequest;
+import org.mesohub.station.Disclosures;
 import org.mesohub.statistics.StatisticsOptions;
 
 /**
@@ -116,7 +117,7 @@ public final class QuestionCodec {
             message.hasWaitMs() ? Integer.toUnsignedLong(message.getWaitMs()) : -1,
             message.getScope() == Scope.SCOPE_ALL,
             false,
-            Set.of()));
+            Disclosures.WHOLE));
   }
 
   /**

@@ -351,7 +351,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
       List<Status> selected,
       List<StationStatus> ofOwners,
       Predicate<String> networks) {
-    Predicate<Status> withholds = one -> request.withoutIndoor().contains(one.key().network());
+    Predicate<Status> withholds = one -> !request.disclosures().of(one.key().network()).indoor();
     Predicate<String> stored =
         name ->
             Stream.concat(view.visible(networks), ofOwners.stream().map(StationStatus::status))

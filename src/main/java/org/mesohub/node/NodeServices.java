@@ -44,6 +44,7 @@ import org.mesohub.retrieval.Preparer;
 import org.mesohub.retrieval.Retrieval;
 import org.mesohub.retrieval.StationDirectory;
 import org.mesohub.retrieval.StoredColumns;
+import org.mesohub.service.DisclosureUpgrade;
 import org.mesohub.service.FormerCopies;
 import org.mesohub.service.LocalCommitsAdapter;
 import org.mesohub.service.LocalNode;
@@ -217,6 +218,7 @@ final class NodeServices {
                     started(ingest).sensors(),
                     new StoredConsoles(settings, catalogue::state, networks::network, clockMicros),
                     started(mqtt)::status,
+                    () -> DisclosureUpgrade.notices(catalogue.state().registers()),
                     settings.view(
                         StoredSite.KIND, all -> StoredSite.in(catalogue.state().registers())),
                     join))

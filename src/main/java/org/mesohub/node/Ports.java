@@ -141,6 +141,7 @@ final class Ports {
   /**
    * Opens the internal port, then the public one and that of consoles.
    *
+   * @param withheld the lines of the status about what an upgrade has begun to withhold
    * @param between runs after the internal port has opened and before the public one does
    */
   Future<?> open(
@@ -154,6 +155,7 @@ final class Ports {
       Sensors sensors,
       StoredConsoles keys,
       Supplier<List<String>> mqtt,
+      Supplier<List<String>> withheld,
       Supplier<SiteSetting> site,
       Supplier<Future<?>> between) {
     this.federation = federation;
@@ -221,7 +223,7 @@ final class Ports {
             webGuard,
             alerts,
             mqtt,
-            problems,
+            () -> Stream.concat(problems.get().stream(), withheld.get().stream()).toList(),
             networks,
             answers,
             sensors,

@@ -28,6 +28,8 @@ import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.recovery.FolderOwner;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.service.AccessResumption;
+import org.mesohub.service.DisclosureChoices;
+import org.mesohub.service.DisclosureUpgrade;
 import org.mesohub.service.PublicNetworks;
 import org.mesohub.service.StoredTokens;
 import org.mesohub.settings.Names;
@@ -92,9 +94,17 @@ record TokenModule(
     tokens.addTo(federation.settingsCalls());
     new AccessResumption(federation.settings(), catalogue, this::awaitMembers)
         .addTo(federation.settingsCalls());
-    new PublicNetworks(
-            federation.settings(), federation.access(), federation.clientApi(), this::awaitMembers)
-        .addTo(federation.settingsCalls());
+    var choices =
+        new DisclosureChoices(
+            federation.settings(),
+            catalogue,
+            federation.access(),
+            federation.clientApi(),
+            this::awaitMembers);
+    choices.addTo(federation.settingsCalls());
+    new PublicNetworks(choices).addTo(federation.settingsCalls());
+    new DisclosureUpgrade(choices, clockMicros)
+        .start(vertx, () -> cluster == null || cluster.leadership().isSelf());
     return tokens;
   }
 

@@ -40,11 +40,11 @@ public enum ReadCode implements Code {
   // Networks whose indoor sensors are withheld.
   HISTORY_WITHHELD(
       WARNING,
-      "the history of {networks} has no values, because earlier versions may be of indoor sensors",
+      "the history of {networks} has no values, because earlier versions may be of indoor or private sensors",
       Remedy.of("send a token with the right to read", "sign in")),
   COMMIT_WITHHELD(
       ERROR,
-      "no anonymous access to commit {commit} of {networks}, because earlier values may be of indoor sensors; the oldest readable is commit {latest}",
+      "commit {commit} of {networks} is withheld, because earlier values may be of indoor or private sensors; the oldest readable is commit {latest}",
       Remedy.of("send a token with the right to read", "sign in")),
 
   UNKNOWN_VARIABLE(

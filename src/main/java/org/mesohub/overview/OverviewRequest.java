@@ -16,6 +16,7 @@ import org.mesohub.query.BoundingBox;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
 import org.mesohub.query.UnitChoice;
+import org.mesohub.station.Disclosures;
 import org.mesohub.station.NamedStations;
 import org.mesohub.station.SearchWords;
 
@@ -30,7 +31,7 @@ import org.mesohub.station.SearchWords;
  * @param waitMillis for outdated checks; negative for the default
  * @param federated whether the stations of peers are listed too
  * @param anonymous whether peers must withhold what anonymous readers may not see
- * @param withoutIndoor the networks whose indoor values are left out
+ * @param disclosures what the reader gets of each network
  */
 @Internal(shared = true)
 public record OverviewRequest(
@@ -45,7 +46,7 @@ public record OverviewRequest(
     long waitMillis,
     boolean federated,
     boolean anonymous,
-    Set<String> withoutIndoor) {
+    Disclosures disclosures) {
   private static final int VARIABLES_MAX = 100;
   private static final int SEARCH_CHARS_MAX = 256;
   private static final long WAIT_MS_MAX = 600_000;
@@ -93,11 +94,16 @@ public record OverviewRequest(
   }
 
   public OverviewRequest selecting(Selection other) {
-    return with(other, anonymous, withoutIndoor);
+    return with(other, anonymous, disclosures);
   }
 
-  public OverviewRequest anonymously(Set<String> withheld) {
-    return with(selection, true, withheld);
+  public OverviewRequest anonymously() {
+    return with(selection, true, disclosures);
+  }
+
+  /** A copy that has only what is also disclosed by {@code other}. */
+  public OverviewRequest disclosing(Disclosures other) {
+    return with(selection, anonymous, disclosures.and(other));
   }
 
   /** A copy that lists the stations of peers too. */
@@ -114,10 +120,10 @@ public record OverviewRequest(
         waitMillis,
         true,
         anonymous,
-        withoutIndoor);
+        disclosures);
   }
 
-  private OverviewRequest with(Selection rows, boolean open, Set<String> withheld) {
+  private OverviewRequest with(Selection rows, boolean open, Disclosures disclosed) {
     return new OverviewRequest(
         rows,
         states,
@@ -130,7 +136,7 @@ public record OverviewRequest(
         waitMillis,
         federated,
         open,
-        withheld);
+        disclosed);
   }
 
   /** The time to wait for the checks of some stations. */

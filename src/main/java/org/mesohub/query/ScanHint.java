@@ -140,6 +140,12 @@ public sealed interface ScanHint {
       return new Sums(quantities, interval, buckets, stepMicros, byStation, true);
     }
 
+    /** Whether a column is among the {@link #columns} of any sums. */
+    @Internal(shared = true)
+    public static boolean isSum(Column column) {
+      return column.variable().equals(VARIABLE);
+    }
+
     /** For each quantity its sum, then the number of its values. */
     public List<Column> columns() {
       return columnsOf(quantities);

@@ -429,6 +429,11 @@ public final class ReadContext {
     return read(node -> node.fingerprints(range));
   }
 
+  /** See {@link NodeApi#withoutEarlierValues}. */
+  public Future<Set<String>> withoutEarlierValues(Selection selection) {
+    return read(node -> node.withoutEarlierValues(selection));
+  }
+
   public Future<Set<String>> networks() {
     return read(NodeApi::networks);
   }

@@ -53,7 +53,8 @@ public record AccessList(
     for (String network : networks) {
       Readers.Builder readers = response.addNetworksBuilder().setNetwork(network);
       readers.setAnonymous(visitor.isAnonymous() && anonymous.shows(network));
-      readers.setIndoorWithheld(readers.getAnonymous() && visitor.scope().withholdsIndoor(network));
+      readers.setIndoorWithheld(
+          readers.getAnonymous() && !anonymous.disclosures().of(network).indoor());
       readers.setPublished(visitor.scope().networks().contains(network));
       tokens.stream()
           .filter(token -> reads(token, network))
@@ -77,7 +78,8 @@ public record AccessList(
     return stations.stream().map(one -> one.key().network());
   }
 
-  private List<String> known() {
+  /** Those too that peers announce. */
+  List<String> known() {
     var announced = federation.announced().stream().map(one -> one.network());
     return Stream.concat(stored(), announced).toList();
   }

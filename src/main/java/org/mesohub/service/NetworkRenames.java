@@ -38,6 +38,7 @@ import org.mesohub.settings.Partner;
 import org.mesohub.settings.PeerTable;
 import org.mesohub.settings.Settings;
 import org.mesohub.settings.StoredAccess;
+import org.mesohub.settings.StoredDisclosures;
 import org.mesohub.upkeep.Upkeep;
 
 /** Renames networks, unless that would merge, duplicate or disclose rows. Thread-safe. */
@@ -115,6 +116,12 @@ public record NetworkRenames(
             .anyMatch(to::equals),
         rename,
         "the new name is that of a public network; choose another");
+    refuseIf(
+        settings.all(StoredDisclosures.KIND).keySet().stream()
+            .map(now::network)
+            .anyMatch(to::equals),
+        rename,
+        "the new name has the choices of another network (mesohub access show); choose another");
     config
         .owner()
         .forEach(

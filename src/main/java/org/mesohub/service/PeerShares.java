@@ -38,6 +38,7 @@ import org.mesohub.routing.Digest;
 import org.mesohub.routing.Grant;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.Settings;
+import org.mesohub.station.Disclosure;
 
 /** Changes what partners may read. Thread-safe; its methods block. */
 @Internal(shared = true)
@@ -67,6 +68,11 @@ public record PeerShares(
     var shares = new TreeMap<String, NetworkShare>();
     for (NetworkShare share : requested) {
       String network = resolve(share.getNetwork(), share.getJoint() ? Set.of() : known);
+      if (share.getPrivateParts() && !share.getCopy()) {
+        throw invalid(
+            "the grant private applies to a copy of %s: use --allow copy,private"
+                .formatted(network));
+      }
       if (forbidden.contains(network)) {
         throw invalid(
             "a policy withholds %s from %s, and takes precedence: change federation.policies, here or where its rows came from"
@@ -95,6 +101,11 @@ public record PeerShares(
     if (share.getJoint() || share.getCopy()) {
       throw invalid(
           "only its owner can let %s copy %s or hold it jointly: share it without that"
+              .formatted(peer, network));
+    }
+    if (share.getIndoor()) {
+      throw invalid(
+          "only its owner can give %s the indoor sensors of %s: share it without that"
               .formatted(peer, network));
     }
     if (!received.contains(Grant.FORWARD) || !received.containsAll(Partner.grants(share))) {
@@ -141,6 +152,18 @@ public record PeerShares(
       } else if (!stored.contains(network) && !network.equals(Digest.OBJECTS)) {
         lines.add(
             Notice.note("network %s has no rows here yet: check its name".formatted(network)));
+      }
+      if (stored.contains(network) && !now.isForeign(network)) {
+        Disclosure chosen = now.chosen().of(network);
+        NetworkContents contents = NetworkContents.of(local, network);
+        List<String> withheld =
+            contents.withheld(chosen.withIndoor(chosen.indoor() || share.getIndoor()));
+        if (!withheld.isEmpty()) {
+          lines.addAll(
+              Notice.notes(
+                  "withheld of %s:\n  %s\n%s"
+                      .formatted(network, String.join("\n  ", withheld), contents.remedy())));
+        }
       }
     }
     PartnerSetting partner = settings.all(Partner.KIND).get(peer);

@@ -3,34 +3,22 @@ package org.mesohub.service;
 import static org.mesohub.api.ApiException.invalid;
 
 import java.util.List;
-import java.util.Set;
-import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.mesohub.Internal;
-import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.NodeApi;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.grpc.Principal;
 import org.mesohub.notice.Notice;
 import org.mesohub.proto.internal.v1.NameSetting;
 import org.mesohub.proto.v1.Publication;
 import org.mesohub.proto.v1.PublishRequest;
 import org.mesohub.proto.v1.PublishRequest.Indoor;
-import org.mesohub.query.Selection;
 import org.mesohub.routing.Ticket;
 import org.mesohub.settings.Settings;
 import org.mesohub.settings.StoredAccess;
+import org.mesohub.station.Disclosure;
 
-/**
- * Makes single networks readable without a token, with or without their indoor sensors, and private
- * again. Blocks.
- *
- * @param federated lists the stations of partners too
- */
+/** Makes single networks readable without a token, and private again. Blocks. */
 @Internal(shared = true)
-public record PublicNetworks(
-    Settings settings, AccessList access, NodeApi federated, Supplier<String> awaitMembers) {
+public record PublicNetworks(DisclosureChoices choices) {
   private static final List<Settings.Kind<NameSetting>> KINDS =
       List.of(
           StoredAccess.PUBLISHED,
@@ -44,20 +32,23 @@ public record PublicNetworks(
   }
 
   private List<Notice> change(PublishRequest request) {
-    boolean isConfigured = !visitor().scope().isPublishedOnly() && visitor().isAnonymous();
+    Principal visitor = choices.access().principals().visitor();
+    boolean isConfigured = !visitor.scope().isPublishedOnly() && visitor.isAnonymous();
     if (isConfigured && (request.getStop() || request.getIndoor() == Indoor.INDOOR_UNSPECIFIED)) {
       throw needsNoToken();
     }
     if (request.getStop()) {
-      return Notice.notes(withdraw(storedName(request.getNetwork())) + awaitMembers.get());
+      return Notice.notes(
+          withdraw(choices.storedName(request.getNetwork())) + choices.awaitMembers().get());
     }
     Publication planned = preview(request);
-    String change = isConfigured ? choose(planned) : publish(planned);
-    return Notice.notes(change + awaitMembers.get() + "\n" + planned.getText());
-  }
-
-  private Principal visitor() {
-    return access.principals().visitor();
+    String network = planned.getNetwork();
+    if (request.getIndoor() != Indoor.INDOOR_UNSPECIFIED) {
+      choices.update(network, before -> withIndoor(before, request));
+    }
+    String change =
+        isConfigured ? "network " + network + " is public by security.anonymous" : publish(network);
+    return Notice.notes(change + choices.awaitMembers().get() + "\n" + planned.getText());
   }
 
   private static ApiException needsNoToken() {
@@ -65,41 +56,36 @@ public record PublicNetworks(
   }
 
   private Publication preview(PublishRequest request) {
-    if (!access.principals().requiresTokens()) {
+    if (!choices.access().principals().requiresTokens()) {
       throw needsNoToken();
     }
     if (request.getStop()) {
       throw invalid("stop: only a publication has a preview; leave it out");
     }
-    String network = storedName(request.getNetwork());
+    String network = choices.known(request.getNetwork());
     requirePublishable(network);
-    Principal visitor = visitor();
-    boolean isPublic = visitor.isAnonymous() && visitor.scope().permits(network);
-    boolean withholds =
-        switch (request.getIndoor()) {
-          case INDOOR_UNSPECIFIED -> !isPublic || visitor.scope().withholdsIndoor(network);
-          case INDOOR_WITHHOLD -> true;
-          case INDOOR_SHOW -> false;
-          case UNRECOGNIZED -> throw invalid("indoor: use INDOOR_WITHHOLD or INDOOR_SHOW");
-        };
-    return PublicationPreview.of(federated, network, withholds).setAlreadyPublic(isPublic).build();
+    return choices
+        .contents(network)
+        .publication(withIndoor(choices.inForce(network), request))
+        .setAlreadyPublic(choices.isPublic(network))
+        .build();
+  }
+
+  private static Disclosure withIndoor(Disclosure before, PublishRequest request) {
+    return switch (request.getIndoor()) {
+      case INDOOR_UNSPECIFIED -> before;
+      case INDOOR_WITHHOLD -> DisclosureItems.withIndoor(before, false);
+      case INDOOR_SHOW -> DisclosureItems.withIndoor(before, true);
+      case UNRECOGNIZED -> throw invalid("indoor: use INDOOR_WITHHOLD or INDOOR_SHOW");
+    };
   }
 
   private boolean isForeign(String network) {
-    return access.federation().shares().isForeign(network);
+    return choices.access().federation().shares().isForeign(network);
   }
 
   private void requirePublishable(String network) {
-    Stream<String> known =
-        isForeign(network)
-            ? access.federation().announced().stream().map(AnnouncedNetwork::network)
-            : access.stored();
-    if (known.noneMatch(network::equals)) {
-      throw invalid(
-          "'%s' is not an own network with stations, nor one that a partner shares, as NETWORK@CLUSTER: check its name"
-              .formatted(network));
-    }
-    if (!access.federation().accessOf(Ticket.ANONYMOUS, false).allows(network)) {
+    if (!choices.access().federation().accessOf(Ticket.ANONYMOUS, false).allows(network)) {
       throw invalid(
           isForeign(network)
               ? "'%s' may not be shown without a token: ask its owner to share it with --allow anonymous"
@@ -108,54 +94,43 @@ public record PublicNetworks(
     }
   }
 
-  private String publish(Publication planned) {
-    String network = planned.getNetwork();
-    var kind = planned.getIndoorWithheld() ? StoredAccess.OUTDOOR : StoredAccess.PUBLISHED;
+  private String publish(String network) {
     // Stored before the others are removed, so that a public network is never private in between.
-    settings.update(kind, network, stored -> NameSetting.newBuilder().setName(network).build());
-    remove(network, KINDS.stream().filter(other -> !other.equals(kind)).toList());
+    choices
+        .settings()
+        .update(
+            StoredAccess.OUTDOOR,
+            network,
+            stored -> NameSetting.newBuilder().setName(network).build());
+    remove(network, KINDS.stream().filter(other -> !other.equals(StoredAccess.OUTDOOR)).toList());
     return "network %s is public: everyone can read it without a token%s"
         .formatted(network, isForeign(network) ? ", while its owner allows that" : "");
-  }
-
-  /** For a network that is public by the configuration, whatever the settings say. */
-  private String choose(Publication planned) {
-    String network = planned.getNetwork();
-    if (!planned.getIndoorWithheld()) {
-      remove(network, List.of(StoredAccess.OUTDOOR, StoredAccess.PAUSED_OUTDOOR));
-      return "network " + network + " is public by security.anonymous";
-    }
-    // No release that reports a lower level withholds columns.
-    if (!settings.allVotersHave(Snapshots.WITH_SHARED_CONFIGURATION)) {
-      throw ApiException.unavailable(
-          "a member of this cluster has not responded, or runs a release that would show indoor sensors: see mesohub status, and start or upgrade it");
-    }
-    return publish(planned) + ", also if security.anonymous is removed";
   }
 
   private String withdraw(String network) {
     if (!remove(network, KINDS)) {
       throw invalid("network '" + network + "' is not public: check its name");
     }
-    return "network " + network + " is private; open requests end within seconds";
+    String done = "network " + network + " is private; open requests end within seconds";
+    if (!choices.inForce(network).indoor()) {
+      return done;
+    }
+    choices.update(network, before -> DisclosureItems.withIndoor(before, false));
+    return done
+        + "\nits indoor sensors are withheld again, also from packages and from partners without the grant indoor";
   }
 
   /** Removes the settings under all names of a network, and returns whether it had one. */
   private boolean remove(String network, List<Settings.Kind<NameSetting>> kinds) {
     boolean found = false;
     for (var kind : kinds) {
-      for (String name : settings.all(kind).keySet()) {
-        if (storedName(name).equals(network)) {
-          settings.update(kind, name, stored -> null);
+      for (String name : choices.settings().all(kind).keySet()) {
+        if (choices.storedName(name).equals(network)) {
+          choices.settings().update(kind, name, stored -> null);
           found = true;
         }
       }
     }
     return found;
-  }
-
-  private String storedName(String name) {
-    Selection named = Selection.ALL.withNetworks(Set.of(name));
-    return access.local().canonical(named).networks().iterator().next();
   }
 }

@@ -5,8 +5,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.mesohub.Internal;
+import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.Registers;
+import org.mesohub.proto.internal.v1.NameSetting;
 import org.mesohub.proto.internal.v1.PartnerSetting;
 
 /** The access that a restore has brought back, and that waits for an administrator. */
@@ -17,13 +20,14 @@ public final class PausedAccess {
   /** One line for each kind and for each partner, with the names; empty if nothing is paused. */
   public static List<String> describe(Registers registers) {
     var lines = new ArrayList<String>();
+    Map<String, String> former = NameRegisters.former(registers);
     for (Settings.Kind<?> kind :
         List.of(
             StoredAccess.PAUSED_TOKEN,
             StoredAccess.PAUSED_PUBLISHED,
             StoredAccess.PAUSED_OUTDOOR,
             ClusterKeys.PAUSED)) {
-      describe(kind, registers).ifPresent(lines::add);
+      describe(kind, registers, former).ifPresent(lines::add);
     }
     Partner.KIND.in(registers).values().stream()
         .filter(partner -> partner.getPausedSharesCount() > 0)
@@ -38,8 +42,15 @@ public final class PausedAccess {
   }
 
   private static <T extends Message> Optional<String> describe(
-      Settings.Kind<T> kind, Registers registers) {
-    return kind.backup().describe(kind.in(registers));
+      Settings.Kind<T> kind, Registers registers, Map<String, String> former) {
+    // A publication is stored under the name that its network had then.
+    var current = new TreeMap<String, T>();
+    kind.in(registers)
+        .forEach(
+            (name, value) ->
+                current.put(
+                    value instanceof NameSetting ? former.getOrDefault(name, name) : name, value));
+    return kind.backup().describe(current);
   }
 
   /**

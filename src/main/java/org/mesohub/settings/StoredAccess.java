@@ -21,8 +21,6 @@ import org.mesohub.proto.internal.v1.TokenSetting;
  * @param removed the peers that were removed, and have not been added or configured again
  * @param tokenHolders the clusters that have had a token with the right {@code peer}
  * @param published the public networks, by the names that they had when they were made so
- * @param withoutIndoor the networks whose indoor columns are withheld from anonymous readers, by
- *     such names
  */
 @Internal(shared = true)
 public record StoredAccess(
@@ -31,7 +29,6 @@ public record StoredAccess(
     Set<String> removed,
     Set<String> tokenHolders,
     Set<String> published,
-    Set<String> withoutIndoor,
     PeerTable peers) {
   /** Creates credentials without a table of peers. */
   public StoredAccess(
@@ -40,7 +37,7 @@ public record StoredAccess(
       Set<String> removed,
       Set<String> tokenHolders,
       Set<String> published) {
-    this(tokens, invited, removed, tokenHolders, published, Set.of(), PeerTable.EMPTY);
+    this(tokens, invited, removed, tokenHolders, published, PeerTable.EMPTY);
   }
 
   public static final StoredAccess NONE =
@@ -53,24 +50,21 @@ public record StoredAccess(
   public static final Settings.Kind<TokenSetting> PAUSED_TOKEN =
       tokens("paused-token", BackupPolicy.Part.PAUSED);
 
-  /** The networks that are public with all their columns. */
+  /** The networks that an earlier release has made public with their indoor sensors. */
   public static final Settings.Kind<NameSetting> PUBLISHED =
-      publications("public-network", BackupPolicy.Part.ACCESS, "");
+      publications("public-network", BackupPolicy.Part.ACCESS);
 
   /** The publications that a restore has brought back, and that are not in force yet. */
   public static final Settings.Kind<NameSetting> PAUSED_PUBLISHED =
-      publications("paused-public-network", BackupPolicy.Part.PAUSED, "");
+      publications("paused-public-network", BackupPolicy.Part.PAUSED);
 
-  /**
-   * The networks that are public without their indoor columns. It is a kind of its own, so that a
-   * release that cannot withhold them keeps those networks private.
-   */
+  /** The public networks. {@link StoredDisclosures} says what they show. */
   public static final Settings.Kind<NameSetting> OUTDOOR =
-      publications("outdoor-network", BackupPolicy.Part.ACCESS, " without indoor sensors");
+      publications("outdoor-network", BackupPolicy.Part.ACCESS);
 
-  /** As {@link #PAUSED_PUBLISHED}. Their indoor columns are withheld even so. */
+  /** As {@link #PAUSED_PUBLISHED}, for {@link #OUTDOOR}. */
   public static final Settings.Kind<NameSetting> PAUSED_OUTDOOR =
-      publications("paused-outdoor-network", BackupPolicy.Part.PAUSED, " without indoor sensors");
+      publications("paused-outdoor-network", BackupPolicy.Part.PAUSED);
 
   /** Begins the secret of every stored token. */
   public static final String SECRET_PREFIX = "mht_";
@@ -96,12 +90,11 @@ public record StoredAccess(
         BackupPolicy.of(part, "tokens", (id, token) -> token.getInfo().getPrincipal()));
   }
 
-  private static Settings.Kind<NameSetting> publications(
-      String name, BackupPolicy.Part part, String qualifier) {
+  private static Settings.Kind<NameSetting> publications(String name, BackupPolicy.Part part) {
     return new Settings.Kind<>(
         name,
         NameSetting.parser(),
-        BackupPolicy.of(part, "public networks" + qualifier, (network, value) -> network));
+        BackupPolicy.of(part, "public networks", (network, value) -> network));
   }
 
   public static StoredAccess of(Registers registers, List<String> configuredPeers) {
@@ -112,7 +105,6 @@ public record StoredAccess(
         peers.names(PeerTable.Entry::isRemoved),
         names(registers, TOKEN_HOLDER),
         networks(registers, PUBLISHED, OUTDOOR),
-        networks(registers, OUTDOOR, PAUSED_OUTDOOR),
         peers);
   }
 

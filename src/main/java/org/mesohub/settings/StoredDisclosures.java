@@ -3,9 +3,13 @@ package org.mesohub.settings;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.mesohub.Internal;
 import org.mesohub.catalog.Registers;
 import org.mesohub.proto.v1.NetworkDisclosure;
+import org.mesohub.proto.v1.NetworkShare;
+import org.mesohub.routing.Digest;
 import org.mesohub.station.Disclosure;
 import org.mesohub.station.Disclosures;
 
@@ -22,7 +26,35 @@ public final class StoredDisclosures {
               "choices of what networks show",
               (network, value) -> network));
 
+  /**
+   * Prefix of the registers that name a network which a release without these choices has published
+   * or shared, until its choices are made.
+   */
+  public static final String PENDING = "disclosure-pending/";
+
   private StoredDisclosures() {}
+
+  /** The networks that are published or shared with a partner, by the names in those settings. */
+  public static Set<String> offered(Registers registers, boolean withPaused) {
+    Set<String> networks = shared(registers, withPaused);
+    networks.addAll(StoredAccess.PUBLISHED.in(registers).keySet());
+    networks.addAll(StoredAccess.OUTDOOR.in(registers).keySet());
+    if (withPaused) {
+      networks.addAll(StoredAccess.PAUSED_PUBLISHED.in(registers).keySet());
+      networks.addAll(StoredAccess.PAUSED_OUTDOOR.in(registers).keySet());
+    }
+    return networks;
+  }
+
+  /** The networks that are shared with a partner, as a new set. */
+  public static Set<String> shared(Registers registers, boolean withPaused) {
+    return Partner.KIND.in(registers).values().stream()
+        .flatMap(
+            partner -> (withPaused ? Partner.allShares(partner) : partner.getSharesList()).stream())
+        .map(NetworkShare::getNetwork)
+        .filter(network -> !network.equals(Digest.OBJECTS))
+        .collect(Collectors.toCollection(TreeSet::new));
+  }
 
   /**
    * @param aliases the stored name of a network, by each of its other names

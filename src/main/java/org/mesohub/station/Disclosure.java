@@ -6,6 +6,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.Sensitivity;
@@ -45,6 +47,22 @@ public record Disclosure(
 
   public Disclosure withIndoor(boolean isShown) {
     return new Disclosure(isWhole, isShown, shown, withheld, attributes);
+  }
+
+  /** What both show. */
+  public Disclosure and(Disclosure other) {
+    if (isWhole || other.isWhole) {
+      return isWhole ? other : this;
+    }
+    return new Disclosure(
+        false,
+        indoor && other.indoor,
+        Stream.concat(shown.stream(), other.shown.stream())
+            .filter(this::shows)
+            .filter(other::shows)
+            .collect(Collectors.toSet()),
+        Stream.concat(withheld.stream(), other.withheld.stream()).collect(Collectors.toSet()),
+        attributes.stream().filter(other.attributes::contains).collect(Collectors.toSet()));
   }
 
   public boolean shows(String variable) {

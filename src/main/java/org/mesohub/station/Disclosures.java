@@ -40,6 +40,14 @@ public record Disclosures(Map<String, Disclosure> byNetwork, Disclosure otherwis
     return new Disclosures(all, otherwise);
   }
 
+  /** What both show. */
+  public Disclosures and(Disclosures other) {
+    var all = new TreeMap<>(byNetwork);
+    all.putAll(other.byNetwork);
+    all.replaceAll((network, one) -> of(network).and(other.of(network)));
+    return new Disclosures(all, otherwise.and(other.otherwise));
+  }
+
   /** What is shown of some edits, in their order. */
   public List<Edit> edits(List<Edit> all) {
     return isWhole()

@@ -13,6 +13,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
+import org.mesohub.station.Disclosure;
 import org.mesohub.station.Dismissal;
 import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
@@ -38,13 +39,13 @@ class NetworkViewTest {
   }
 
   @Test
-  void anonymousReadersSeeNeitherAuthorsNorTheNotesOfRestrictedNetworks() {
+  void anonymousReadersSeeNeitherNotesNorRestrictedNetworks() {
     List<StationInfo> all = List.of(withNote("open"), withNote("closed"));
     var anonymous = new NetworkView(NetworkScope.PUBLIC, new TreeSet<>(Set.of("closed")));
 
-    assertThat(anonymous.stations(all).toString())
-        .contains("mowed at open")
-        .doesNotContain("closed", "alice", "gate code");
+    assertThat(DisclosedNode.stations(anonymous.stations(all), anonymous.disclosures()).toString())
+        .contains("open")
+        .doesNotContain("mowed", "closed", "alice", "gate code");
     assertThat(NetworkView.ALL.stations(all)).isSameAs(all);
   }
 
@@ -63,11 +64,10 @@ class NetworkViewTest {
     RecordHistory all =
         withSensor.with(
             new Edit(key, since, alert.note(), "").stamped(new Stamp("b", "", 1, 1, "", ""), 0));
-    var visitor = NetworkView.of(new NetworkScope(Set.of(), true, Set.of("home")), null);
+    Disclosure visitor = NetworkView.of(NetworkScope.PUBLIC, null).disclosures().of("home");
 
     assertThat(all.notes()).hasSize(2);
-    assertThat(visitor.history("home", all)).isEqualTo(outdoor);
-    assertThat(visitor.history("other", all)).isEqualTo(withSensor);
-    assertThat(visitor.key()).isNotEqualTo(NetworkView.of(NetworkScope.PUBLIC, null).key());
+    assertThat(visitor.history(all)).isEqualTo(outdoor);
+    assertThat(visitor.withIndoor(true).history(all)).isEqualTo(withSensor);
   }
 }

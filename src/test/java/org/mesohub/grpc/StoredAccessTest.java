@@ -123,21 +123,18 @@ class StoredAccessTest {
   }
 
   @Test
-  void the_leader_refuses_a_visitor_from_whom_another_member_withholds_less() {
+  void the_leader_refuses_a_visitor_to_whom_another_member_shows_more() {
     principals.neverOpen();
-    stored = new StoredAccess(List.of(), Map.of(), Set.of(), Set.of(), Set.of("a"));
-    Principal withAllColumns = principals.visitor();
-    principals.confirm(withAllColumns);
-    principals.confirm(Principal.PUBLIC);
+    stored = new StoredAccess(List.of(), Map.of(), Set.of(), Set.of(), Set.of("a", "b"));
+    Principal outdated = principals.visitor();
+    principals.confirm(outdated);
+    // Another release derives the credential in another way.
+    principals.confirm(new Principal("anonymous", outdated.rights(), outdated.scope(), "log:00"));
 
-    stored =
-        new StoredAccess(
-            List.of(), Map.of(), Set.of(), Set.of(), Set.of("a"), Set.of("a"), stored.peers());
+    stored = new StoredAccess(List.of(), Map.of(), Set.of(), Set.of(), Set.of("a"));
 
     principals.confirm(principals.visitor());
-    for (Principal outdated : List.of(withAllColumns, Principal.PUBLIC)) {
-      assertThat(isRevoked(outdated)).isTrue();
-      assertThatThrownBy(() -> principals.confirm(outdated)).hasMessageContaining("try again");
-    }
+    assertThat(isRevoked(outdated)).isTrue();
+    assertThatThrownBy(() -> principals.confirm(outdated)).hasMessageContaining("try again");
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.cli.admin;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.cli.Console;
@@ -10,6 +11,7 @@ import org.mesohub.cli.option.OutputOption;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.ListOutput;
+import org.mesohub.proto.v1.DiscloseRequest;
 import org.mesohub.proto.v1.ListAccessRequest;
 import org.mesohub.proto.v1.PublishRequest;
 import org.mesohub.proto.v1.PublishRequest.Indoor;
@@ -24,9 +26,12 @@ import picocli.CommandLine.Parameters;
 @Internal
 @Command(
     name = "access",
-    description = "List who can read what, and make a network public or private.",
-    synopsisSubcommandLabel = "(list | publish | resume)")
+    description = "List who can read what, make a network public, and choose what it shows.",
+    synopsisSubcommandLabel = "(list | publish | show | withhold | resume)")
 public record AccessCommand(Console console) implements Runnable {
+  private static final String ITEMS =
+      "A variable or heading, attribute:NAME, indoor (all indoor sensors), or unknown (all present columns of unknown meaning).";
+
   @Override
   public void run() {
     throw CliException.usage("missing subcommand; see: mesohub access --help");
@@ -72,7 +77,7 @@ public record AccessCommand(Console console) implements Runnable {
               names = "--indoor",
               paramLabel = "withhold|show",
               description =
-                  "What visitors get of indoor sensors. A public network keeps its choice; any other withholds them.")
+                  "What readers outside the organisation get of indoor sensors. They are withheld until shown.")
           @Nullable String indoor,
       @Option(names = "--dry-run", description = "Only list what would be public.") boolean dryRun,
       @Option(names = "--stop", description = "Make it private again.") boolean stop) {
@@ -85,17 +90,50 @@ public record AccessCommand(Console console) implements Runnable {
             .setStop(stop)
             .setIndoor(choice(indoor))
             .build();
-    if (dryRun || request.getIndoor() == Indoor.INDOOR_WITHHOLD) {
-      // An older node, which would ignore the choice, refuses this call.
-      try (NodeClient client = connection.connect(console)) {
-        var preview = client.call(SettingsServiceGrpcClient.PreviewPublication, request);
-        if (dryRun) {
-          console.line(preview.getText());
-          return ExitCode.OK;
-        }
-      }
+    if (!dryRun) {
+      return SettingChanges.run(console, connection, SettingsServiceGrpcClient.Publish, request);
     }
-    return SettingChanges.run(console, connection, SettingsServiceGrpcClient.Publish, request);
+    try (NodeClient client = connection.connect(console)) {
+      console.line(client.call(SettingsServiceGrpcClient.PreviewPublication, request).getText());
+      return ExitCode.OK;
+    }
+  }
+
+  @Command(
+      name = "show",
+      mixinStandardHelpOptions = true,
+      description =
+          "Show parts of a network to visitors and partners, and in packages. Without items, list what they get.")
+  int show(
+      @Mixin ConnectionOptions connection,
+      @Parameters(index = "0", paramLabel = "NETWORK", description = "A network.") String name,
+      @Parameters(index = "1..*", arity = "0..*", paramLabel = "ITEM", description = ITEMS)
+          @Nullable List<String> items) {
+    return disclose(
+        connection,
+        DiscloseRequest.newBuilder()
+            .setNetwork(name)
+            .addAllShow(items == null ? List.of() : items));
+  }
+
+  @Command(
+      name = "withhold",
+      mixinStandardHelpOptions = true,
+      description = "Withhold parts of a network from visitors and partners, and from packages.")
+  int withhold(
+      @Mixin ConnectionOptions connection,
+      @Parameters(index = "0", paramLabel = "NETWORK", description = "A network.") String name,
+      @Parameters(index = "1..*", arity = "1..*", paramLabel = "ITEM", description = ITEMS)
+          List<String> items) {
+    return disclose(
+        connection, DiscloseRequest.newBuilder().setNetwork(name).addAllWithhold(items));
+  }
+
+  private int disclose(ConnectionOptions connection, DiscloseRequest.Builder request) {
+    try (NodeClient client = connection.connect(console)) {
+      console.line(client.call(SettingsServiceGrpcClient.Disclose, request.build()).getText());
+      return ExitCode.OK;
+    }
   }
 
   private static Indoor choice(@Nullable String indoor) {

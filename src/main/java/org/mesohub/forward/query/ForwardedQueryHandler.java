@@ -8,6 +8,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.access.DisclosedReads;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
@@ -36,6 +37,7 @@ import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Ticket;
 import org.mesohub.routing.Visits;
+import org.mesohub.station.Disclosures;
 
 /**
  * Serves queries forwarded by other clusters: each once, with back-pressure, and restricted to what
@@ -89,7 +91,7 @@ public record ForwardedQueryHandler(
         && ((relayed.alone() && relayed.knowsEdits()) || (sums != null && !forwards))) {
       query = query.toBuilder().stamped(false).build();
     }
-    Function<Query, Future<AnswerStream>> read =
+    Function<Query, Future<AnswerStream>> whole =
         subquery ->
             forwards
                 ? forwarder
@@ -98,6 +100,9 @@ public record ForwardedQueryHandler(
                         new Request(node, subquery, order, Scope.ALL, ticket, timeout, reach),
                         filter)
                 : order == Order.KEYS ? node.query(subquery) : node.latest(subquery);
+    Disclosures disclosures = policies.now().disclosedAlong(ticket.path());
+    Function<Query, Future<AnswerStream>> read =
+        subquery -> new DisclosedReads(node, disclosures).open(subquery, whole);
     Future<AnswerStream> result =
         access.allowsAll()
                 || (forwards
@@ -111,7 +116,13 @@ public record ForwardedQueryHandler(
           result.map(rows -> new FilteredResult(rows, order, allParts ? List.of() : parts, access));
     }
     result =
-        withEdits(result, query.of(during(query.selection(), days), 0), access, relayed, forwarder);
+        withEdits(
+            result,
+            query.of(during(query.selection(), days), 0),
+            access,
+            disclosures,
+            relayed,
+            forwarder);
     TimeRange range = query.selection().range();
     Future<AnswerStream> opened = result;
     return sums == null
@@ -141,6 +152,10 @@ public record ForwardedQueryHandler(
     var permitted =
         new Selection(
             requested.range(), requested.stations(), networks, requested.bbox(), requested.where());
+    if (new DisclosedReads(local, policies.now().disclosedAlong(ticket.path()))
+        .namesWithheld(relayed.query().selecting(permitted))) {
+      throw SplitRead.declined("the query names a variable that is withheld from the caller");
+    }
     var request =
         new Request(
             local
@@ -220,6 +235,7 @@ public record ForwardedQueryHandler(
       Future<AnswerStream> result,
       Query query,
       NetworkAccess access,
+      Disclosures disclosures,
       RelayedQuery relayed,
       Forwarder forwarder) {
     return result.compose(
@@ -231,6 +247,7 @@ public record ForwardedQueryHandler(
                         all.stream()
                             .filter(edit -> access.allows(edit.station().network()))
                             .toList())
+                .map(disclosures::edits)
                 .map(
                     own ->
                         ResultWithEdits.of(

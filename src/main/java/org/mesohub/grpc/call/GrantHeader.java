@@ -35,9 +35,7 @@ final class GrantHeader {
     if (!scope.networks().isEmpty()) {
       items.add("networks=" + list(scope.networks()));
     }
-    if (!scope.withoutIndoor().isEmpty()) {
-      items.add("without-indoor=" + list(scope.withoutIndoor()));
-    }
+
     if (!principal.credential().isEmpty()) {
       items.add("credential=" + principal.credential());
     }
@@ -60,10 +58,7 @@ final class GrantHeader {
     return new Principal(
         name,
         rights,
-        new NetworkScope(
-            networks(values.get("networks")),
-            values.containsKey("public"),
-            networks(values.get("without-indoor"))),
+        new NetworkScope(networks(values.get("networks")), values.containsKey("public")),
         values.getOrDefault("credential", ""));
   }
 

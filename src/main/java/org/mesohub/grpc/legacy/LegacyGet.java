@@ -129,7 +129,11 @@ record LegacyGet(
 
   private void respond(Call call, Selection selection, boolean endUser, Route route) {
     var query = Query.builder(selection).variables(LegacySelection.VARIABLES).build();
-    Caller caller = call.caller();
+    Caller own = call.caller();
+    Caller caller =
+        federation != null && federation.shares().isPartner(own.name())
+            ? own.within(own.scope().outside(List.of(own.name())))
+            : own;
     ReadContext reader =
         ReadContext.of(node, federation, caller, Duration.ZERO, Notices.acceptingFailures());
     ReadContext reaching =

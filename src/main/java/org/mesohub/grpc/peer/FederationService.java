@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.BiConsumer;
+import org.mesohub.access.DisclosedNode;
 import org.mesohub.analysis.MergedStatistics;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
@@ -74,6 +75,7 @@ import org.mesohub.routing.Digest;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Sharing;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.station.Disclosures;
 
 /** Serves {@code mesohub.v1.FederationService}. */
 public final class FederationService {
@@ -280,24 +282,30 @@ public final class FederationService {
     String caller = query.ticket().caller();
     NodeApi local =
         node.calledBy(new Caller(caller, reach.deadlineNanos())).relayed(query.ticket().clusters());
+    Disclosures disclosures = federation.shares().disclosedAlong(query.ticket().path());
     federation
         .split(query, call.principal().authenticatedName(), reach)
         .map(
             split ->
                 new MergedStatistics(
                     call.vertx(),
-                    ReadContext.of(local, Notices.acceptingFailures()),
+                    ReadContext.of(
+                        new DisclosedNode(local, () -> disclosures), Notices.acceptingFailures()),
                     split,
                     task,
                     () -> guard.workspace(caller)))
-        .onComplete(statistics -> ForwardedStatistics.write(call, statistics), call::fail);
+        .onComplete(
+            statistics -> ForwardedStatistics.write(call, statistics, disclosures), call::fail);
   }
 
   private void stations(Call call, RelayedList request) {
     var relayed = FederationCodec.read(request);
     federation
         .stations(relayed, call.principal().authenticatedName(), reach(call))
-        .map(all -> new PeerScope(call).stations(all, relayed.ticket()))
+        .map(
+            all ->
+                new PeerScope(call)
+                    .stations(all, federation.shares().disclosedAlong(relayed.ticket().path())))
         .onComplete(list -> ObservationReads.writeStations(call, list), call::fail);
   }
 

@@ -16,6 +16,7 @@ import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.proto.v1.PeerStatistics;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.query.QueryEdits;
+import org.mesohub.station.Disclosures;
 import org.mesohub.statistics.StatisticsRow;
 
 /**
@@ -29,7 +30,7 @@ final class ForwardedStatistics {
 
   private ForwardedStatistics() {}
 
-  static void write(Call call, MergedStatistics statistics) {
+  static void write(Call call, MergedStatistics statistics, Disclosures disclosures) {
     call.cleanup(statistics::close);
     if (call.isDone()) {
       return;
@@ -38,7 +39,7 @@ final class ForwardedStatistics {
     call.cleanup(() -> call.vertx().cancelTimer(timer));
     statistics
         .begin()
-        .map(begun -> sendable(statistics.summary()))
+        .map(begun -> sendable(statistics.summary(), disclosures))
         .onComplete(all -> writeRows(call, statistics, all), call::fail);
   }
 
@@ -51,11 +52,18 @@ final class ForwardedStatistics {
     }
   }
 
-  private static StatisticsPart sendable(StatisticsPart all) {
+  private static StatisticsPart sendable(StatisticsPart all, Disclosures disclosures) {
     if (all.edits().size() > QueryEdits.EDITS_MAX) {
       throw SplitRead.declined("too many rules and renames apply");
     }
-    return all;
+    return new StatisticsPart(
+        all.pages(),
+        all.columns(),
+        all.removedValues(),
+        all.notices(),
+        all.sources(),
+        all.peers(),
+        disclosures.edits(all.edits()));
   }
 
   private static void writeRows(Call call, MergedStatistics statistics, StatisticsPart all) {

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
+import org.mesohub.access.DisclosedNode;
 import org.mesohub.access.NetworkView;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.ApiException;
@@ -32,10 +33,10 @@ import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Digest;
 import org.mesohub.routing.Grant;
 import org.mesohub.routing.NetworkAccess;
-import org.mesohub.routing.Ticket;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.station.Change;
+import org.mesohub.station.Disclosures;
 import org.mesohub.station.Edit;
 
 /**
@@ -73,10 +74,9 @@ final class PeerScope {
         requested.knowsMoves());
   }
 
-  /** A peer of an older release would show the names of alert rules to its anonymous readers. */
-  Listed<StationInfo> stations(Listed<StationInfo> all, Ticket ticket) {
-    var reader = new NetworkScope(scope.networks(), ticket.origin().equals(Ticket.ANONYMOUS));
-    return new Listed<>(NetworkView.of(reader, null).stations(all.items()), all.peers());
+  Listed<StationInfo> stations(Listed<StationInfo> all, Disclosures disclosures) {
+    return new Listed<>(
+        DisclosedNode.stations(view.stations(all.items()), disclosures), all.peers());
   }
 
   Listed<Map.Entry<Day, DayEntry>> days(Listed<Map.Entry<Day, DayEntry>> all) {

@@ -5,7 +5,6 @@ import io.vertx.grpc.server.Service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -25,7 +24,6 @@ import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.notice.Audience;
 import org.mesohub.notice.ChangeCode;
 import org.mesohub.notice.Notice;
-import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.AlertDefinition;
 import org.mesohub.proto.v1.AlertDestination;
@@ -44,8 +42,8 @@ import org.mesohub.retrieval.ApiErrors;
 /**
  * Serves {@code mesohub.v1.AlertService}. A caller who is limited to some networks sees the rules
  * and stations of those networks, and neither addresses nor the causes of failures. Only an
- * administrator sees a webhook's response. An anonymous reader sees numbers in place of the rules'
- * names, and no alerts of a network whose indoor values are withheld, which they could reveal.
+ * administrator sees a webhook's response. An anonymous reader sees no rules, which may test values
+ * that are withheld from it.
  *
  * @param federation the source of sharing policies
  */
@@ -118,7 +116,7 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
               .setWhen(state.when())
               .setNote(unlimited ? state.evaluation().note() : "")
               .setForS(state.lasting().toSeconds());
-      Predicate<StationKey> shown = shown(view, state);
+      Predicate<StationKey> shown = key -> view.showsWhole(key.network());
       if (state.terms() != null) {
         var terms = state.terms().toBuilder();
         rule.setTerms(unlimited ? terms : terms.clearNetworks().clearStations());
@@ -196,31 +194,8 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
             .containsValue(true);
   }
 
-  /**
-   * Rules read peers with this cluster's rights, so anonymous readers see only its own stations.
-   */
-  private Predicate<StationKey> shown(NetworkView view, RuleState state) {
-    if (!view.scope().publicOnly() || federation == null || federation.peers().isEmpty()) {
-      return key -> view.showsWhole(key.network());
-    }
-    Set<String> ofPeers =
-        federation.holdings().stream()
-            .flatMap(held -> Objects.requireNonNullElse(held.networks(), Set.<String>of()).stream())
-            .collect(Collectors.toSet());
-    return key -> {
-      String network = key.network();
-      String cluster = state.evaluation().clusters().get(key); // a follower has no evaluation
-      return view.showsWhole(network)
-          && (cluster != null
-              ? cluster.isEmpty()
-              : !network.isEmpty()
-                  && QualifiedName.owner(network).isEmpty()
-                  && !ofPeers.contains(network));
-    };
-  }
-
   private void addFailures(RuleState state, NetworkView view, ListAlertsResponse.Builder response) {
-    Predicate<StationKey> shown = shown(view, state);
+    Predicate<StationKey> shown = key -> view.showsWhole(key.network());
     var failures =
         state.evaluation().failures().entrySet().stream()
             .filter(one -> shown.test(one.getKey()))
@@ -297,8 +272,8 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
   private List<RuleState> visible(NetworkView view, String name) {
     var all = new ArrayList<RuleState>();
     for (RuleState rule : alerts.rules()) {
-      if (view.scope().isAll() || rule.concerns(view::showsWhole)) {
-        all.add(view.scope().publicOnly() ? rule.named("rule-" + (all.size() + 1)) : rule);
+      if (view.scope().isAll() || (!view.scope().publicOnly() && rule.concerns(view::showsWhole))) {
+        all.add(rule);
       }
     }
     List<RuleState> named = all.stream().filter(rule -> rule.name().equals(name)).toList();

@@ -86,7 +86,8 @@ public record CallContexts(
       Call call, Ticket ticket, Set<String> readable, List<Edit> rules, Owners behind) {
     NodeApi relayed = node.relayed(ticket.clusters());
     long deadline = Call.deadlineNanos(call.request().timeout());
-    var scope = new NetworkScope(readable, ticket.origin().equals(Ticket.ANONYMOUS));
+    var scope =
+        new NetworkScope(readable, ticket.origin().equals(Ticket.ANONYMOUS)).outside(ticket.path());
     var caller = new Caller(ticket.caller(), deadline, scope, call.caller().revoked());
     ReadContext context =
         ReadContext.of(

@@ -15,7 +15,6 @@ import java.util.function.Supplier;
 import org.mesohub.access.NetworkView;
 import org.mesohub.api.Caller;
 import org.mesohub.api.FederationApi;
-import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.http.Completeness;
@@ -152,8 +151,7 @@ public final class MetadataCaches {
   }
 
   private StationCache within(NetworkView view, Set<String> networks) {
-    var scope = new NetworkScope(networks, view.scope().publicOnly(), view.scope().withoutIndoor());
-    return of(new NetworkView(scope, view.restricted(), view.access())).stations;
+    return of(NetworkView.of(view.scope().within(networks), web.federation())).stations;
   }
 
   private static Selection keys(Selection named, Set<String> networks) {

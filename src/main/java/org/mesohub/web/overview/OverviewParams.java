@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.overview.OverviewRequest;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.station.Disclosures;
 import org.mesohub.web.Params;
 import org.mesohub.web.statistics.StatisticsParams;
 
@@ -42,7 +43,7 @@ public final class OverviewParams {
         1_000 * count(params, "wait", -1),
         params.get("scope").equalsIgnoreCase("all"),
         false,
-        Set.of());
+        Disclosures.WHOLE);
   }
 
   private static long count(Params params, String name, long byDefault) {

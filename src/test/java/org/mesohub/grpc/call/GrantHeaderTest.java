@@ -20,8 +20,7 @@ class GrantHeaderTest {
             NetworkScope.of(Set.of("a,admin", "b;c=ü +")),
             "12ab");
     var visitor =
-        new Principal(
-            "anonymous", Set.of(Right.READ), new NetworkScope(Set.of(), true, Set.of("a;b")), "3c");
+        new Principal("anonymous", Set.of(Right.READ), new NetworkScope(Set.of("a;b"), true), "3c");
     for (Principal principal : List.of(scoped, visitor, Principal.PUBLIC, Principal.ANONYMOUS)) {
       String header = GrantHeader.write(principal);
       assertThat(GrantHeader.read(principal.name(), header)).isEqualTo(principal);
