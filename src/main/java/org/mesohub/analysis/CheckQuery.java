@@ -122,7 +122,7 @@ public record CheckQuery(Query rows, ZoneId zone, boolean brief, long nowMicros)
     Supplier<StationResults> run =
         () -> {
           try (var source = new CheckSource(context, reads, workspaces, nowMicros, done)) {
-            return new CheckRun(this, source).run(caller.scope().publicOnly());
+            return new CheckRun(this, source).run();
           } finally {
             threads.leave(caller);
           }

@@ -59,10 +59,10 @@ final class CheckRun {
     this.source = source;
   }
 
-  StationResults run(boolean anonymous) {
+  StationResults run() {
     if (hasRows()) {
       Set<StationKey> selected = listStations();
-      List<Edit> flags = flags(anonymous);
+      List<Edit> flags = flags();
       CheckOutcomes outcomes = check(selected, flags);
       results.events.addAll(events(outcomes.findings(), flags));
       results.unchecked.addAll(outcomes.unchecked());
@@ -144,14 +144,14 @@ final class CheckRun {
     }
   }
 
-  private List<Edit> flags(boolean anonymous) {
+  private List<Edit> flags() {
     if (query.rules() == RuleMode.RAW) {
       return List.of();
     }
     var flags = new ArrayList<Edit>();
     long commit = query.asOfCommit();
-    if (anonymous) {
-      // It may not list edits, but gets the flags of the rows that it reads.
+    if (!source.reads.caller().scope().isAll()) {
+      // It may list the edits of only some networks, but a read has the flags of all its rows.
       flags.addAll(source.await(() -> source.reads.local().flags(Selection.ALL, commit)));
     } else {
       var all = new StationEdits.Filter(Selection.ALL, Set.of("flag"), false, commit, any -> true);

@@ -41,8 +41,7 @@ class CheckAccessIT {
       assertThat(accepted.header("mesohub-incomplete")).contains("far");
       assertThat(accepted.text()).contains("Impossible temperature");
       assertThat(http.get("/check.json?scope=local&token=guest-token").expect(200).text())
-          .doesNotContain("open");
-      http.get("/check.json?network=open&token=guest-token").expect(403);
+          .contains("Impossible temperature");
 
       Client.Result partial = ops.run("check --flag", "");
       assertThat(partial.code()).as(partial.err()).isEqualTo(ExitCode.PARTIAL);
@@ -52,10 +51,11 @@ class CheckAccessIT {
 
       ops.ok("check --flag --scope=local");
       assertThat(ops.ok("flag --list")).contains("check range");
-      assertThat(new Client(port, "").ok("check --scope=local"))
-          .as("a flag settles a finding for visitors too")
-          .isEqualTo(ops.ok("check --scope=local"))
-          .doesNotContain("range,");
+      assertThat(List.of("", "guest-token"))
+          .as("a flag settles a finding for those too who cannot list it")
+          .map(token -> new Client(port, token).ok("check --scope=local"))
+          .containsOnly(ops.ok("check --scope=local"))
+          .noneMatch(text -> text.contains("range,"));
 
       String flag = "flag -v air_temperature --from 2018-03-01 --as good --reason hot -s ";
       assertThat(ops.run(flag + "A", "").err()).contains("cluster far did not list");

@@ -22,9 +22,9 @@ class FindingsScopeIT {
       security:
         rateLimit: {burst: 10000}
         tokens:
-          - {principal: ops, token: ops, rights: [read, put, curate, admin]}
-          - {principal: farmer, token: farmer, rights: [read, curate], networks: [valley]}
-          - {principal: agent, token: agent, rights: [read], networks: [valley, vault]}
+          - {principal: ops, token: ops-token, rights: [read, put, curate, admin]}
+          - {principal: farmer, token: farmer-token, rights: [read, curate], networks: [valley]}
+          - {principal: agent, token: agent-token, rights: [read], networks: [valley, vault]}
       """;
   private static final Instant NOW = Instant.now().truncatedTo(ChronoUnit.HOURS);
   private static final String[] BY_NEIGHBOURS = {"may be blocked", "unlike nearby stations"};
@@ -37,7 +37,7 @@ class FindingsScopeIT {
   @BeforeAll
   static void start() throws Exception {
     all = new Organisations(folder);
-    ops = new Client(all.start("lab", SECURITY).port(), "ops");
+    ops = new Client(all.start("lab", SECURITY).port(), "ops-token");
     partner = new Client(all.start("hub").port(), "");
     ops.ok("put -", rows());
     ops.ok("access publish valley");
@@ -79,20 +79,20 @@ class FindingsScopeIT {
 
   @Test
   void hidden_neighbours_cause_no_finding() {
-    for (Client seesNeighbours : List.of(ops, reader("agent"))) {
+    for (Client seesNeighbours : List.of(ops, reader("agent-token"))) {
       assertThat(overview(seesNeighbours, "valley")).contains(BY_NEIGHBOURS);
     }
     assertThat(
             List.of(
                 overview(reader(""), "valley"),
-                overview(reader("farmer"), "valley"),
+                overview(reader("farmer-token"), "valley"),
                 overview(partner, "valley@lab")))
         .allSatisfy(text -> assertThat(text).contains("DRY", "WARM", "\"unchecked\":0").doesNotContain(BY_NEIGHBOURS));
   }
 
   @Test
   void hidden_neighbours_fire_no_alert_that_a_limited_token_sees() throws Exception {
-    Client farmer = reader("farmer");
+    Client farmer = reader("farmer-token");
     String rule = "{\"name\": \"%s\", \"when\": \"suspect\", \"noMessages\": true, \"networks\": [\"valley\"]}";
     farmer.post("/mesohub.v1.AlertService/Set", rule.formatted("own")).expect(200);
     ops.post("/mesohub.v1.AlertService/Set", rule.formatted("whole")).expect(200);

@@ -4,6 +4,9 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.FutureTask;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -46,6 +49,9 @@ final class OutsideRequests {
   /** By Service/Method. */
   static final Map<String, MethodDescriptor> METHODS = methods();
 
+  static final int HUNG = -1;
+
+  private static final long HANG_SECONDS = 15;
   private static final Pattern END = Pattern.compile(PrivateParts.LAST_STATION + "|digests? \\{");
   private static final Pattern STATUS = Pattern.compile("(?i)grpc-status: ?(\\d+)");
 
@@ -164,7 +170,21 @@ final class OutsideRequests {
     return all;
   }
 
+  /** A response that does not end has the status {@link #HUNG}. */
   Response send(Request request) throws Exception {
+    var response = new FutureTask<>(() -> exchange(request));
+    var reader = new Thread(response);
+    reader.setDaemon(true);
+    reader.start();
+    try {
+      return response.get(HANG_SECONDS, TimeUnit.SECONDS);
+    } catch (TimeoutException e) {
+      response.cancel(true);
+      return new Response(HUNG, "");
+    }
+  }
+
+  private Response exchange(Request request) throws Exception {
     MethodDescriptor method = METHODS.get(request.path);
     var call =
         method == null

@@ -80,7 +80,9 @@ class PrivatePartsIT {
       Response response = role.send(request);
       readsPublicValue |= PrivateParts.PUBLIC_VALUE.matcher(response.text()).find();
       Set<String> leaked = PrivateParts.in(response.text(), request.line());
-      if (!leaked.isEmpty()) {
+      if (response.status() == OutsideRequests.HUNG) {
+        failures.add(request.line() + " does not end\n");
+      } else if (!leaked.isEmpty()) {
         failures.add(request.line() + " reveals " + leaked + "\n");
       }
     }
@@ -117,7 +119,7 @@ class PrivatePartsIT {
     for (Request request : OutsideRequests.listed()) {
       Response response = admin.send(request);
       found.addAll(PrivateParts.in(response.text(), request.line()));
-      if (request.isValid() && !response.succeeded()) {
+      if (request.isValid() ? !response.succeeded() : response.status() == OutsideRequests.HUNG) {
         failures.add(request.line() + ": " + response + "\n");
       }
     }
