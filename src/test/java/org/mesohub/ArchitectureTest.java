@@ -62,7 +62,7 @@ class ArchitectureTest {
       report: observation station quality query statistics;
       web: hash observation station quality format segment query statistics overview report;
       export: hash observation format station catalog;
-      routing: hash observation;
+      routing: hash observation station;
       tls:;
       bus: concurrent placement tls;
       store: disk concurrent segment placement;
@@ -95,7 +95,7 @@ class ArchitectureTest {
       grpc: read heap retrieval settings concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report web;
       senders: settings hash observation format api admission access config grpc;
       forward: disk config feed settings heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
-          grpc analysis report hash;
+          access grpc analysis report hash;
       recovery: settings disk concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
       host: disk concurrent placement tls store cluster config ingest recovery;
@@ -184,6 +184,7 @@ class ArchitectureTest {
           "FederatedNode.latest/3",
           "LocalNode.latest/3",
           "ScopedNode.latest/3",
+          "DisclosedNode.latest/3",
           // Equal to listDays for a node without access control.
           "FederatedNode.countDays/1",
           "LocalNode.countDays/1",
@@ -199,6 +200,7 @@ class ArchitectureTest {
           "LocalNode.reaching/1",
           "LocalNode.redirecting/0",
           "LocalNode.split/1",
+          "LocalNode.withoutEarlierValues/1",
 
           // The count of the local rows is not that of the whole result, which is unknown.
           "FederatedResult.count/0",

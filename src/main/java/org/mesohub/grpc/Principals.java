@@ -376,7 +376,17 @@ public final class Principals implements Authenticator {
       throw new ApiException(ApiException.Reason.UNAUTHENTICATED, FailureCode.NO_CREDENTIALS.of());
     }
     demand(principal, right);
-    return principal;
+    return right == Right.READ ? reader(principal) : principal;
+  }
+
+  @Internal
+  @Override
+  public Principal reader(Principal principal) {
+    return new Principal(
+        principal.name(),
+        principal.rights(),
+        principal.scope().orAs(visitorScope),
+        principal.credential());
   }
 
   /** Fails as FORBIDDEN unless the principal has a right. */
@@ -464,7 +474,7 @@ public final class Principals implements Authenticator {
     return new Caller(
         principal.isAnonymous() ? address : principal.name(),
         deadlineNanos,
-        principal.scope().orAs(visitorScope),
+        principal.scope(),
         () -> isRevoked(principal));
   }
 

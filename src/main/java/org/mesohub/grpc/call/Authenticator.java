@@ -23,6 +23,12 @@ public interface Authenticator {
   @Internal
   default void confirm(Principal proxied) {}
 
+  /** A principal for a read, which also covers the networks that need no token. */
+  @Internal
+  default Principal reader(Principal principal) {
+    return principal;
+  }
+
   /** Resolves the client's address from the connection's remote address and the proxy headers. */
   String address(String connection, MultiMap headers);
 

@@ -35,7 +35,7 @@ public record ProxiedCallers(Authenticator local) implements Authenticator {
     Principal principal = GrantHeader.read(claimedName(headers), rights);
     Principals.demand(principal, right);
     local.confirm(principal);
-    return principal;
+    return right == Right.READ ? local.reader(principal) : principal;
   }
 
   @Override

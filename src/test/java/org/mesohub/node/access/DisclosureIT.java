@@ -16,6 +16,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -28,8 +29,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.federation.Organisations;
 
-/** What visitors learn of indoor sensors and alert rules, at the owner and at a partner. */
-class IndoorSensorsIT {
+/** What visitors, partners and limited tokens get of a network, as its owner chooses. */
+class DisclosureIT {
   private static final String OPS =
       "rateLimit: {burst: 10000}, tokens: [{principal: ops, token: ops-token, rights: [read, put, delete, curate, admin]}]";
   private static final String RULE = "burglar";
@@ -233,10 +234,10 @@ class IndoorSensorsIT {
     hub.ok("peer join " + lab.ok("peer invite hub --share=home --allow=anonymous,copy").strip());
 
     assertThat(lab.ok("access publish home --dry-run"))
-        .contains("exact positions: 1", "indoor sensors (withheld): indoor_temperature");
+        .contains("exact positions: 1", "withheld:\n  indoor sensors: indoor_temperature");
     visitor(lab).get(TABLE + ".csv").expect(401);
     lab.ok("access publish home --indoor=show");
-    assertThat(lab.ok("access publish home")).contains("indoor sensors (public)");
+    assertThat(lab.ok("access publish home")).contains("all indoor sensors");
     assertShown(visitor(lab), "home");
     String tag = visitor(lab).get(TABLE + ".csv").header("etag");
     lab.ok("access publish home --indoor=withhold");
@@ -247,6 +248,8 @@ class IndoorSensorsIT {
 
     eventually("the share", () -> hub.ok("access publish home@lab"));
     assertWithheld(visitor(hub), "home@lab");
+    assertWithheld(hub, "home@lab");
+    lab.ok("peer share hub home --allow=anonymous,copy,indoor");
     assertShown(hub, "home@lab");
     assertWithheld(visitor(hub), "home@lab");
 
@@ -291,7 +294,7 @@ class IndoorSensorsIT {
             "stats --var=temp" + before,
             "get --count --where=air_temperature>0" + before,
             chart + "&as-of=1"),
-        one -> !one.succeeded && one.text.contains("no anonymous access to commit"));
+        one -> !one.succeeded && one.text.contains("is withheld, because earlier values"));
     assertThat(visitor.get(chart).expect(200).text()).contains("[10]").doesNotContain("19.83");
     assertThat(read(visitor, "get --history" + DAYS).text)
         .contains("the history of home has no values", "18.25");
@@ -315,7 +318,7 @@ class IndoorSensorsIT {
   }
 
   @Test
-  void a_network_that_is_public_by_the_configuration_keeps_its_columns_until_that_is_changed()
+  void a_network_that_is_public_by_the_configuration_withholds_indoor_sensors_until_chosen()
       throws Exception {
     Client ops =
         start(
@@ -328,16 +331,18 @@ class IndoorSensorsIT {
     ops.ok(
         "put - --network=school",
         "station,time,TMPF,indoor_temperature[Cel]\nHALL,%s,51,18.25\n".formatted(NOW));
-    assertThat(ops.ok("access list")).contains("home,public,ops,,shown");
-    assertThat(visitor.ok("get" + DAYS)).contains("21.37");
-    assertThat(visitor.ok("objects")).contains("sources/");
-    assertThat(visitor.ok("alerts --json")).contains("rule-1").doesNotContain(RULE);
+    assertThat(ops.ok("access list")).contains("home,public,ops,,withheld");
+    assertThat(visitor.ok("get" + DAYS)).contains("ROOF").doesNotContainPattern(INDOOR);
+    assertThat(ops.ok("alerts --json")).contains(RULE);
+    assertThat(visitor.ok("alerts --json")).doesNotContain(RULE, "silent");
 
-    ops.ok("access publish home --indoor=withhold");
+    ops.ok("access show school indoor");
+
     ops.ok("network rename home house");
 
     assertThat(ops.ok("access list"))
         .contains("house,public,ops,,withheld", "school,public,ops,,shown");
+    assertThat(ops.ok("objects")).contains("sources/");
     assertThat(visitor.ok("objects")).doesNotContain("sources/");
     assertThat(visitor.ok("get --network=house" + DAYS)).doesNotContainPattern(INDOOR);
     for (String request :
@@ -360,20 +365,113 @@ class IndoorSensorsIT {
             TABLE + ".csv?station&indoor_temperature%3E0")) {
       assertThat(read(visitor, request).text).as(request).contains("HALL").doesNotContain("ROOF");
     }
+  }
 
+  @Test
+  void choices_follow_a_rename_and_a_restore() throws Exception {
+    Client ops = start("lab", OPS);
+    putFarm(ops, "farm");
+    ops.ok("access publish farm");
+    ops.ok("access show farm pond");
+    ops.ok("access withhold farm humidity");
+    ops.ok("network rename farm dale");
     ops.ok("backup " + folder.resolve("backup"));
+
     var restored = new Client(all.lose("lab").port(), "ops-token");
     restored.ok("restore " + folder.resolve("backup"));
-    restored.ok("access resume");
-    JsonObject preview =
-        new JsonObject(
-            restored
-                .post("/mesohub.v1.SettingsService/PreviewPublication", "{\"network\":\"house\"}")
-                .expect(200)
-                .text());
-    assertThat(preview.getMap())
-        .containsEntry("alreadyPublic", true)
-        .containsEntry("indoorWithheld", true);
-    assertThat(visitor(restored).ok("get" + DAYS)).contains("ROOF").doesNotContainPattern(INDOOR);
+
+    assertThat(restored.ok("access resume")).contains("public networks: dale");
+    assertThat(visitor(restored).ok("get" + DAYS))
+        .contains("10.5", "0.77")
+        .doesNotContain("63.21", "18.88", "21.37");
+  }
+
+  private static void putFarm(Client ops, String network) {
+    ops.ok(
+        "put - --network=" + network,
+        "station,time,air_temperature[Cel],relative_humidity[%],indoor_temperature[Cel],pond[m],Lounge[m]\n"
+            + "BARN,%s,10.5,63.21,21.37,0.77,18.88\n".formatted(NOW.minusSeconds(600)));
+    ops.ok("station set " + network + "/BARN --attribute=phone=555-0100 --attribute=soil=loam");
+    ops.ok("station note " + network + "/BARN gate-code");
+  }
+
+  /** Everything that a reader gets of the station of {@link #putFarm}. */
+  private static String farm(Client reader, String network) {
+    String station = network + "/BARN";
+    return reader.ok("get --station=" + station + DAYS)
+        + reader.ok("latest --station=" + station)
+        + reader
+            .post("/mesohub.v1.StationService/Show", "{\"stations\":[\"" + station + "\"]}")
+            .expect(200)
+            .text();
+  }
+
+  @Test
+  void all_outside_readers_get_what_is_chosen_and_nothing_else() throws Exception {
+    Client lab = start("lab", OPS);
+    Client hub = start("hub", OPS);
+    putFarm(lab, "farm");
+    putFarm(lab, "own");
+    Client.Result invited = lab.run("peer invite hub --share=farm", "");
+    assertThat(invited.err())
+        .contains("columns of unknown meaning: Lounge, pond", "attributes: phone, soil");
+    hub.ok("peer join " + invited.out().strip());
+    lab.ok("access publish farm");
+    var limited =
+        new Client(
+            lab.port(), lab.ok("token create own --rights=read,delete --network=own").strip());
+    var writer = new Client(lab.port(), lab.ok("token create feed --rights=put").strip());
+    Map<Client, String> outside =
+        Map.of(visitor(lab), "farm", limited, "farm", writer, "farm", hub, "farm@lab");
+
+    outside.forEach(
+        (reader, network) ->
+            assertThat(farm(reader, network))
+                .contains("10.5", "63.21")
+                .doesNotContain(
+                    "21.37",
+                    "pond",
+                    "0.77",
+                    "Lounge",
+                    "18.88",
+                    "phone",
+                    "555-0100",
+                    "loam",
+                    "gate-code"));
+
+    assertThat(lab.run("access withhold farm humdity", "").err())
+        .contains("no variable or heading 'humdity'");
+    lab.ok("access show farm pond attribute:soil");
+    lab.ok("access withhold farm humidity");
+    lab.ok(
+        "put - --network=farm",
+        "station,time,later[m]\nBARN,%s,4.44\n".formatted(NOW.minusSeconds(600)));
+
+    outside.forEach(
+        (reader, network) -> {
+          assertThat(farm(reader, network))
+              .contains("10.5", "0.77", "loam")
+              .doesNotContain("63.21", "21.37", "Lounge", "later", "4.44", "phone", "gate-code");
+          String rows = " --network=" + network + DAYS;
+          assertThat(reader.ok("get --where=pond>0" + rows)).contains("BARN");
+          assertThat(reader.ok("get --where=humidity>0" + rows)).doesNotContain("BARN");
+          assertThat(reader.ok("stats --var=humidity" + rows)).doesNotContain("63.2");
+          assertThat(reader.ok("get --var=dew_point_temperature --derive" + rows))
+              .doesNotContain("3.80");
+        });
+    assertThat(hub.ok("get --var=temp" + DAYS)).doesNotContain("own");
+    assertThat(lab.ok("get --var=dew_point_temperature --derive --network=farm" + DAYS))
+        .contains("3.80");
+
+    assertThat(farm(limited, "own")).contains("63.21", "21.37", "18.88", "555-0100", "gate-code");
+    assertThat(limited.ok("get -f csv" + DAYS).lines().skip(1))
+        .satisfiesExactly(
+            row -> assertThat(row).startsWith("farm,").doesNotContain("63.21", "21.37", "18.88"),
+            row -> assertThat(row).startsWith("own,").contains("63.21", "21.37", "18.88"));
+    assertThat(limited.run("delete --network=farm --yes", "").err()).contains("no access to");
+    limited.ok("delete --station=BARN --yes");
+    assertThat(lab.ok("get" + DAYS)).contains("farm,").doesNotContain("own,");
+    lab.ok("access publish farm --stop");
+    assertThat(limited.run("get --network=farm" + DAYS, "").err()).contains("no access to");
   }
 }
