@@ -1,5 +1,6 @@
 package org.mesohub.access;
 
+import java.util.ArrayList;
 import io.vertx.core.Future;
 import java.util.HexFormat;
 import java.util.List;
@@ -249,10 +250,12 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures) {
    */
   private Future<Predicate<String>> headed(Query query) {
     List<Disclosure> all = of(query.selection()).distinct().toList();
+    // The networks of peers are unknown unless the selection names them.
+    boolean isNamed = !query.selection().namedNetworks().isEmpty();
     Predicate<String> chosen =
         variable ->
             Sensitivity.of(variable) == Sensitivity.WEATHER
-                ? !returned(query).isEmpty() || all.stream().anyMatch(one -> one.shows(variable))
+                ? !returned(query).isEmpty() || all.stream().allMatch(one -> one.shows(variable)) || (!isNamed && all.stream().anyMatch(one -> one.shows(variable)))
                 : all.stream().allMatch(one -> one.shows(variable))
                     || all.stream()
                         .anyMatch(one -> one.shown().contains(Sensitivity.measured(variable)));
@@ -260,9 +263,9 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures) {
       return Future.succeededFuture(chosen);
     }
     Future<Predicate<String>> headed = Future.succeededFuture(chosen);
-    for (Predicate<Disclosure> kind :
-        List.<Predicate<Disclosure>>of(
-            Disclosure::isWhole, one -> one.indoor() && !one.isWhole())) {
+    var kinds = new ArrayList<Predicate<Disclosure>>(List.of(Disclosure::isWhole, one -> one.indoor() && !one.isWhole()));
+    all.stream().map(Disclosure::withheld).distinct().forEach(withheld -> kinds.add(one -> one.withheld().equals(withheld)));
+    for (Predicate<Disclosure> kind : kinds) {
       if (all.stream().anyMatch(kind) && !all.stream().allMatch(kind)) {
         headed = headed.compose(before -> shownBy(query, kind).map(before::or));
       }

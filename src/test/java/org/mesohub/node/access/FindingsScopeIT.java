@@ -52,7 +52,7 @@ class FindingsScopeIT {
 
   /** The gauge of DRY shows nothing for 14 days, and WARM is 10 K too warm for six hours. */
   private static String rows() {
-    var csv = new StringBuilder("network,station,time,latitude,longitude,air_temperature[Cel],precip_accum_one_hour\n");
+    var csv = new StringBuilder("network,station,time,latitude,longitude,air_temperature[Cel],lwe_thickness_of_precipitation_amount[mm]/3600s\n");
     List<String> stations =
         List.of("valley,DRY", "valley,WARM", "vault,A", "vault,B", "vault,C", "vault,D", "vault,E");
     var random = new Random(1);
@@ -97,9 +97,9 @@ class FindingsScopeIT {
     farmer.post("/mesohub.v1.AlertService/Set", rule.formatted("own")).expect(200);
     ops.post("/mesohub.v1.AlertService/Set", rule.formatted("whole")).expect(200);
 
-    eventually("the alert", () -> assertThat(alerts(ops)).contains("DRY"));
+    eventually("the alert", () -> assertThat(alerts(ops)).contains("WARM"));
     eventually("the checks", () -> assertThat(alerts(farmer)).containsPattern("\"state\":\"(ok|firing)\""));
-    assertThat(alerts(farmer)).contains("own").doesNotContain("whole", "DRY");
+    assertThat(alerts(farmer)).contains("own").doesNotContain("whole", "WARM", "DRY");
   }
 
   private static String alerts(Client reader) {
@@ -113,20 +113,20 @@ class FindingsScopeIT {
         "put - --network=yard",
         """
         station,time,air_temperature[Cel],relative_humidity[%%],wind_speed[m/s],BattV[V]
-        POST,%s,99,50,3,12.61
+        POST,%s,77,50,3,12.61
         POST,%s,17.25,51,4,12.61
         """.formatted(last.minusSeconds(600), last));
     ops.ok("flag -s yard/POST -v relative_humidity --as=suspect --reason=wet --from=now-1d");
     ops.ok("access publish yard");
     ops.ok("access withhold yard air_temperature relative_humidity");
-    String[] withheld = {"17.25", "12.61", "Impossible temperature", "Flagged suspect: humidity", "\"state\":\"suspect\""};
-    assertThat(overview(ops, "yard")).contains(withheld);
+    String[] withheld = {"17.25", "12.61", "Impossible temperature", "Flagged suspect: relative humidity", "\"state\":\"suspect\""};
+    assertThat(overview(ops, "yard")).as(ops.ok("get --network=yard --from=now-1d")+ops.ok("check --network=yard")).contains(withheld);
 
     eventually("the rows", () -> assertThat(partner.ok("latest --network=yard@lab")).contains("POST"));
     assertThat(List.of(overview(reader(""), "yard"), overview(partner, "yard@lab")))
         .allSatisfy(text -> assertThat(text).contains("\"state\":\"ok\"").doesNotContain(withheld));
 
     ops.ok("flag -s yard/POST -v wind_speed --as=suspect --reason=tree --from=now-1d");
-    assertThat(overview(reader(""), "yard")).contains("\"Flagged suspect: wind speed\"").doesNotContain("suspect: humidity");
+    assertThat(overview(reader(""), "yard")).contains("\"Flagged suspect: wind speed\"").doesNotContain("relative humidity");
   }
 }

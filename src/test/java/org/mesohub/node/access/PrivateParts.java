@@ -84,7 +84,6 @@ final class PrivateParts {
     Instant now = Instant.now().truncatedTo(ChronoUnit.MINUTES);
     LocalDate today = LocalDate.ofInstant(now.minusSeconds(600), ZoneOffset.UTC);
     String days = " --from=" + today.minusDays(3) + " --to=" + today.plusDays(2);
-    putRow(author, "own", "SHED", "1");
     putRow(author, "zqvault", "ZQSAFE", "13.7193");
     String rows =
         "# zqfile\nstation,time,latitude,longitude,air_temperature[Cel],relative_humidity[%],soil_temperature[Cel],"
@@ -101,7 +100,7 @@ final class PrivateParts {
     for (String variable : List.of("zqvalve", "indoor_zqden", "soil_temperature")) {
       author.ok("flag -s home/ROOF --as=suspect --reason=odd -v " + variable + days);
     }
-    author.ok("alerts zqalert --set=silent --webhook=http://127.0.0.1:1/");
+    author.ok("alerts zqalert --set=silent --network=home --webhook=http://127.0.0.1:1/");
     author
         .post(
             "/mesohub.v1.StationService/Edit",

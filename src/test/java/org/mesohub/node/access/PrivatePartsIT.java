@@ -49,6 +49,7 @@ class PrivatePartsIT {
     lab = new Client(nodes.start("lab", CONFIG).port(), "ops-token");
     hub = new Client(nodes.start("hub", CONFIG).port(), "ops-token");
     String token = lab.ok("token create " + PrivateParts.AUTHOR + " --rights=read,put,delete,curate,admin");
+    PrivateParts.putRow(lab, "own", "SHED", "1");
     words = PrivateParts.plant(new Client(lab.port(), token.strip()));
     lab.ok("access publish home");
     hub.ok("peer join " + lab.ok("peer invite hub --share=home --allow=anonymous").strip());
@@ -130,7 +131,7 @@ class PrivatePartsIT {
   @Test
   @Order(2)
   void a_visitor_of_a_published_network_gets_none() throws Exception {
-    assertNoMarker(sender(lab, "hub", ""));
+    assertNoMarker(sender(lab, "visitor", ""));
   }
 
   @Test
@@ -142,7 +143,8 @@ class PrivatePartsIT {
   @Test
   @Order(2)
   void a_partner_gets_none() throws Exception {
-    assertNoMarker(sender(lab, "hub", lab.ok("token create hub --rights=peer").strip()));
+    lab.ok("peer separate far --share=home --in-advance");
+    assertNoMarker(sender(lab, "far", lab.ok("token create far --rights=peer").strip()));
   }
 
   @Test
@@ -157,6 +159,6 @@ class PrivatePartsIT {
   void an_anonymous_reader_of_an_open_node_gets_none() throws Exception {
     lab.post("/mesohub.v1.SettingsService/Publish", "{\"network\": \"home\", \"stop\": true}").expect(200);
     nodes.start("lab", CONFIG + "  anonymous: [read]\nfederation: {policies: {zqvault: private}}");
-    assertNoMarker(sender(lab, "hub", ""));
+    assertNoMarker(sender(lab, "visitor", ""));
   }
 }
