@@ -48,6 +48,11 @@ record DisclosedEdits(StationEdits edits, Disclosures disclosures) implements St
                     .toList());
   }
 
+  @Override
+  public Future<List<Edit>> flags(long asOfCommit, Predicate<String> networks) {
+    return edits.flags(asOfCommit, networks).map(disclosures::edits);
+  }
+
   private Stream<Edit> disclosed(Edit edit) {
     return disclosures.of(edit.station().network()).edit(edit).stream();
   }

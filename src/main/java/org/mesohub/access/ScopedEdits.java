@@ -1,5 +1,6 @@
 package org.mesohub.access;
 
+import org.mesohub.station.Edit;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -26,6 +27,11 @@ record ScopedEdits(StationEdits edits, NetworkView view) implements StationEdits
     return view.scope().publicOnly()
         ? forbidden()
         : edits.list(filter.withNetworks(view.scope()::permits));
+  }
+
+  @Override
+  public Future<List<Edit>> flags(long asOfCommit, Predicate<String> networks) {
+    return edits.flags(asOfCommit, networks.and(view::shows));
   }
 
   @Override

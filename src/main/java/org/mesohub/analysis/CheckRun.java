@@ -148,20 +148,12 @@ final class CheckRun {
     if (query.rules() == RuleMode.RAW) {
       return List.of();
     }
-    var flags = new ArrayList<Edit>();
-    long commit = query.asOfCommit();
-    if (!source.reads.caller().scope().isAll()) {
-      // It may list the edits of only some networks, but a read has the flags of all its rows.
-      flags.addAll(source.await(() -> source.reads.local().flags(Selection.ALL, commit)));
-    } else {
-      var all = new StationEdits.Filter(Selection.ALL, Set.of("flag"), false, commit, any -> true);
-      source.await(() -> source.reads.edits(all)).forEach(entry -> flags.add(entry.edit()));
-    }
-    Selection rows = query.selection().filteredBy(null, List.of());
-    if (commit == 0 && source.await(() -> source.reads.asksPeers(rows))) {
+    var flags = new ArrayList<>(source.await(() -> source.reads.flags(query.asOfCommit())));
+    if (query.asOfCommit() == 0) {
       Set<String> stored = flags.stream().map(Edit::id).collect(Collectors.toSet());
-      source.await(() -> source.reads.flags(rows, 0)).stream()
-          .filter(flag -> !flag.stamp().cluster().isEmpty() && !stored.contains(flag.id()))
+      Selection rows = query.selection().filteredBy(null, List.of());
+      source.await(() -> source.reads.peerFlags(rows)).stream()
+          .filter(flag -> !stored.contains(flag.id()))
           .forEach(flags::add);
     }
     return flags;

@@ -69,7 +69,7 @@ record ReportFindings(List<String> events, List<Notice> notices) {
       Query.Builder rows,
       Supplier<Workspace> workspaces,
       CompletableFuture<Void> done) {
-    // Like the report, it leaves out bad values, also for a reader who cannot list flags.
+    // Like the report, it leaves out bad values.
     Query values = rows.units("dictionary").quality(Quality.REMOVE).build();
     return new CheckQuery(values, ZoneOffset.UTC, true, System.currentTimeMillis() * 1_000)
         .start(context.aside(cluster -> Notice.plain(Severity.ERROR, UNREAD)), workspaces, done)

@@ -45,12 +45,9 @@ public final class PeerRules {
             });
   }
 
-  /**
-   * The flags in force for some rows, by their current stations, at this cluster and at those that
-   * respond. Whoever may read the rows gets them.
-   */
-  public static Future<List<Edit>> flags(NodeApi node, Selection rows, long asOfCommit) {
-    Query marked = Query.builder(rows).asOfCommit(asOfCommit).quality(Quality.MARK).build();
+  /** The flags in force for some rows, by their current stations, at the clusters that respond. */
+  public static Future<List<Edit>> flags(NodeApi node, Selection rows) {
+    Query marked = Query.builder(rows).quality(Quality.MARK).build();
     return node.query(marked.asVersions(VersionRead.UNFILTERED))
         .map(
             result -> {
@@ -58,6 +55,7 @@ public final class PeerRules {
               Ledger ledger = ledger(result);
               return ledger.inForce().stream()
                   .filter(edit -> edit.change() instanceof Change.Flag)
+                  .filter(edit -> !edit.stamp().cluster().isEmpty())
                   .flatMap(edit -> ledger.renames().byStation(edit).stream())
                   .toList();
             });

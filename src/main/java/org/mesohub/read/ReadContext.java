@@ -394,8 +394,13 @@ public final class ReadContext {
   }
 
   /** See {@link PeerRules#flags}. Records no outcome: a read of the same rows does. */
-  public Future<List<Edit>> flags(Selection rows, long asOfCommit) {
-    return read(node -> PeerRules.flags(node, rows, asOfCommit));
+  public Future<List<Edit>> peerFlags(Selection rows) {
+    return asksPeers(rows)
+        .compose(
+            asks ->
+                asks
+                    ? read(node -> PeerRules.flags(node, rows))
+                    : Future.succeededFuture(List.of()));
   }
 
   // Reads of this cluster alone.
@@ -443,6 +448,11 @@ public final class ReadContext {
 
   public Future<List<StationEdits.Entry>> edits(StationEdits.Filter filter) {
     return read(node -> node.edits().list(filter));
+  }
+
+  /** See {@link StationEdits#flags}. */
+  public Future<List<Edit>> flags(long asOfCommit) {
+    return read(node -> node.edits().flags(asOfCommit, any -> true));
   }
 
   public Future<SortedMap<StationKey, RecordHistory>> histories(StationEdits.Filter filter) {

@@ -120,7 +120,7 @@ class FindingsScopeIT {
     ops.ok("access publish yard");
     ops.ok("access withhold yard air_temperature relative_humidity");
     String[] withheld = {"17.25", "12.61", "Impossible temperature", "Flagged suspect: relative humidity", "\"state\":\"suspect\""};
-    assertThat(overview(ops, "yard")).as(ops.ok("get --network=yard --from=now-1d")+ops.ok("check --network=yard")).contains(withheld);
+    assertThat(overview(ops, "yard")).contains(withheld);
 
     eventually("the rows", () -> assertThat(partner.ok("latest --network=yard@lab")).contains("POST"));
     assertThat(List.of(overview(reader(""), "yard"), overview(partner, "yard@lab")))
