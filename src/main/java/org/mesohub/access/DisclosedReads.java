@@ -1,7 +1,7 @@
 package org.mesohub.access;
 
-import java.util.ArrayList;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
@@ -255,7 +255,9 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures) {
     Predicate<String> chosen =
         variable ->
             Sensitivity.of(variable) == Sensitivity.WEATHER
-                ? !returned(query).isEmpty() || all.stream().allMatch(one -> one.shows(variable)) || (!isNamed && all.stream().anyMatch(one -> one.shows(variable)))
+                ? !returned(query).isEmpty()
+                    || all.stream().allMatch(one -> one.shows(variable))
+                    || (!isNamed && all.stream().anyMatch(one -> one.shows(variable)))
                 : all.stream().allMatch(one -> one.shows(variable))
                     || all.stream()
                         .anyMatch(one -> one.shown().contains(Sensitivity.measured(variable)));
@@ -263,8 +265,13 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures) {
       return Future.succeededFuture(chosen);
     }
     Future<Predicate<String>> headed = Future.succeededFuture(chosen);
-    var kinds = new ArrayList<Predicate<Disclosure>>(List.of(Disclosure::isWhole, one -> one.indoor() && !one.isWhole()));
-    all.stream().map(Disclosure::withheld).distinct().forEach(withheld -> kinds.add(one -> one.withheld().equals(withheld)));
+    var kinds =
+        new ArrayList<Predicate<Disclosure>>(
+            List.of(Disclosure::isWhole, one -> one.indoor() && !one.isWhole()));
+    all.stream()
+        .map(Disclosure::withheld)
+        .distinct()
+        .forEach(withheld -> kinds.add(one -> one.withheld().equals(withheld)));
     for (Predicate<Disclosure> kind : kinds) {
       if (all.stream().anyMatch(kind) && !all.stream().allMatch(kind)) {
         headed = headed.compose(before -> shownBy(query, kind).map(before::or));

@@ -1,6 +1,5 @@
 package org.mesohub.access;
 
-import org.mesohub.station.Edit;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +10,7 @@ import org.mesohub.api.StationEdits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
 
 /** The edits of a token's networks. Anonymous readers see only histories. */

@@ -2,7 +2,6 @@ package org.mesohub.alerts;
 
 import static java.util.concurrent.TimeUnit.MINUTES;
 
-import org.mesohub.config.AlertSettings;
 import io.vertx.core.Context;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -21,6 +20,7 @@ import org.mesohub.api.Alerts.Evaluation;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.NodeApi;
+import org.mesohub.config.AlertSettings;
 import org.mesohub.config.AlertSettings.Rule;
 import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.QualifiedName;
@@ -127,8 +127,8 @@ final class Evaluator {
   }
 
   /**
-   * A local rule that names its networks, as those of a limited token do, gets no findings that rest
-   * on other networks.
+   * A local rule that names its networks, as those of a limited token do, gets no findings that
+   * rest on other networks.
    */
   private List<Health> stations(Rule rule, Selection selection, Round round) {
     return rule.when().equals(AlertSettings.SUSPECT)

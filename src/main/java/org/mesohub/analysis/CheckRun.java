@@ -17,7 +17,6 @@ import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Refusal;
-import org.mesohub.api.StationEdits;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.StationKey;

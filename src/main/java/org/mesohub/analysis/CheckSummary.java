@@ -31,8 +31,7 @@ final class CheckSummary {
       Set.of(ReadCode.NO_NEIGHBOURS, ReadCode.OWNER_DID_NOT_ANSWER, ReadCode.UNADJUSTABLE);
 
   /** The notices of results that are part of the summary. */
-  private static final Set<Code> NOTES =
-      Set.of(ReadCode.DISMISSED_FINDINGS);
+  private static final Set<Code> NOTES = Set.of(ReadCode.DISMISSED_FINDINGS);
 
   private CheckSummary() {}
 

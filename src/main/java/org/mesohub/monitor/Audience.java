@@ -1,8 +1,8 @@
 package org.mesohub.monitor;
 
 import java.util.Collection;
-import java.util.List;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
@@ -28,7 +28,9 @@ record Audience(Disclosures disclosures, boolean anonymous) {
    */
   static Audience of(OverviewRequest request, Set<String> networks, Predicate<String> readable) {
     List<String> visible = networks.stream().filter(readable).toList();
-    return visible.size() == networks.size() && request.disclosures().isWhole() && !request.anonymous()
+    return visible.size() == networks.size()
+            && request.disclosures().isWhole()
+            && !request.anonymous()
         ? WHOLE
         : of(visible, request.disclosures(), request.anonymous());
   }

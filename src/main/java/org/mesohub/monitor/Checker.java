@@ -1,6 +1,5 @@
 package org.mesohub.monitor;
 
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -16,10 +15,10 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.concurrent.Threads;
 import org.mesohub.observation.StationKey;
 import org.mesohub.overview.Checked;
 import org.mesohub.overview.Status;
@@ -28,8 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Checks changed stations for one audience in the background, a part at a time, until it has caught up with
- * the last board. Stations that a request waits for come first and without a pause. Thread-safe.
+ * Checks changed stations for one audience in the background, a part at a time, until it has caught
+ * up with the last board. Stations that a request waits for come first and without a pause.
+ * Thread-safe.
  */
 final class Checker {
   private static final Logger LOG = LoggerFactory.getLogger(Checker.class);
@@ -84,7 +84,12 @@ final class Checker {
   private boolean failed;
 
   /** Neighbours are the stations of {@code own} and of the peers. */
-  Checker(Audience audience, ScheduledExecutorService thread, Supplier<PinnedReads> snapshots, PeerReads peers, Supplier<Board> own) {
+  Checker(
+      Audience audience,
+      ScheduledExecutorService thread,
+      Supplier<PinnedReads> snapshots,
+      PeerReads peers,
+      Supplier<Board> own) {
     this.audience = audience;
     this.thread = thread;
     this.peers = peers;

@@ -1,14 +1,11 @@
 package org.mesohub.monitor;
 
-import org.mesohub.station.Disclosures;
-import org.mesohub.overview.Withholding;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
@@ -37,7 +34,6 @@ import org.mesohub.concurrent.Threads;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.heap.HeapPool;
 import org.mesohub.monitor.PeerMonitor.Peers;
-import org.mesohub.observation.Indoor;
 import org.mesohub.observation.StationKey;
 import org.mesohub.overview.FederationHealth;
 import org.mesohub.overview.Health;
@@ -47,8 +43,10 @@ import org.mesohub.overview.OverviewTable;
 import org.mesohub.overview.State;
 import org.mesohub.overview.StationStatus;
 import org.mesohub.overview.Status;
+import org.mesohub.overview.Withholding;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Selection;
+import org.mesohub.station.Disclosures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -154,7 +152,8 @@ public final class StationMonitor implements Overviews, AutoCloseable {
     this.clockMicros = clockMicros;
     this.peers = peerMonitor(false);
     this.publicPeers = peerMonitor(true);
-    this.checkers = new Checkers(store::pin, audience -> peersOf(audience.anonymous()).reads, () -> followed);
+    this.checkers =
+        new Checkers(store::pin, audience -> peersOf(audience.anonymous()).reads, () -> followed);
   }
 
   private PeerMonitor peerMonitor(boolean anonymous) {
@@ -213,7 +212,10 @@ public final class StationMonitor implements Overviews, AutoCloseable {
    * are due, and returns the last findings without waiting for them.
    */
   public Future<List<Health>> health() {
-    return health(board(true).compose(update -> onWorker(() -> checkers.start(Audience.WHOLE)).map(update.board)), network -> true);
+    return health(
+        board(true)
+            .compose(update -> onWorker(() -> checkers.start(Audience.WHOLE)).map(update.board)),
+        network -> true);
   }
 
   @Override
@@ -227,12 +229,16 @@ public final class StationMonitor implements Overviews, AutoCloseable {
             board ->
                 onWorker(
                     board.stations().size(),
-                    () -> health(new View(board, Peers.NONE), checkers.whole(), networks.and(copies()::isOwn)))));
+                    () ->
+                        health(
+                            new View(board, Peers.NONE),
+                            checkers.whole(),
+                            networks.and(copies()::isOwn)))));
   }
 
   /**
-   * The stations of the last {@link #health()} that belong to some networks, with findings that rest
-   * on no others. It starts the checks that are due.
+   * The stations of the last {@link #health()} that belong to some networks, with findings that
+   * rest on no others. It starts the checks that are due.
    */
   public List<Health> healthWithin(Set<String> networks) {
     Predicate<String> named = networks::contains;
@@ -243,7 +249,8 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   }
 
   private List<Health> health(View view, Checker own, Predicate<String> networks) {
-    return new Selected(view, view.visible(networks).toList(), own, peers.checkers.whole()).reports(networks)
+    return new Selected(view, view.visible(networks).toList(), own, peers.checkers.whole())
+        .reports(networks)
         .filter(one -> one.status().hasRows() || one.state() == State.UNAVAILABLE)
         .map(StationStatus::health)
         .toList();
@@ -278,7 +285,8 @@ public final class StationMonitor implements Overviews, AutoCloseable {
                 both -> {
                   Board board = both.resultAt(0);
                   boolean usesOwners = both.resultAt(1);
-                  List<StationStatus> others = usesOwners && ofOwners != null ? ofOwners : List.of();
+                  List<StationStatus> others =
+                      usesOwners && ofOwners != null ? ofOwners : List.of();
                   Future<View> view =
                       usesOwners
                           ? Future.succeededFuture(new View(board, Peers.NONE))
@@ -322,7 +330,8 @@ public final class StationMonitor implements Overviews, AutoCloseable {
                           selected ->
                               onWorker(
                                   selected.stations.size(),
- () -> reports(selected, networks)
+                                  () ->
+                                      reports(selected, networks)
                                           .map(one -> one.detached(board.timeMicros()))
                                           .toList()));
                 }));
@@ -384,7 +393,9 @@ public final class StationMonitor implements Overviews, AutoCloseable {
                               .toList(),
                           view.own.timeMicros(),
                           waitMillis);
-              return onContext(CompletableFuture.allOf(await.apply(selected.own), await.apply(selected.ofPeers)))
+              return onContext(
+                      CompletableFuture.allOf(
+                          await.apply(selected.own), await.apply(selected.ofPeers)))
                   .map(selected);
             });
   }

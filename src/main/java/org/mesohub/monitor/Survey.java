@@ -34,7 +34,11 @@ record Survey(
       String cluster, String peer, Set<String> networks, Set<String> open, boolean connected) {
     Route only(Predicate<String> kept) {
       return new Route(
-          cluster, peer, networks.stream().filter(kept).collect(Collectors.toSet()), open, connected);
+          cluster,
+          peer,
+          networks.stream().filter(kept).collect(Collectors.toSet()),
+          open,
+          connected);
     }
   }
 

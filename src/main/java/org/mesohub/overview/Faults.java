@@ -1,10 +1,10 @@
 package org.mesohub.overview;
 
-import java.util.stream.Collectors;
-import java.util.LinkedHashSet;
-import java.util.Comparator;
 import java.util.AbstractList;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 
@@ -18,7 +18,8 @@ public final class Faults extends AbstractList<String> {
    * @param isFlagged whether a person has caused the fault, by a flag
    */
   @Internal(shared = true)
-  public record OfSensor(String variable, String sensor, String cause, boolean isFlagged, String phrase) {}
+  public record OfSensor(
+      String variable, String sensor, String cause, boolean isFlagged, String phrase) {}
 
   private final List<String> phrases;
   private final List<OfSensor> sensors;
@@ -37,7 +38,10 @@ public final class Faults extends AbstractList<String> {
   /** Orders some sensors by cause, and gives those of a cause one phrase. */
   static List<OfSensor> phrased(List<OfSensor> sensors) {
     return sensors.stream()
-        .map(one -> new OfSensor(one.variable, one.sensor, one.cause, one.isFlagged, phrase(one.cause, sensors)))
+        .map(
+            one ->
+                new OfSensor(
+                    one.variable, one.sensor, one.cause, one.isFlagged, phrase(one.cause, sensors)))
         .distinct()
         .sorted(Comparator.comparing(OfSensor::cause))
         .toList();
@@ -60,7 +64,8 @@ public final class Faults extends AbstractList<String> {
     for (String phrase : faults) {
       if (all.stream().anyMatch(one -> one.phrase.equals(phrase))) {
         kept.forEach(one -> phrases.add(one.phrase));
-      } else if (!phrase.equals(Today.DOUBTFUL_RAIN) || variables.stream().noneMatch(Today::isRain)) {
+      } else if (!phrase.equals(Today.DOUBTFUL_RAIN)
+          || variables.stream().noneMatch(Today::isRain)) {
         phrases.add(phrase);
       }
     }

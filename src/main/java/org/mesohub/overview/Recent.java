@@ -4,10 +4,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
@@ -16,7 +14,6 @@ import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
-import org.mesohub.observation.Indoor;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Wording;
@@ -140,7 +137,9 @@ public final class Recent {
           String cause = last.timeMicros < currentFromMicros() ? "" : fault(column, last);
           boolean isFlagged = cause.equals(FLAGGED_BAD) || cause.equals(FLAGGED_SUSPECT);
           if (!cause.isEmpty()) {
-            faults.add(new Faults.OfSensor(column.variable(), Wording.label(column), cause, isFlagged, ""));
+            faults.add(
+                new Faults.OfSensor(
+                    column.variable(), Wording.label(column), cause, isFlagged, ""));
           }
         });
     return Faults.phrased(faults);

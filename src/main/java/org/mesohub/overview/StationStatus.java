@@ -2,11 +2,9 @@ package org.mesohub.overview;
 
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Day;
-import org.mesohub.observation.Wording;
 import org.mesohub.quality.check.Event;
 import org.mesohub.station.GaugeRecord;
 import org.mesohub.station.Maintenance;

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.mesohub.Internal;
-import org.mesohub.observation.Indoor;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.StationPositions;
 import org.mesohub.station.Description;

@@ -1,13 +1,13 @@
 package org.mesohub.surface;
 
-import java.util.ArrayList;
-import java.util.List;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.Descriptors.ServiceDescriptor;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import org.mesohub.Mesohub;
 

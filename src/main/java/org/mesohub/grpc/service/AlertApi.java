@@ -1,6 +1,5 @@
 package org.mesohub.grpc.service;
 
-import org.mesohub.config.AlertSettings;
 import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
 import java.util.ArrayList;
@@ -20,6 +19,7 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.Right;
+import org.mesohub.config.AlertSettings;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.notice.Audience;
@@ -283,7 +283,10 @@ public record AlertApi(Alerts alerts, @Nullable FederationApi federation) {
   private List<RuleState> visible(NetworkView view, String name) {
     var all = new ArrayList<RuleState>();
     for (RuleState rule : alerts.rules()) {
-      if (view.scope().isAll() || (!view.scope().publicOnly() && rule.concerns(view::showsWhole) && hasVisibleEvidence(view, rule))) {
+      if (view.scope().isAll()
+          || (!view.scope().publicOnly()
+              && rule.concerns(view::showsWhole)
+              && hasVisibleEvidence(view, rule))) {
         all.add(rule);
       }
     }

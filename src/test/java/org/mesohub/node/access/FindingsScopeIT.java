@@ -52,7 +52,9 @@ class FindingsScopeIT {
 
   /** The gauge of DRY shows nothing for 14 days, and WARM is 10 K too warm for six hours. */
   private static String rows() {
-    var csv = new StringBuilder("network,station,time,latitude,longitude,air_temperature[Cel],lwe_thickness_of_precipitation_amount[mm]/3600s\n");
+    var csv =
+        new StringBuilder(
+            "network,station,time,latitude,longitude,air_temperature[Cel],lwe_thickness_of_precipitation_amount[mm]/3600s\n");
     List<String> stations =
         List.of("valley,DRY", "valley,WARM", "vault,A", "vault,B", "vault,C", "vault,D", "vault,E");
     var random = new Random(1);
@@ -60,10 +62,22 @@ class FindingsScopeIT {
       double place = stations.indexOf(station) * 0.02;
       for (int ago = 45 * 24; ago >= 0; ago--) {
         double fault = station.endsWith("WARM") && ago >= 4 && ago < 10 ? 10 : 0;
-        double temperature = 10 + 4 * Math.sin(ago * Math.PI / 12) + 2 * Math.sin(ago / 37.0) + 0.3 * random.nextDouble() + fault;
+        double temperature =
+            10
+                + 4 * Math.sin(ago * Math.PI / 12)
+                + 2 * Math.sin(ago / 37.0)
+                + 0.3 * random.nextDouble()
+                + fault;
         boolean rains = ago % 48 < 5 && !(station.endsWith("DRY") && ago < 14 * 24);
         csv.append(
-            String.format(Locale.ROOT, "%s,%s,%.2f,8,%.1f,%.1f\n", station, NOW.minusSeconds(3_600L * ago), 47 + place, temperature, rains ? 2 + random.nextDouble() : 0));
+            String.format(
+                Locale.ROOT,
+                "%s,%s,%.2f,8,%.1f,%.1f\n",
+                station,
+                NOW.minusSeconds(3_600L * ago),
+                47 + place,
+                temperature,
+                rains ? 2 + random.nextDouble() : 0));
       }
     }
     return csv.toString();
@@ -87,18 +101,25 @@ class FindingsScopeIT {
                 overview(reader(""), "valley"),
                 overview(reader("farmer-token"), "valley"),
                 overview(partner, "valley@lab")))
-        .allSatisfy(text -> assertThat(text).contains("DRY", "WARM", "\"unchecked\":0").doesNotContain(BY_NEIGHBOURS));
+        .allSatisfy(
+            text ->
+                assertThat(text)
+                    .contains("DRY", "WARM", "\"unchecked\":0")
+                    .doesNotContain(BY_NEIGHBOURS));
   }
 
   @Test
   void hidden_neighbours_fire_no_alert_that_a_limited_token_sees() throws Exception {
     Client farmer = reader("farmer-token");
-    String rule = "{\"name\": \"%s\", \"when\": \"suspect\", \"noMessages\": true, \"networks\": [\"valley\"]}";
+    String rule =
+        "{\"name\": \"%s\", \"when\": \"suspect\", \"noMessages\": true, \"networks\": [\"valley\"]}";
     farmer.post("/mesohub.v1.AlertService/Set", rule.formatted("own")).expect(200);
     ops.post("/mesohub.v1.AlertService/Set", rule.formatted("whole")).expect(200);
 
     eventually("the alert", () -> assertThat(alerts(ops)).contains("WARM"));
-    eventually("the checks", () -> assertThat(alerts(farmer)).containsPattern("\"state\":\"(ok|firing)\""));
+    eventually(
+        "the checks",
+        () -> assertThat(alerts(farmer)).containsPattern("\"state\":\"(ok|firing)\""));
     assertThat(alerts(farmer)).contains("own").doesNotContain("whole", "WARM", "DRY");
   }
 
@@ -115,18 +136,28 @@ class FindingsScopeIT {
         station,time,air_temperature[Cel],relative_humidity[%%],wind_speed[m/s],BattV[V]
         POST,%s,77,50,3,12.61
         POST,%s,17.25,51,4,12.61
-        """.formatted(last.minusSeconds(600), last));
+        """
+            .formatted(last.minusSeconds(600), last));
     ops.ok("flag -s yard/POST -v relative_humidity --as=suspect --reason=wet --from=now-1d");
     ops.ok("access publish yard");
     ops.ok("access withhold yard air_temperature relative_humidity");
-    String[] withheld = {"17.25", "12.61", "Impossible temperature", "Flagged suspect: relative humidity", "\"state\":\"suspect\""};
+    String[] withheld = {
+      "17.25",
+      "12.61",
+      "Impossible temperature",
+      "Flagged suspect: relative humidity",
+      "\"state\":\"suspect\""
+    };
     assertThat(overview(ops, "yard")).contains(withheld);
 
-    eventually("the rows", () -> assertThat(partner.ok("latest --network=yard@lab")).contains("POST"));
+    eventually(
+        "the rows", () -> assertThat(partner.ok("latest --network=yard@lab")).contains("POST"));
     assertThat(List.of(overview(reader(""), "yard"), overview(partner, "yard@lab")))
         .allSatisfy(text -> assertThat(text).contains("\"state\":\"ok\"").doesNotContain(withheld));
 
     ops.ok("flag -s yard/POST -v wind_speed --as=suspect --reason=tree --from=now-1d");
-    assertThat(overview(reader(""), "yard")).contains("\"Flagged suspect: wind speed\"").doesNotContain("relative humidity");
+    assertThat(overview(reader(""), "yard"))
+        .contains("\"Flagged suspect: wind speed\"")
+        .doesNotContain("relative humidity");
   }
 }

@@ -4,9 +4,6 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.FutureTask;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -24,15 +21,16 @@ import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
@@ -158,12 +156,18 @@ final class OutsideRequests {
 
   private String filled(String text) {
     // A cluster refuses a request id that it has seen.
-    String id = Base64.getEncoder().encodeToString(UUID.randomUUID().toString().substring(0, 16).getBytes(UTF_8));
+    String id =
+        Base64.getEncoder()
+            .encodeToString(UUID.randomUUID().toString().substring(0, 16).getBytes(UTF_8));
     String all =
         text.replace(
-            "{ticket}",
-            "\"ticket\": {\"requestId\": \"" + id + "\", \"origin\": \"{caller}\", \"path\": [\"{caller}\"]}")
-            .replace("{readable}", "\"readable\": [{\"network\": \"home\", \"shownAs\": \"home\"}], \"nowUs\": {now}");
+                "{ticket}",
+                "\"ticket\": {\"requestId\": \""
+                    + id
+                    + "\", \"origin\": \"{caller}\", \"path\": [\"{caller}\"]}")
+            .replace(
+                "{readable}",
+                "\"readable\": [{\"network\": \"home\", \"shownAs\": \"home\"}], \"nowUs\": {now}");
     for (var word : words.entrySet()) {
       all = all.replace("{" + word.getKey() + "}", word.getValue());
     }
@@ -194,7 +198,8 @@ final class OutsideRequests {
       var message = DynamicMessage.newBuilder(method.getInputType());
       JsonFormat.parser().merge(filled(request.body), message);
       byte[] bytes = message.build().toByteArray();
-      var frame = ByteBuffer.allocate(5 + bytes.length).put((byte) 0).putInt(bytes.length).put(bytes);
+      var frame =
+          ByteBuffer.allocate(5 + bytes.length).put((byte) 0).putInt(bytes.length).put(bytes);
       call.header("content-type", "application/grpc-web+proto")
           .POST(BodyPublishers.ofByteArray(frame.array()));
     } else if (!request.body.isEmpty()) {
@@ -206,7 +211,10 @@ final class OutsideRequests {
     HttpResponse<InputStream> response =
         http.client().send(call.build(), HttpResponse.BodyHandlers.ofInputStream());
     var text = new StringBuilder();
-    response.headers().map().forEach((name, values) -> text.append(name + ": " + String.join(",", values) + "\n"));
+    response
+        .headers()
+        .map()
+        .forEach((name, values) -> text.append(name + ": " + String.join(",", values) + "\n"));
     boolean isEndless = request.line.startsWith("~");
     try (InputStream body = response.body()) {
       if (method == null || response.statusCode() != 200) {
@@ -236,7 +244,9 @@ final class OutsideRequests {
   private static String read(InputStream body, boolean isEndless) throws IOException {
     var bytes = new ByteArrayOutputStream();
     var piece = new byte[8_192];
-    for (int length; !(isEndless && END.matcher(bytes.toString(UTF_8)).find()) && (length = body.read(piece)) >= 0; ) {
+    for (int length;
+        !(isEndless && END.matcher(bytes.toString(UTF_8)).find())
+            && (length = body.read(piece)) >= 0; ) {
       bytes.write(piece, 0, length);
     }
     String text = bytes.toString(ISO_8859_1);

@@ -72,7 +72,10 @@ final class PrivateParts {
   /** The private things whose markers are in a response, and not in its request. */
   static Set<String> in(String response, String request) {
     var found = new TreeSet<>(all());
-    found.removeIf(name -> !MARKERS.get(name).matcher(response).find() || MARKERS.get(name).matcher(request).find());
+    found.removeIf(
+        name ->
+            !MARKERS.get(name).matcher(response).find()
+                || MARKERS.get(name).matcher(request).find());
     return found;
   }
 
@@ -89,7 +92,9 @@ final class PrivateParts {
         "# zqfile\nstation,time,latitude,longitude,air_temperature[Cel],relative_humidity[%],soil_temperature[Cel],"
             + "indoor_zqden[Cel],private_zqpool[Cel],zqpump,zqvalve,door,Zqattic\n";
     for (int minutes : List.of(2 * 24 * 60, 20, 10)) {
-      rows += "ROOF,%s,40,-111,10.4729,50,17.6239,21.3791,26.5417,47.1583,3,zqtext,19.8347\n".formatted(now.minusSeconds(60L * minutes));
+      rows +=
+          "ROOF,%s,40,-111,10.4729,50,17.6239,21.3791,26.5417,47.1583,3,zqtext,19.8347\n"
+              .formatted(now.minusSeconds(60L * minutes));
     }
     author.ok("put - --network=home --column=Zqattic=air_temperature[Cel]#1", rows);
     String early = first(author, "ObservationService/Commits", "commits", "commit");
@@ -129,7 +134,8 @@ final class PrivateParts {
     client.ok(
         "put - --network=" + network,
         "station,time,latitude,longitude,air_temperature[Cel]\n%s,%s,40.1,-111,%s\n"
-            .formatted(station, Instant.now().minusSeconds(600).truncatedTo(ChronoUnit.MINUTES), value));
+            .formatted(
+                station, Instant.now().minusSeconds(600).truncatedTo(ChronoUnit.MINUTES), value));
   }
 
   private static String first(Client client, String method, String list, String field) {
@@ -141,7 +147,8 @@ final class PrivateParts {
 
   private static String sourceOfRoof(Client client) throws Exception {
     var calls = new OutsideRequests(client.port(), client.token(), Map.of());
-    for (MatchResult id : Pattern.compile("sources/[^,\"\\s]+").matcher(client.ok("objects")).results().toList()) {
+    for (MatchResult id :
+        Pattern.compile("sources/[^,\"\\s]+").matcher(client.ok("objects")).results().toList()) {
       var get = OutsideRequests.Request.of("ObjectService/Get {\"id\": \"" + id.group() + "\"}");
       if (calls.send(get).text().contains("zqfile")) {
         return id.group();

@@ -23,7 +23,8 @@ import org.mesohub.node.access.OutsideRequests.Response;
 
 /**
  * Asks every route and RPC in every role outside the organisation, and finds no marker of {@link
- * PrivateParts} in the responses. The administrator asks first, so that the caches hold the markers.
+ * PrivateParts} in the responses. The administrator asks first, so that the caches hold the
+ * markers.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 class PrivatePartsIT {
@@ -48,7 +49,8 @@ class PrivatePartsIT {
     nodes = new Federation(folder, List.of("lab", "hub"));
     lab = new Client(nodes.start("lab", CONFIG).port(), "ops-token");
     hub = new Client(nodes.start("hub", CONFIG).port(), "ops-token");
-    String token = lab.ok("token create " + PrivateParts.AUTHOR + " --rights=read,put,delete,curate,admin");
+    String token =
+        lab.ok("token create " + PrivateParts.AUTHOR + " --rights=read,put,delete,curate,admin");
     PrivateParts.putRow(lab, "own", "SHED", "1");
     words = PrivateParts.plant(new Client(lab.port(), token.strip()));
     lab.ok("access publish home");
@@ -150,14 +152,16 @@ class PrivatePartsIT {
   @Test
   @Order(2)
   void the_readers_of_a_partner_get_none() throws Exception {
-    assertNoMarker(sender(hub, "reader", hub.ok("token create reader --rights=read,curate").strip()));
+    assertNoMarker(
+        sender(hub, "reader", hub.ok("token create reader --rights=read,curate").strip()));
     assertNoMarker(sender(hub, "visitor", ""));
   }
 
   @Test
   @Order(3)
   void an_anonymous_reader_of_an_open_node_gets_none() throws Exception {
-    lab.post("/mesohub.v1.SettingsService/Publish", "{\"network\": \"home\", \"stop\": true}").expect(200);
+    lab.post("/mesohub.v1.SettingsService/Publish", "{\"network\": \"home\", \"stop\": true}")
+        .expect(200);
     nodes.start("lab", CONFIG + "  anonymous: [read]\nfederation: {policies: {zqvault: private}}");
     assertNoMarker(sender(lab, "visitor", ""));
   }

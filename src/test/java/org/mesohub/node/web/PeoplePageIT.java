@@ -96,7 +96,9 @@ class PeoplePageIT {
       owner
           .press("Save")
           .press("Done")
-          .sees("hills anna None", "valley anna lab (may keep a copy, read indoor sensors, hold private parts in their copy)")
+          .sees(
+              "hills anna None",
+              "valley anna lab (may keep a copy, read indoor sensors, hold private parts in their copy)")
           .look("partners");
       var atLab = new HttpProbe(lab.port());
       guest
