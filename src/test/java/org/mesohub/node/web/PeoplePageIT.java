@@ -108,7 +108,7 @@ class PeoplePageIT {
                   assertThat(atLab.get("/pages/stations?q=").text())
                       .contains("MILL")
                       .doesNotContain("TOP", "PARK"));
-      owner.in("valley anna").press("What others see").sees("Temperature").press("Cancel");
+      owner.press("What others see").sees("Temperature").press("Cancel");
       owner.press("Remove").press("Remove").press("Done").sees("valley anna None");
     }
   }
@@ -128,13 +128,13 @@ class PeoplePageIT {
         new Client(node.port(), owner.valueOf("Token"), List.of())
             .ok("station set hills/TOP --attribute=soil=loam --attribute=gate=4711");
         owner.press("Done").press("Make public").sees("Always withheld: notes");
-        owner.press("Wind speed").press("pump").press("soil").look("choices");
+        owner.press("Wind speed").press("Pump").press("soil").look("choices");
         owner.press("Make public").press("Done");
         assertThat(visitor.ok("latest") + visitor.ok("station show hills/TOP"))
             .contains("11.5", "44.5", "loam")
             .doesNotContain("22.5", "33.5", "55.5", "4711");
 
-        owner.press("What others see").press("pump").press("Indoor temperature");
+        owner.press("What others see").press("Pump").press("Indoor temperature");
         owner.press("Save").seesNo("Always withheld");
         assertThat(visitor.ok("latest")).contains("11.5", "33.5").doesNotContain("22.5", "44.5");
       }
@@ -147,10 +147,9 @@ class PeoplePageIT {
       node.put(ROWS.getBytes(UTF_8));
       try (User owner = open(node)) {
         owner.sees("hills Everyone");
-        node.stop();
+        owner.browser().value("String(window.fetch = async () => new Response('', {status: 500}))");
         owner.in("hills Everyone").press("What others see");
         owner.sees("What others see of hills", "Try again");
-        node.start();
       }
     }
   }
