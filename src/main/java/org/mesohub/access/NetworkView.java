@@ -1,4 +1,6 @@
 package org.mesohub.access;
+import org.mesohub.api.AnnouncedNetwork;
+import java.util.HashSet;
 
 import java.util.Collection;
 import java.util.Collections;
@@ -90,9 +92,15 @@ public record NetworkView(
       NetworkScope visitor, AccessRules rules, FederationApi federation) {
     NetworkAccess access = rules.to(Ticket.ANONYMOUS);
     var denied = new TreeSet<>(access.denied());
-    federation.announced().stream()
-        .filter(one -> !one.grants().contains(Grant.ANONYMOUS))
-        .forEach(one -> denied.add(one.network()));
+    var unrestricted = new HashSet<String>();
+    for (AnnouncedNetwork one : federation.announced()) {
+      (one.grants().contains(Grant.ANONYMOUS) ? unrestricted : denied).add(one.network());
+    }
+    federation.holdings().stream()
+        .flatMap(held -> Stream.ofNullable(held.networks()))
+        .flatMap(Set::stream)
+        .filter(network -> !unrestricted.contains(network))
+        .forEach(denied::add);
     return new NetworkAccess(
         visitor.networks().isEmpty() ? null : new TreeSet<>(visitor.networks()),
         denied,

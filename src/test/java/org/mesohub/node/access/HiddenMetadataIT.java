@@ -29,7 +29,7 @@ class HiddenMetadataIT {
      anonymous: [read]
      rateLimit: {burst: 10000}
      tokens:
-       - {principal: ops, token: ops-token, rights: [read, put, delete, curate]}
+       - {principal: ops, token: ops-token, rights: [read, put, delete, curate, admin]}
        - {principal: feed, token: feed-token, rights: [read], networks: [open]}
        - {principal: near, token: near-token, rights: [peer]}
    """;
@@ -219,6 +219,7 @@ class HiddenMetadataIT {
   @Test
   void a_visible_custom_column_is_read_and_an_unknown_name_reveals_no_other() {
     ops.ok("put - --network=open", "station,time,TMPF,pollen\nP,2016-03-01T12:00:00Z,50,17\n");
+    ops.ok("access show open pollen");
     String range = " --from=2016-01-01 --to=2018-04-01";
     for (Client client : List.of(anonymous, feed)) {
       assertThat(client.ok("latest --station=open/P --var=pollen" + range)).contains(",17");

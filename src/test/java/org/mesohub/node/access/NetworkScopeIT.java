@@ -278,7 +278,7 @@ class NetworkScopeIT {
               + networks.stream()
                   .map(network -> network + ",A,2018-03-01T12:00:00Z,40,-111,50\n")
                   .collect(Collectors.joining()));
-      Map.of("ops-token", 4, "", 2, "feed-token", 1)
+      Map.of("ops-token", 4, "", 2, "feed-token", 2)
           .forEach(
               (token, count) -> {
                 var client = new Client(port, token);
