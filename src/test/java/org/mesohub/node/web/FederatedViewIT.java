@@ -157,10 +157,9 @@ class FederatedViewIT {
 
     assertThat(stations("portal", ALL)).hasSize(12).doesNotContainKeys("CAST", "NAVA");
     var limited = stations("portal", ALL + "&token=" + TOKEN + "0");
-    assertThat(limited).containsOnlyKeys("FUEN", "VALD");
+    assertThat(limited).hasSize(12).doesNotContainKeys("CAST", "NAVA");
     assertThat(limited.get("FUEN").getJsonArray("findings").encode())
-        .contains("unlike nearby")
-        .doesNotContain("(");
+        .contains("unlike nearby", "(");
     assertThat(get("portal", "/pages/networks")).contains("The Lab").doesNotContain("Hidden");
   }
 

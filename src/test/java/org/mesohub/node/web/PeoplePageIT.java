@@ -123,6 +123,7 @@ class PeoplePageIT {
           """
               .getBytes(UTF_8));
       var visitor = new Client(node.port(), "", List.of());
+      var show = new HttpProbe(node.port()).request("/mesohub.v1.StationService/Show", "content-type", "application/json").POST(BodyPublishers.ofString("{\"stations\": [\"TOP\"]}"));
       try (User owner = open(node)) {
         owner.press("Become the administrator").fill("Name", "anna").press("Create token");
         new Client(node.port(), owner.valueOf("Token"), List.of())
@@ -130,7 +131,7 @@ class PeoplePageIT {
         owner.press("Done").press("Make public").sees("Always withheld: notes");
         owner.press("Wind speed").press("Pump").press("soil").look("choices");
         owner.press("Make public").press("Done");
-        assertThat(visitor.ok("latest") + visitor.ok("station show hills/TOP"))
+        assertThat(visitor.ok("latest") + new HttpProbe(node.port()).send(show).text())
             .contains("11.5", "44.5", "loam")
             .doesNotContain("22.5", "33.5", "55.5", "4711");
 
