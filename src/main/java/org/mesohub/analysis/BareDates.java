@@ -97,7 +97,7 @@ final class BareDates {
     TimeRange days = edit.period();
     TimeRange rows =
         isLocalMidnights ? days : new TimeRange(inUtc(days.fromMicros()), inUtc(days.toMicros()));
-    return new Edit(edit.station(), rows, rule.inDaysOf(""), edit.reason());
+    return edit.with(rule.inDaysOf("")).repeated(rows);
   }
 
   /** The start in UTC of the date that a bound begins. */

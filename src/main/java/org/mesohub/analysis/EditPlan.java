@@ -216,7 +216,7 @@ public final class EditPlan {
         edit.period().equals(TimeRange.ALL)
             ? station.history().stayAt(System.currentTimeMillis() * 1_000)
             : station.history().untilNextMove(edit.period().fromMicros());
-    var confined = new Edit(edit.station(), period, fields, edit.reason());
+    Edit confined = edit.with(fields).repeated(period);
     var after = new StationPositions(station.history().with(confined), station.places());
     boolean isInRows =
         (fields.sets(Field.LATITUDE) && !station.places().isEmpty())

@@ -24,7 +24,10 @@ public record RuleEnding(String id, long timeMicros) {
   public List<Edit> plan(List<Edit> listed) {
     var endings =
         new Endings(
-            edit -> edit.change() instanceof Change.Rule && edit.id().equals(id), timeMicros, "");
+            edit -> edit.change() instanceof Change.Rule && edit.id().equals(id),
+            timeMicros,
+            "",
+            false);
     Edit rule =
         listed.stream()
             .filter(endings::ends)

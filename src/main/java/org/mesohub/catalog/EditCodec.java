@@ -56,6 +56,7 @@ public final class EditCodec {
             .setNetwork(edit.station().network())
             .setStation(edit.station().station())
             .setReason(edit.reason())
+            .setIsPublic(edit.isPublic())
             .setIndex(edit.index());
     bounds(edit.period(), message::setFromUs, message::setToUs);
     Change change = edit.change();
@@ -114,7 +115,8 @@ public final class EditCodec {
         change,
         message.getReason(),
         stamp,
-        message.getIndex());
+        message.getIndex(),
+        message.getIsPublic());
   }
 
   private static StationJoin.Builder write(Join join) {

@@ -36,7 +36,7 @@ public final class Snapshots {
    * edits of stations, level 14 once stations are joined or ids released, level 17 once there is a
    * rule of whole days.
    */
-  public static final int FEATURE_LEVEL = 19;
+  public static final int FEATURE_LEVEL = 20;
 
   /** Level that every voter must know before the catalogue names the members. */
   public static final int WITH_MEMBERS = 4;
@@ -96,6 +96,10 @@ public final class Snapshots {
   /** Level that every voter must know before a chunk says how its values were read. */
   @Internal(shared = true)
   public static final int WITH_MEANINGS = 19;
+
+  /** Level that every voter must know before an edit is marked public. */
+  @Internal(shared = true)
+  public static final int WITH_PUBLIC_EDITS = 20;
 
   private static final int WITH_PARTS = 3;
   private static final int WITHOUT_PARTS = 2;
@@ -199,7 +203,10 @@ public final class Snapshots {
   /** Level that a release must know to store some edits. */
   @Internal(shared = true)
   public static int levelOf(List<Edit> edits) {
-    return edits.stream().mapToInt(edit -> levelOf(edit.change())).max().orElse(WITH_EDITS);
+    return edits.stream()
+        .mapToInt(edit -> edit.isPublic() ? WITH_PUBLIC_EDITS : levelOf(edit.change()))
+        .max()
+        .orElse(WITH_EDITS);
   }
 
   /** The same for one change. */

@@ -9,6 +9,7 @@ import org.mesohub.proto.v1.StationEdit.ChangeCase;
 import org.mesohub.proto.v1.StationHistory;
 import org.mesohub.quality.check.Check;
 import org.mesohub.station.Change;
+import org.mesohub.station.Disclosure;
 import org.mesohub.station.Dismissal;
 import org.mesohub.station.Maintenance;
 
@@ -54,10 +55,13 @@ public final class TypedNotes {
     return dismissal;
   }
 
-  /** Adds what the note of a stored edit stands for. */
+  /** A stored edit for a client: with what its note stands for, and a readable reason. */
   public static StationEdit withFields(StationEdit edit) {
     var note = new Change.Note(edit.getNote());
-    var typed = edit.toBuilder().setMaintenance(note.equals(Maintenance.NOTE));
+    var typed =
+        edit.toBuilder()
+            .setMaintenance(note.equals(Maintenance.NOTE))
+            .setReason(Disclosure.readable(edit.getReason()));
     Dismissal.of(note)
         .ifPresent(
             one ->

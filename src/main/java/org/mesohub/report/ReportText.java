@@ -33,6 +33,7 @@ import org.mesohub.report.ClimateFigures.Period;
 import org.mesohub.report.Report.Note;
 import org.mesohub.report.Report.Provenance;
 import org.mesohub.station.Change;
+import org.mesohub.station.Disclosure;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Located;
 import org.mesohub.station.NetworkDescription;
@@ -359,7 +360,7 @@ final class ReportText {
                     ", ",
                     subject(Target.of(rule)) + " " + effect(rule),
                     times.isEmpty() ? "at all times" : times),
-                Finding.publishedReason(edit))
+                Disclosure.readable(Finding.publishedReason(edit)))
             + Overlaps.repetition(edit, listed));
   }
 

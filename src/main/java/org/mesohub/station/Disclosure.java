@@ -2,6 +2,7 @@ package org.mesohub.station;
 
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -9,11 +10,12 @@ import java.util.TreeSet;
 import org.mesohub.Internal;
 import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.Sensitivity;
+import org.mesohub.observation.VariableDictionary;
 
 /**
  * What a reader gets of a network. It is the one definition of what leaves the organisation, for
  * visitors, partners and packages: weather variables, the standard fields of stations, and whatever
- * else the owner has chosen. Equal ones have equal texts, for cache keys.
+ * else the owner has chosen or marked public. Equal ones have equal texts, for cache keys.
  *
  * @param isWhole whether the reader belongs to the organisation, and gets everything
  * @param indoor whether indoor sensors are shown
@@ -34,7 +36,7 @@ public record Disclosure(
   public static final Disclosure DEFAULT =
       new Disclosure(false, false, Set.of(), Set.of(), Set.of());
 
-  /** Stands for the reason of an edit, which an adjustment must have. */
+  /** Stands for the private reason of a rule, because peers refuse a rule without one. */
   public static final String PRIVATE_REASON = "(private)";
 
   public Disclosure {
@@ -82,10 +84,29 @@ public record Disclosure(
     Stamp own = edit.stamp();
     var stamp =
         new Stamp(own.batch(), own.cluster(), own.commit(), own.timeMicros(), "", own.source());
-    String reason = edit.reason().isEmpty() ? "" : PRIVATE_REASON;
-    return change(edit.change())
-        .map(
-            change -> new Edit(edit.station(), edit.period(), change, reason, stamp, edit.index()));
+    boolean needsReason = edit.change() instanceof Change.Rule && !edit.reason().isEmpty();
+    String reason = edit.isPublic() ? edit.reason() : needsReason ? PRIVATE_REASON : "";
+    Optional<Change> shownChange =
+        edit.change() instanceof Change.Note note
+            ? note(note, edit.isPublic())
+            : change(edit.change());
+    return shownChange.map(
+        change ->
+            new Edit(
+                edit.station(),
+                edit.period(),
+                change,
+                reason,
+                stamp,
+                edit.index(),
+                edit.isPublic()));
+  }
+
+  /** A reason as people read it: without the text that stands for a private one. */
+  public static String readable(String reason) {
+    return reason.startsWith(PRIVATE_REASON)
+        ? reason.substring(PRIVATE_REASON.length()).strip()
+        : reason;
   }
 
   private Optional<Change> change(Change change) {
@@ -101,8 +122,6 @@ public record Disclosure(
     boolean isShown = true;
     if (change instanceof Change.Sensor sensor) {
       isShown = shows(sensor.variable());
-    } else if (change instanceof Change.Note note) {
-      isShown = showsNote(note);
     } else if (change instanceof Change.Rule rule) {
       // The rule of a withheld weather variable also covers others, such as its extremes.
       String variable = rule.variable().split("[@#/]", 2)[0];
@@ -111,12 +130,31 @@ public record Disclosure(
     return isShown ? Optional.of(change) : Optional.empty();
   }
 
-  /** The notes that the product writes change results, and have no free text. */
-  private boolean showsNote(Change.Note note) {
-    return note.equals(Maintenance.NOTE)
-        || Dismissal.of(note)
-            .filter(one -> one.alert().isEmpty() && one.variables().stream().allMatch(this::shows))
-            .isPresent();
+  /**
+   * Maintenance and dismissed findings change results, so they are shown without the mark. Anyone
+   * can type a note in the form of a dismissal, so only its known words are kept.
+   */
+  private Optional<Change> note(Change.Note note, boolean isPublic) {
+    Dismissal dismissal = Dismissal.of(note).orElse(null);
+    List<String> checks =
+        dismissal == null
+            ? List.of()
+            : dismissal.checks().stream().filter(Dismissal.CHECKS::contains).toList();
+    if (dismissal == null || checks.isEmpty()) {
+      return isPublic || note.equals(Maintenance.NOTE) ? Optional.of(note) : Optional.empty();
+    }
+    List<String> variables =
+        dismissal.variables().stream().filter(name -> isKnown(name) && shows(name)).toList();
+    return variables.isEmpty()
+        ? Optional.empty()
+        : Optional.of(new Dismissal(checks, variables, "").note());
+  }
+
+  /** Whether a text is the name of a variable for certain. */
+  private boolean isKnown(String name) {
+    return shown.contains(name)
+        || VariableDictionary.variable(name).isPresent()
+        || VariableDictionary.everydayLabels().containsKey(name);
   }
 
   private Map<String, String> attributes(Map<String, String> all) {

@@ -2,6 +2,7 @@ package org.mesohub.station;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
@@ -14,6 +15,23 @@ import org.mesohub.observation.TimeRange;
  */
 @Internal(shared = true)
 public record Dismissal(List<String> checks, List<String> variables, String alert) {
+  /** The names of the checks, which {@code quality.check.Check} defines. */
+  static final Set<String> CHECKS =
+      Set.of(
+          "range",
+          "persistence",
+          "spike",
+          "step",
+          "consistency",
+          "climate",
+          "neighbours",
+          "offset",
+          "level",
+          "dry_gauge",
+          "wet_gauge",
+          "stopped",
+          "battery");
+
   private static final String MARK = "[dismissed]";
   private static final String ALERT = "alert";
 

@@ -12,17 +12,34 @@ import org.mesohub.observation.TimeRange;
  * @param station with an empty id in a withdrawal, which concerns its whole network
  * @param period within {@link TimeRange#ALL}, whose bounds stand for open ends
  * @param index position in its batch, from 1; 0 for the only edit
+ * @param isPublic whether its note and its reason may leave the organisation
  */
 @Internal(shared = true)
 public record Edit(
-    StationKey station, TimeRange period, Change change, String reason, Stamp stamp, int index) {
+    StationKey station,
+    TimeRange period,
+    Change change,
+    String reason,
+    Stamp stamp,
+    int index,
+    boolean isPublic) {
   /** The order in which edits apply, which is the same in every cluster. */
   public static final Comparator<Edit> ORDER =
       Comparator.<Edit>comparingLong(edit -> edit.stamp.timeMicros())
           .thenComparing(edit -> edit.stamp.batch())
           .thenComparingInt(Edit::index);
 
-  /** An edit that is not committed. */
+  public Edit {
+    isPublic &= change instanceof Change.Note || !reason.isEmpty();
+  }
+
+  /** A private edit. */
+  public Edit(
+      StationKey station, TimeRange period, Change change, String reason, Stamp stamp, int index) {
+    this(station, period, change, reason, stamp, index, false);
+  }
+
+  /** A private edit that is not committed. */
   public Edit(StationKey station, TimeRange period, Change change, String reason) {
     this(station, period, change, reason, Stamp.NONE, 0);
   }
@@ -62,14 +79,23 @@ public record Edit(
   }
 
   public Edit stamped(Stamp other, int position) {
-    return new Edit(station, period, change, reason, other, position);
+    return new Edit(station, period, change, reason, other, position, isPublic);
   }
 
   public Edit of(StationKey other) {
-    return new Edit(other, period, change, reason, stamp, index);
+    return new Edit(other, period, change, reason, stamp, index, isPublic);
   }
 
   public Edit with(Change other) {
-    return new Edit(station, period, other, reason, stamp, index);
+    return new Edit(station, period, other, reason, stamp, index, isPublic);
+  }
+
+  public Edit marked(boolean asPublic) {
+    return new Edit(station, period, change, reason, stamp, index, asPublic);
+  }
+
+  /** The same for another period, as an edit that is not committed. */
+  public Edit repeated(TimeRange other) {
+    return new Edit(station, other, change, reason, Stamp.NONE, 0, isPublic);
   }
 }

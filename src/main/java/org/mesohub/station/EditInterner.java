@@ -42,7 +42,8 @@ public final class EditInterner {
         change,
         text(edit.reason()),
         edit.stamp(),
-        edit.index());
+        edit.index(),
+        edit.isPublic());
   }
 
   /** Counts an edit that another interner has returned, and shares its change from now on. */

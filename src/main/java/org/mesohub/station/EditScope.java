@@ -74,7 +74,8 @@ public final class EditScope {
                     .formatted(edit.reason(), node.name.rows.id().station())
                     .strip(),
                 edit.stamp(),
-                edit.index()));
+                edit.index(),
+                edit.isPublic()));
       }
     }
     return List.copyOf(edits);

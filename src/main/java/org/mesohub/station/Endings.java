@@ -6,9 +6,14 @@ import java.util.function.Predicate;
 import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 
-/** Replaces edits that last beyond a time with ones that end then. */
+/**
+ * Replaces edits that last beyond a time with ones that end then.
+ *
+ * @param reason of the withdrawals
+ * @param isPublic whether that reason is public. The new edits keep the marks of the old.
+ */
 @Internal(shared = true)
-public record Endings(Predicate<Edit> chosen, long timeMicros, String reason) {
+public record Endings(Predicate<Edit> chosen, long timeMicros, String reason, boolean isPublic) {
   public boolean ends(Edit edit) {
     return chosen.test(edit) && edit.period().toMicros() > timeMicros;
   }
@@ -31,7 +36,7 @@ public record Endings(Predicate<Edit> chosen, long timeMicros, String reason) {
         continue;
       }
       if (ends(old)) {
-        edits.add(Edit.withdrawal("", old.id(), reason));
+        edits.add(Edit.withdrawal("", old.id(), reason).marked(isPublic));
         period = period.intersect(new TimeRange(TimeRange.TIME_MIN_MICROS, timeMicros));
       } else if (!edits.isEmpty() && old.change() instanceof Change.Adjust) {
         edits.add(Edit.withdrawal("", old.id(), "entered again to keep the order of adjustments"));
@@ -45,7 +50,7 @@ public record Endings(Predicate<Edit> chosen, long timeMicros, String reason) {
                       old.id(),
                       old.change().kind()));
         }
-        edits.add(new Edit(old.station(), period, old.change(), old.reason()));
+        edits.add(old.repeated(period));
       }
     }
     return edits;

@@ -16,6 +16,12 @@ final class EditOptions {
       description = "Why; stored with the author. A flag or an adjustment requires it.")
   String reason = "";
 
+  @Option(
+      names = "--public",
+      description =
+          "Show the note and the reason outside the organisation: to visitors, to partners and in packages.")
+  boolean isPublic;
+
   @Option(names = "--dry-run", description = "Only show what would change.")
   boolean dryRun;
 
@@ -25,6 +31,7 @@ final class EditOptions {
         connection.connect(console),
         new EditText(zone, console.outTerminal()),
         reason,
+        isPublic,
         dryRun);
   }
 }

@@ -21,18 +21,25 @@ import org.mesohub.station.Edit;
 import org.mesohub.station.Endings;
 
 /** Commits the edits of one command, and reports them with the way to undo them. */
-record EditRun(Console console, NodeClient client, EditText text, String reason, boolean dryRun)
+record EditRun(
+    Console console,
+    NodeClient client,
+    EditText text,
+    String reason,
+    boolean isPublic,
+    boolean dryRun)
     implements AutoCloseable {
   /** A station list or a check may have thousands of edits. */
   private static final int WITHDRAWN_SHOWN_MAX = 20;
 
   /** The same run, which shows times in another zone. */
   EditRun in(ZoneId zone) {
-    return new EditRun(console, client, new EditText(zone, text.labelled()), reason, dryRun);
+    return new EditRun(
+        console, client, new EditText(zone, text.labelled()), reason, isPublic, dryRun);
   }
 
   Edit edit(StationKey station, TimeRange period, Change change) {
-    return new Edit(station, period, change, reason);
+    return new Edit(station, period, change, reason).marked(isPublic);
   }
 
   /**
@@ -63,7 +70,8 @@ record EditRun(Console console, NodeClient client, EditText text, String reason,
   }
 
   void withdraw(List<String> ids) {
-    EditResponse done = send(ids.stream().map(id -> Edit.withdrawal("", id, reason)).toList());
+    EditResponse done =
+        send(ids.stream().map(id -> Edit.withdrawal("", id, reason).marked(isPublic)).toList());
     List<Edit> undone = read(done);
     undone.stream()
         .limit(WITHDRAWN_SHOWN_MAX)
@@ -93,7 +101,7 @@ record EditRun(Console console, NodeClient client, EditText text, String reason,
 
   /** Commits and reports {@link Endings#plan}. */
   void end(List<Edit> listed, Predicate<Edit> chosen, long timeMicros) {
-    var endings = new Endings(chosen, timeMicros, reason);
+    var endings = new Endings(chosen, timeMicros, reason, isPublic);
     List<Edit> edits;
     try {
       edits = endings.plan(listed);

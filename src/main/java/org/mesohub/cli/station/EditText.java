@@ -61,15 +61,20 @@ record EditText(ZoneId zone, boolean labelled) {
     }
     TimeRange period = edit.period();
     if (change instanceof Change.Note note) {
-      return "%snote '%s', %s"
+      return "%s%snote '%s', %s"
           .formatted(
               lead,
+              edit.isPublic() ? "public " : "",
               note.text(),
               hasStart(period) && !hasEnd(period)
                   ? "dated " + time(period.fromMicros())
                   : period(period));
     }
-    return lead + what(change) + ", " + period(period);
+    return lead
+        + what(change)
+        + ", "
+        + period(period)
+        + (edit.isPublic() ? ", with a public reason" : "");
   }
 
   private String what(Change change) {

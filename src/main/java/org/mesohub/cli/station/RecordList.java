@@ -48,7 +48,7 @@ final class RecordList {
 
   private static final List<String> COLUMNS =
       List.of(
-          "network,station,kind,name,value,from,to,id,reason,author,cluster,commit:number,withdrawn_by"
+          "network,station,kind,name,value,from,to,id,reason,author,cluster,commit:number,withdrawn_by,public"
               .split(",", -1));
 
   private static final int KIND = COLUMNS.indexOf("kind");
@@ -70,7 +70,7 @@ final class RecordList {
   }
 
   void add(StationKey station, Fact fact) {
-    add(station, fact, "", "", "", "", "", "");
+    add(station, fact, "", "", "", "", "", "", "");
   }
 
   /** Adds a flag or an adjustment. */
@@ -90,7 +90,8 @@ final class RecordList {
         stamp.author(),
         stamp.cluster(),
         stamp.commit() == 0 ? "" : Long.toString(stamp.commit()),
-        withdrawnBy);
+        withdrawnBy,
+        edit.isPublic() ? "yes" : "");
   }
 
   private void add(StationKey station, Fact fact, String... origin) {

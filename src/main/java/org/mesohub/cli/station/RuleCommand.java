@@ -86,7 +86,7 @@ abstract class RuleCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     if (list) {
-      refuse("--list changes nothing", "--withdraw --reason --dry-run");
+      refuse("--list changes nothing", "--withdraw --reason --public --dry-run");
       list();
       return ExitCode.OK;
     }
@@ -131,7 +131,9 @@ abstract class RuleCommand implements Callable<Integer> {
               : "";
       variables.forEach(
           name ->
-              edits.add(new Edit(key, period, rule.apply(name).inDaysOf(days), options.reason)));
+              edits.add(
+                  new Edit(key, period, rule.apply(name).inDaysOf(days), options.reason)
+                      .marked(options.isPublic)));
     }
     try (EditRun run =
         options.connect(console, zones.size() == 1 ? times.zone() : ZoneOffset.UTC)) {

@@ -70,6 +70,15 @@ public record StationCommand(Console console) implements Runnable {
     try (EditRun run = options.connect(console, times.zone())) {
       KnownStation known = known(run, key);
       List<Fact> replaced = commit(run, key, known, period, fields.changes(known.history()));
+      if (options.isPublic && !fields.attributes.isEmpty()) {
+        console.message(
+            "--public covers only the reason; an attribute is made public by its name, for all stations: mesohub access show %s %s"
+                .formatted(
+                    known.key().network().isEmpty() ? "NETWORK" : known.key().network(),
+                    fields.attributes.keySet().stream()
+                        .map(name -> "attribute:" + name.strip())
+                        .collect(Collectors.joining(" "))));
+      }
       if (fields.hasPartialSensor()
           && replaced.stream().anyMatch(fact -> fact.kind().equals(Fact.SENSOR))) {
         console.message(
@@ -245,7 +254,8 @@ public record StationCommand(Console console) implements Runnable {
   @Command(
       name = "note",
       mixinStandardHelpOptions = true,
-      description = "Add a note, dated now unless --from or --to is given.")
+      description =
+          "Add a note, dated now unless --from or --to is given. It is private without --public; repeat it to change that.")
   void note(
       @Mixin StationArguments station,
       @Parameters(index = "1", arity = "0..1", paramLabel = "TEXT", description = "The note.")
@@ -257,9 +267,26 @@ public record StationCommand(Console console) implements Runnable {
     var note = new Change.Note(either(station, second, option, "the note's text"));
     StationKey key = station.one();
     times.resolve(console, options.connection, key);
+    boolean isDated = times.isDated();
     TimeRange period = times.orFromNow();
     try (EditRun run = options.connect(console, times.zone())) {
-      run.commit(List.of(run.edit(key, period, note)), UNDO, edit -> {});
+      List<Edit> remarked =
+          isDated
+              ? List.of()
+              : known(run, key).history().notes().stream()
+                  .filter(old -> old.change().equals(note) && old.isPublic() != options.isPublic)
+                  .map(old -> run.edit(key, old.period(), note))
+                  .toList();
+      run.commit(
+          remarked.isEmpty() ? List.of(run.edit(key, period, note)) : remarked,
+          UNDO,
+          edit -> {
+            if (!remarked.isEmpty()) {
+              run.report(
+                  "  was %s; --from adds another note with this text"
+                      .formatted(options.isPublic ? "private" : "public"));
+            }
+          });
     }
   }
 

@@ -86,7 +86,7 @@ final class FollowingRules {
               new TimeRange(edit.period().fromMicros(), period.fromMicros()),
               new TimeRange(period.toMicros(), edit.period().toMicros()))
           .filter(rest -> !rest.isEmpty())
-          .forEach(rest -> edits.add(new Edit(station, rest, rule, edit.reason())));
+          .forEach(rest -> edits.add(edit.of(station).repeated(rest)));
     } else if (coversOthers) {
       warnings.add(
           "%s %s of %s (%s) also applies to the moved values; withdraw it if it should not"
@@ -97,7 +97,7 @@ final class FollowingRules {
                   rule.effect()));
     }
     copies.forEach(
-        copy -> edits.add(new Edit(station, edit.period().intersect(period), copy, edit.reason())));
+        copy -> edits.add(edit.of(station).with(copy).repeated(edit.period().intersect(period))));
     count += copies.isEmpty() ? 0 : 1;
   }
 

@@ -132,6 +132,7 @@ public record EditWriter(
 
   private static String feature(int level) {
     return switch (level) {
+      case Snapshots.WITH_PUBLIC_EDITS -> "public notes and reasons";
       case Snapshots.WITH_DAY_RULES -> "rules for whole days";
       case Snapshots.WITH_DATED_IDS -> "joins and released ids";
       default -> "dated records and rules";

@@ -7,6 +7,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -43,6 +44,10 @@ final class Editor {
   private final UnmarkedJoins unmarked;
   private final List<Edit> added = new ArrayList<>();
   private final Set<Edit> withdrawn = new LinkedHashSet<>();
+
+  /** The stored edits that the request repeats with the other public mark. */
+  private final Set<Edit> remarked = new LinkedHashSet<>();
+
   private final Set<Notice> warnings = new LinkedHashSet<>();
   private final Map<StationKey, HistoryBuilder> histories = new HashMap<>();
   private final Map<StationKey, List<Edit>> addedRules = new HashMap<>();
@@ -82,7 +87,12 @@ final class Editor {
     if ((added.isEmpty() && amended.isEmpty()) || request.dryRun()) {
       return writer.isCurrent(state) ? outcome(0, added) : null;
     }
-    List<Edit> batch = EditWriter.batch(added, request.principal(), "");
+    // A withdrawal also reaches the copies of partners, which get no private note.
+    Stream<Edit> withdrawals =
+        remarked.stream().map(old -> Edit.withdrawal(old.station().network(), old.id(), ""));
+    List<Edit> batch =
+        EditWriter.batch(
+            Stream.concat(added.stream(), withdrawals).toList(), request.principal(), "");
     List<Edit> all = Stream.concat(amended.stream(), batch.stream()).toList();
     Done done = writer.commit(state, all, Map.of(), CommitRows.newBuilder(), record());
     if (done == null) {
@@ -135,7 +145,7 @@ final class Editor {
       }
     }
     int before = added.size();
-    if (withdrawn.isEmpty()) {
+    if (withdrawn.isEmpty() && remarked.isEmpty()) {
       added.removeIf(
           edit -> edit.change() instanceof Change.Entry && same.contains(edit.station()));
     }
@@ -272,6 +282,7 @@ final class Editor {
       // A list may name a station and say nothing else about it.
       changes =
           history.add(edit)
+              || remarksNote(edit)
               || !withdrawn.isEmpty()
               || (edit.change() instanceof Change.Remove
                   && writer.described(state).describes(station));
@@ -281,6 +292,23 @@ final class Editor {
       added.add(edit);
     }
     return changes;
+  }
+
+  /** Replaces the stored notes that an edit repeats with the other mark; true if there are any. */
+  private boolean remarksNote(Edit edit) {
+    if (!(edit.change() instanceof Change.Note)) {
+      return false;
+    }
+    var described = writer.described(state);
+    Predicate<Edit> differs =
+        old ->
+            old.isPublic() != edit.isPublic()
+                && old.change().equals(edit.change())
+                && content(old).equals(content(edit))
+                && !withdrawn.contains(old);
+    // The history has only the first of equal notes, but is much shorter than the ledger.
+    return described.history(edit.station()).notes().stream().anyMatch(differs)
+        && remarked.addAll(described.ledger().inForce().stream().filter(differs).toList());
   }
 
   /** Adds the join to the stored rename that a request repeats; true if that is in force. */
@@ -298,8 +326,8 @@ final class Editor {
   }
 
   /**
-   * Whether a rule has an effect. A repeated rule is new only if it is a flag that a later one
-   * contradicts, which the request does not repeat afterwards.
+   * Whether a rule has an effect. A repeated rule is new only if it has the other public mark, or
+   * is a flag that a later one contradicts, which the request does not repeat afterwards.
    */
   private boolean isNewRule(Edit edit, Change.Rule rule) {
     var station = new StationSelector(edit.station().network(), edit.station().station());
@@ -307,20 +335,36 @@ final class Editor {
     var others =
         new ArrayList<>(
             state.edits().rules().select(edit.period(), List.of(station), Set.of()).edits());
-    others.removeIf(other -> withdrawn.contains(other) || !other.overlaps(edit.period()));
+    others.removeIf(
+        other ->
+            withdrawn.contains(other)
+                || remarked.contains(other)
+                || !other.overlaps(edit.period()));
     int committed = others.size();
     addedRules.getOrDefault(edit.station(), List.of()).stream()
         .filter(other -> other.overlaps(edit.period()))
         .forEach(others::add);
     boolean repeated = false;
+    Edit replaced = null;
     var overlapping = new ArrayList<Edit>();
     for (int i = 0; i < others.size(); i++) {
       Edit other = others.get(i);
       var known = (Change.Rule) other.change();
       if (known.equals(rule) && other.period().equals(edit.period())) {
         EditScope scope = state.edits().ledger().renames().scope(other);
-        repeated |= scope == null || !scope.isPartial();
+        boolean isSame = scope == null || !scope.isPartial();
+        if (isSame && i < committed && other.isPublic() != edit.isPublic()) {
+          remarked.add(other);
+          replaced = other;
+        } else {
+          repeated |= isSame;
+        }
       } else if (conflict(rule, known) && target.overlaps(Target.of(known))) {
+        if (replaced != null && rule instanceof Change.Adjust && i < committed) {
+          throw ApiException.invalid(
+              "the public mark of adjustment %s cannot change, because it would then apply after %s; withdraw both, and enter them again in their order"
+                  .formatted(replaced.id(), other.id()));
+        }
         repeated &=
             rule instanceof Change.Adjust || (i < committed && pending.containsKey(content(other)));
         if (i < committed) {

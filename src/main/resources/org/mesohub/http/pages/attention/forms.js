@@ -5,7 +5,7 @@
  */
 
 import { zoneOf } from "./items.js";
-import { MICROS, warningsOf } from "../common/edits.js";
+import { MICROS, PUBLIC, warningsOf } from "../common/edits.js";
 import { FieldError, formDialog } from "../common/form.js";
 import { fieldTime, parseLocal } from "../common/time.js";
 import { h, variable } from "../common/words.js";
@@ -32,12 +32,13 @@ function editDialog(verb, { row, text }, fields, changes) {
         network: row.network,
         station: row.station,
         reason: values.reason,
+        isPublic: values.isPublic,
         ...change,
       })),
       dryRun,
     });
   return formDialog(`${verb}: ${row.name || row.station}`, {
-    fields: [h("p", {}, text), ...fields, REASON],
+    fields: [h("p", {}, text), ...fields, REASON, PUBLIC],
     submit: verb,
     check: async (values) => warningsOf(await edit(values, true)),
     onSubmit: (values) => edit(values, false),

@@ -17,6 +17,7 @@ import { may, signedIn } from "./session.js";
  * @property {number} from
  * @property {number} to
  * @property {string} [reason]
+ * @property {boolean} [isPublic]
  * @property {{timeUs?: string, author?: string, cluster?: string, source?: string}} [stamp]
  * @property {string} [withdrawnBy]
  * @property {{variable: string, grade: string}} [flag]
@@ -32,6 +33,9 @@ import { may, signedIn } from "./session.js";
 /** @typedef {{periods?: (Bounds & {fields?: Record<string, any>, sensors?: Sensor[]})[], notes?: (Bounds & Edit)[], formerIds?: string[]}} History */
 
 export const MICROS = 1e6;
+
+/** The tick box that makes the note and the reason of an edit public. */
+export const PUBLIC = { name: "isPublic", label: "Show outside the organisation", type: "checkbox" };
 
 /** @type {(edited: Edited) => import("./notices.js").Notice[]} */
 export const warningsOf = ({ typedNotices, warnings }) => noticesOr(typedNotices, warnings);

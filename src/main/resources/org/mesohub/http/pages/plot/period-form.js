@@ -1,6 +1,6 @@
 /** The form under a chart that zooms to a selected period, flags it or adjusts it. */
 
-import { MICROS, warningsOf } from "../common/edits.js";
+import { MICROS, PUBLIC, warningsOf } from "../common/edits.js";
 import { reserved } from "../common/late.js";
 import { covers, formatTarget, isGauge } from "./marks.js";
 import { PRECIPITATION, columnLabel, storedValues } from "../common/series.js";
@@ -167,6 +167,7 @@ export function periodForm(selection, context, onClose) {
     maxLength: 1024,
     autocomplete: "off",
   });
+  const isPublic = h("input", { name: PUBLIC.name, type: "checkbox" });
   const save = h("button", { className: "save" });
   const problems = h("div", { className: "problems" });
   const rule = h("div", { className: "inputs", hidden: true });
@@ -283,7 +284,7 @@ export function periodForm(selection, context, onClose) {
       value === "flag"
         ? [field("Flag as", grade), h("label", { className: "check" }, everything, "All variables")]
         : [field("Adjustment", operation), field("Amount", amount)];
-    rule.replaceChildren(...inputs, field("Reason", reason), save);
+    rule.replaceChildren(...inputs, field("Reason", reason), h("label", { className: "check" }, isPublic, PUBLIC.label), save);
     if (selection.action) rule.append(h("button", { type: "button", onclick: () => close("") }, "Cancel"));
     (value === "flag" ? reason : amount).focus();
     if (everything.checked) recount();
@@ -335,6 +336,7 @@ export function periodForm(selection, context, onClose) {
         fromUs: bound(period.from),
         toUs: period.to === Infinity ? undefined : bound(period.to + 1),
         reason: reason.value.trim(),
+        isPublic: isPublic.checked,
         ...change(),
       },
     ];

@@ -2,7 +2,7 @@
 
 import { address } from "../begin.js";
 import { now } from "../common/clock.js";
-import { MICROS, warningsOf } from "../common/edits.js";
+import { MICROS, PUBLIC, warningsOf } from "../common/edits.js";
 import { FieldError, formDialog } from "../common/form.js";
 import { noticeText } from "../common/notices.js";
 import { site } from "../common/site.js";
@@ -27,8 +27,8 @@ export const micros = (instant) => (Number.isFinite(instant) ? String(instant * 
 /** @type {(station: Station) => string} */
 export const titleOf = ({ name, id }) => (name && name !== id ? `${name} (${id})` : id);
 
-/** @type {Field} */
-export const REASON = { name: "reason", label: "Reason (optional)" };
+/** @type {Field[]} */
+export const REASON = [{ name: "reason", label: "Reason (optional)" }, PUBLIC];
 
 const inFeet = () => isEnglish(address().shown.units);
 
@@ -126,7 +126,7 @@ export function dateField(label, zone) {
  * @param {string} spec.about
  * @param {(Field | HTMLElement)[]} spec.fields
  * @param {string} spec.submit
- * @param {(values: Values) => object[] | Promise<object[]>} spec.edits StationEdits without their station and reason
+ * @param {(values: Values) => object[] | Promise<object[]>} spec.edits StationEdits without their station, reason and mark
  * @param {(values: Values, planned: any[]) => string[]} [spec.warnings] further ones; receives the edits as the node would store them
  * @returns {Promise<boolean>} whether something changed
  */
@@ -138,6 +138,7 @@ export async function editDialog(title, station, { about, fields, submit, edits,
       network: station.network,
       station: station.id,
       reason: values.reason,
+      isPublic: values.isPublic,
       ...edit,
     }));
     return all.length ? call("StationService/Edit", { edits: all, dryRun, oneSite: true }) : {};

@@ -1,6 +1,6 @@
 /** The dialogs that change the records of a station. Each resolves to whether something changed, and throws Refused if it cannot open. */
 
-import { historyOf, listEdits, periodOf } from "../common/edits.js";
+import { PUBLIC, historyOf, listEdits, periodOf } from "../common/edits.js";
 import { FieldError } from "../common/form.js";
 import { lookUp, sitedAt } from "../common/search.js";
 import {
@@ -60,7 +60,7 @@ export async function planMaintenanceDialog(key) {
       ...recorded.map((period) => note(`In addition to ${maintenanceText(period, zone)}.`)),
       { ...time, name: "from", label: "From", value: fieldTime(present(), zone, false) },
       { ...time, name: "to", label: "Until", value: fieldTime(present() + DAY, zone, false) },
-      REASON,
+      ...REASON,
     ],
     submit: "Save",
     edits(values) {
@@ -85,9 +85,9 @@ export async function endMaintenanceDialog(key) {
     ),
     submit: "End maintenance",
     edits: () =>
-      periods.flatMap(({ id, from, reason }) => [
+      periods.flatMap(({ id, from, reason, isPublic }) => [
         { station: "", withdraw: id },
-        ...(from < end ? [{ fromUs: micros(from), toUs: micros(end), maintenance: true, reason }] : []),
+        ...(from < end ? [{ fromUs: micros(from), toUs: micros(end), maintenance: true, reason, isPublic }] : []),
       ]),
   });
 }
@@ -105,7 +105,7 @@ export async function correctionDialog(key) {
   return editDialog("Edit", station, {
     about:
       "Corrects a mistake, also for the past; the position is that of the present site. If the station was taken to another place, use Move.",
-    fields: [general[0], ...site, general[1], REASON],
+    fields: [general[0], ...site, general[1], ...REASON],
     submit: "Save",
     edits(values) {
       const names = changed(values).flatMap((name) => (name.endsWith("itude") ? ["latitude", "longitude"] : name));
@@ -141,7 +141,7 @@ export async function moveDialog(key) {
         value: "",
         hint: `${field.hint ?? ""} At present ${field.value ?? "unknown"}.`,
       })),
-      REASON,
+      ...REASON,
     ],
     submit: "Move",
     edits: (values) => [
@@ -173,7 +173,7 @@ export async function renameDialog(key) {
       "Gives the station a new id. Links, files and consoles that use the old one keep working. To change its name, use Edit.",
     fields: [
       { name: "id", label: "New id", required: true, sentAs: "rename", properties: { autocapitalize: "off" } },
-      REASON,
+      ...REASON,
     ],
     submit: "Rename",
     edits({ id }) {
@@ -190,10 +190,11 @@ export async function noteDialog(key) {
   const station = await current(key);
   const zone = stationZone(station);
   return editDialog("Note", station, {
-    about: "Everyone who can read the station sees the note in its history.",
+    about: "Your organisation sees the note in the station’s history. Visitors and partners see it only if you choose so.",
     fields: [
       { name: "text", label: "Note", type: "textarea", required: true, sentAs: "note" },
       dateField("Date", zone),
+      PUBLIC,
     ],
     submit: "Save",
     edits: ({ text, date }) => [{ fromUs: micros(startOfDay(date, zone)), note: text }],
@@ -208,7 +209,7 @@ export async function retireDialog(key) {
   return editDialog("Retire", station, {
     about:
       "The station raises no more alerts, and moves to “Retired stations” on the Stations page. Its data stay, and you can reopen it.",
-    fields: [dateField("Retired from", zone), REASON],
+    fields: [dateField("Retired from", zone), ...REASON],
     submit: "Retire",
     edits: ({ date }) => [{ fromUs: micros(startOfDay(date, zone)), describe: { status: "INACTIVE" } }],
     warnings: ({ date }) =>
@@ -223,7 +224,7 @@ export async function reopenDialog(key) {
   return editDialog("Reopen", station, {
     about:
       "The station is listed and raises alerts again. If it was retired by mistake, enter the day of its retirement.",
-    fields: [dateField("Active from", zone), REASON],
+    fields: [dateField("Active from", zone), ...REASON],
     submit: "Reopen",
     edits: ({ date }) => [{ fromUs: micros(startOfDay(date, zone)), describe: { status: "ACTIVE" } }],
   });

@@ -2,7 +2,7 @@
 
 import { logIn } from "../common/ask.js";
 import { address } from "../begin.js";
-import { MICROS, periodOf } from "../common/edits.js";
+import { MICROS, PUBLIC, periodOf } from "../common/edits.js";
 import { FieldError, formDialog } from "../common/form.js";
 import { isGauge, parseTarget } from "../plot/marks.js";
 import { sitedAt } from "../common/search.js";
@@ -88,7 +88,7 @@ function noteParts({ note: text = "", maintenance, dismissal }) {
  * What changed at the start of each period, and the notes.
  * @type {(history: History, context: Context) => {time: number, title: string, lines: string[]}[]}
  */
-function events({ periods = [], notes = [] }, { stations: [station], zone }) {
+function events({ periods = [], notes = [] }, { stations: [station], zone, edits }) {
   const isPlacedAt = (/** @type {number} */ time) =>
     time >= (station.first ?? Infinity) && sitedAt(station, time).latitude !== null;
   const facts = periods.map(
@@ -127,7 +127,7 @@ function events({ periods = [], notes = [] }, { stations: [station], zone }) {
     const { from, to } = periodOf(one);
     return {
       time: from,
-      title: one.stamp?.author ? `${kind} by ${one.stamp.author}` : kind,
+      title: `${one.stamp?.author ? `${kind} by ${one.stamp.author}` : kind}${edits && one.isPublic ? " (public)" : ""}`,
       lines: kind === "Note" ? lines : [...lines, periodText({ from, to: kind === "Maintenance" ? to + 1 : to }, zone)],
     };
   });
@@ -159,7 +159,7 @@ export function summary({ flag, adjust, describe, sensor, note: text, maintenanc
 }
 
 /** @type {(edit: Edit, zone: Zone) => string} */
-function origin({ stamp = {}, reason }, zone) {
+function origin({ stamp = {}, reason, isPublic }, zone) {
   const who = [
     stamp.author && `by ${stamp.author}`,
     stamp.cluster && `in cluster ${stamp.cluster}`,
@@ -167,13 +167,15 @@ function origin({ stamp = {}, reason }, zone) {
   ];
   return (
     [localTime(Number(stamp.timeUs ?? 0) / MICROS, zone), ...who].filter(Boolean).join(" ") +
-    (reason ? `: ${reason}` : "")
+    (reason ? `: ${reason}` : "") +
+    (isPublic ? " (public)" : "")
   );
 }
 
 /** @type {(edit: Edit, onDone: () => void) => HTMLElement} */
 function withdrawal(edit, onDone) {
   const reason = h("input", { name: "reason", maxLength: 1024, autocomplete: "off" });
+  const isPublic = h("input", { name: PUBLIC.name, type: "checkbox" });
   const problems = h("div");
   const open = h(
     "button",
@@ -184,6 +186,7 @@ function withdrawal(edit, onDone) {
     "form",
     { className: "inputs", hidden: true, onsubmit: submit },
     field("Reason (optional)", reason),
+    h("label", { className: "check" }, isPublic, PUBLIC.label),
     h("button", { className: "save" }, "Withdraw"),
     h("button", { type: "button", onclick: () => toggle(false) }, "Cancel"),
     problems,
@@ -200,7 +203,7 @@ function withdrawal(edit, onDone) {
     event.preventDefault();
     try {
       await call("StationService/Edit", {
-        edits: [{ network: edit.network, withdraw: edit.id, reason: reason.value.trim() }],
+        edits: [{ network: edit.network, withdraw: edit.id, reason: reason.value.trim(), isPublic: isPublic.checked }],
       });
       toggle(false);
       onDone();
