@@ -1,9 +1,10 @@
 #!/usr/bin/env bash
 # Writes a fixture of stored data with one release, for StoredFormatsIT to open with all later ones: a data folder after a graceful
 # stop, the same after kill -9, a backup, and what that release reads from them. The data is generated.
-#   deploy/fixture.sh JAR COMMIT
+# With PART, it holds only the backup that this function of the script fills.
+#   deploy/fixture.sh JAR COMMIT [PART]
 set -euo pipefail
-[ $# -eq 2 ] || { echo "usage: deploy/fixture.sh JAR COMMIT" >&2; exit 2; }
+[ $# -eq 2 ] || [ $# -eq 3 ] || { echo "usage: deploy/fixture.sh JAR COMMIT [PART]" >&2; exit 2; }
 jar=$(readlink -f "$1")
 target="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)/src/test/resources/org/mesohub/node/formats/$2.zip"
 work=$(mktemp -d)
@@ -200,6 +201,30 @@ service() {
   node=$peer peer='' MESOHUB_NODE=$address
 }
 
+# A public and a private note, reason and attribute, and a private sensor.
+marks() {
+  printf 'time,air_temperature[Cel],wind_speed[m/s]\n2024-02-01T00:00Z,5,3\n' | mesohub put - --network lab --station A
+  mesohub sensors set lab/A 'wind_speed[m/s]=private' --apply
+  mesohub station set lab/A --attribute mast=steel --attribute phone=secret
+  mesohub access show lab attribute:mast
+  mesohub station note lab/A mown --public
+  mesohub station note lab/A secret
+  mesohub flag -s lab/A -v air_temperature --from 2024-02 --as suspect --reason frost --public
+  mesohub adjust -s lab/A -v air_temperature --from 2024-02 --offset '1 Cel' --reason secret
+}
+
+pack() {
+  mkdir -p "$(dirname "$target")"
+  rm -f "$target"
+  jar --create --no-manifest --file "$target" -C fixture .
+}
+
+if [ $# -eq 3 ]; then
+  separate_backup "$3"
+  pack
+  exit
+fi
+
 mesohub generate -q --stations 6 --networks 2 --interval 60 --days 2 --daily -o first
 mesohub generate -q --stations 6 --networks 2 --interval 60 --days 1 --daily --from 2018-03-18 -o second
 printf '# id,name,mesonet,lat,lon,elevation,agl,cit,state,country,active\nROOF,Roof,lab,40.5,-111.5,1400,2,null,UT,US,true\n' >stations.csv
@@ -257,8 +282,8 @@ fi
 if mesohub put --help | grep -e --replace-all >/dev/null; then
   separate_backup meanings
 fi
+if mesohub flag --help | grep -e --public >/dev/null; then
+  separate_backup marks
+fi
 rm -f fixture/*/spare fixture/*/raft/*/in_use.lock # ballast, and the name of this machine
-
-mkdir -p "$(dirname "$target")"
-rm -f "$target"
-jar --create --no-manifest --file "$target" -C fixture .
+pack

@@ -3,22 +3,29 @@ package org.mesohub.analysis;
 import static org.mesohub.api.ApiException.invalid;
 
 import io.vertx.core.Future;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerRules;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.notice.Argument;
 import org.mesohub.notice.ChangeCode;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Indoor;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.LoggedStatistic;
+import org.mesohub.observation.Sensitivity;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -29,6 +36,7 @@ import org.mesohub.quality.EditCheck;
 import org.mesohub.quality.Overlaps;
 import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Target;
+import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.RuleNames;
@@ -87,34 +95,90 @@ record RuleComparison(
               return columns(edit.station(), TimeRange.ALL);
             })
         .compose(stored -> coverCopies(edit, stored).map(stored))
-        .map(
+        .compose(
             stored -> {
               check(edit, target, stored);
-              warnOfUncovered(edit, target, stored);
-              warnOfCopies(edit, target, stored);
-              return stored;
+              warnOfStatistics(edit, target, stored);
+              return warn(
+                      edit,
+                      ChangeCode.RULE_OMITS_COLUMNS,
+                      extremes(edit, target, stored),
+                      Column::variable)
+                  .compose(
+                      done ->
+                          warn(
+                              edit,
+                              ChangeCode.RULE_OMITS_COPIES,
+                              copies(edit, target, stored),
+                              VariableDictionary::label));
             });
   }
 
-  /**
-   * Names a logger's extremes that may be of the instrument, although their names do not show it.
-   */
-  private void warnOfUncovered(Edit edit, Target target, List<Column> stored) {
-    String unit = VariableDictionary.variable(target.variable()).map(Variable::unit).orElse("");
-    if (unit.isEmpty() || target.intervalSeconds() != Target.ANY) {
-      return;
+  /** Names those of some omitted columns that have values. */
+  private Future<?> warn(
+      Edit edit, ChangeCode code, List<Column> omitted, Function<Column, String> name) {
+    return withValues(edit, omitted)
+        .map(
+            columns -> {
+              List<String> names = columns.stream().map(name).distinct().toList();
+              return !names.isEmpty()
+                  && warnings.add(
+                      code.of(
+                          new Argument.Variable(Target.of((Change.Rule) edit.change()).toString()),
+                          edit.station(),
+                          "%.500s".formatted(String.join(", ", names))));
+            });
+  }
+
+  /** A read also lists the columns whose values have all been moved or withdrawn. */
+  private Future<List<Column>> withValues(Edit edit, List<Column> columns) {
+    if (columns.isEmpty()) {
+      return Future.succeededFuture(columns);
     }
-    var names = new TreeSet<String>();
+    var empty = new HashSet<>(columns);
+    Function<AnswerBatch, Optional<Boolean>> step =
+        batch -> {
+          for (ColumnVector cells : batch.rows().columns()) {
+            if (IntStream.range(0, batch.rows().rows()).anyMatch(cells::isPresent)) {
+              empty.remove(cells.column());
+            }
+          }
+          return empty.isEmpty() ? Optional.of(true) : Optional.empty();
+        };
+    return context
+        .query(
+            Query.builder(rows(edit.station(), RulePeriod.reach(edit))).rules(RuleMode.RAW).build())
+        .compose(result -> ResultDrain.first(result, step).andThen(read -> result.close()))
+        .map(found -> columns.stream().filter(column -> !empty.contains(column)).toList());
+  }
+
+  /** The unit of a target that covers a logger's statistics; empty for any other. */
+  private static String unitOfStatistics(Target target) {
+    return target.intervalSeconds() == Target.ANY
+        ? VariableDictionary.variable(target.variable()).map(Variable::unit).orElse("")
+        : "";
+  }
+
+  /** A logger's extremes that may be of the instrument, although their names do not show it. */
+  private List<Column> extremes(Edit edit, Target target, List<Column> stored) {
+    String unit = unitOfStatistics(target);
+    var found = new ArrayList<Column>();
     for (Column column : stored) {
-      LoggedStatistic logged = LoggedStatistic.of(column);
+      LoggedStatistic logged = unit.isEmpty() ? null : LoggedStatistic.of(column);
       if (logged != null
           && logged.kind() != LoggedStatistic.Kind.DEVIATION
           && (logged.variable().isEmpty() || logged.variable().equals(target.variable()))
           && Units.convertible(column.unit(), unit)
           && !isCovered(edit, column)) {
-        names.add(column.variable());
+        found.add(column);
       }
     }
+    found.sort(Comparator.comparing(Column::variable));
+    return found;
+  }
+
+  /** Warns if a rule covers the statistics of several of a logger's sensors. */
+  private void warnOfStatistics(Edit edit, Target target, List<Column> stored) {
     List<String> stems =
         stored.stream()
             .filter(target::covers)
@@ -123,19 +187,12 @@ record RuleComparison(
             .map(LoggedStatistic::stem)
             .distinct()
             .toList();
-    if (stems.size() > 1) {
+    if (stems.size() > 1 && !unitOfStatistics(target).isEmpty()) {
       warnings.add(
           ChangeCode.RULE_INCLUDES_STATISTICS.of(
               new Argument.Variable(target.toString()),
               edit.station(),
               "%.500s".formatted(String.join(", ", stems))));
-    }
-    if (!names.isEmpty()) {
-      warnings.add(
-          ChangeCode.RULE_OMITS_COLUMNS.of(
-              new Argument.Variable(target.toString()),
-              edit.station(),
-              "%.500s".formatted(String.join(", ", names))));
     }
   }
 
@@ -193,22 +250,15 @@ record RuleComparison(
                             && adjust.operation() == Change.Operation.OFFSET));
   }
 
-  /** Names the columns that may be copies, although their names or first values do not show it. */
-  private void warnOfCopies(Edit edit, Target target, List<Column> stored) {
+  /** The columns that may be copies, although their names or first values do not show it. */
+  private List<Column> copies(Edit edit, Target target, List<Column> stored) {
     List<Column> covered = stored.stream().filter(target::covers).toList();
-    List<String> labels =
-        stored.stream()
+    return target.variable().equals(Target.ALL)
+        ? List.of()
+        : stored.stream()
             .filter(column -> covered.stream().anyMatch(one -> mayBeCopies(one, column)))
             .filter(column -> !isCovered(edit, column))
-            .map(VariableDictionary::label)
             .toList();
-    if (!labels.isEmpty() && !target.variable().equals(Target.ALL)) {
-      warnings.add(
-          ChangeCode.RULE_OMITS_COPIES.of(
-              new Argument.Variable(target.toString()),
-              edit.station(),
-              "%.500s".formatted(String.join(", ", labels))));
-    }
   }
 
   private static boolean mayBeCopies(Column one, Column other) {
@@ -223,9 +273,11 @@ record RuleComparison(
             != VariableDictionary.variable(other.variable()).isEmpty();
   }
 
-  /** An indoor sensor, or a numbered one of a console, repeats no other column. */
+  /** An indoor or private sensor, or a numbered one of a console, repeats no other column. */
   private static boolean isOtherInstrument(Column column) {
-    return Indoor.is(column.variable()) || column.variable().matches("(channel|probe)\\d+_.*");
+    return Indoor.is(column.variable())
+        || Sensitivity.of(column.variable()) == Sensitivity.PRIVATE
+        || column.variable().matches("(channel|probe)\\d+_.*");
   }
 
   private boolean isCovered(Edit like, Column column) {

@@ -20,6 +20,7 @@ import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Indoor;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.Sensitivity;
 import org.mesohub.observation.UnitSymbols;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
@@ -31,7 +32,7 @@ import org.mesohub.observation.VariableDictionary;
 public final class ColumnText {
   /** What a person may type as the meaning of a column. */
   public static final String EXPECTED =
-      "a unit such as mph, a variable with its unit such as 'dew point degF' or soil_temperature[Cel]@-0.1, or indoor, own or ignore";
+      "a unit such as mph, a variable with its unit such as 'dew point degF' or soil_temperature[Cel]@-0.1, or indoor, private, own or ignore";
 
   private static final Pattern FACTOR =
       Pattern.compile("(.*?)\\s*[*×]\\s*(-?[0-9]{0,9}[.,]?[0-9]{1,12})");
@@ -70,7 +71,7 @@ public final class ColumnText {
     if (column == null) {
       return "not stored";
     }
-    String id = column.variable();
+    String id = unmarked(column).variable();
     List<String> parts = new ArrayList<>();
     parts.add(
         choice(id).isEmpty()
@@ -95,6 +96,9 @@ public final class ColumnText {
     }
     if (column.intervalSeconds() > 0) {
       parts.add("over " + span(column.intervalSeconds()));
+    }
+    if (!id.equals(column.variable())) {
+      parts.add("private");
     }
     return String.join(", ", parts);
   }
@@ -149,17 +153,34 @@ public final class ColumnText {
           case "" -> now;
           case "ignore" -> null;
           case "own" ->
-              choice(now.variable()).isEmpty()
-                  ? now
-                  : own.withUnit(
-                      now.unit().equals(HeadingVocabulary.UNKNOWN_UNIT) ? "" : now.unit());
-          case "indoor", "indoors" -> indoors(now);
+              choice(unmarked(now).variable()).isEmpty()
+                  ? unmarked(now)
+                  : own.withUnit(knownUnit(now));
+          case "indoor", "indoors" -> indoors(unmarked(now));
+          case "private" ->
+              now.withVariable(Sensitivity.PRIVATE_PREFIX + unmarked(now).variable())
+                  .withUnit(knownUnit(now));
           default -> named(meaning, now, words);
         };
     if (column != null && column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT)) {
       throw lacksUnit(column.variable());
     }
     return present.withMeaning(column, column == null ? BigDecimal.ONE : scale);
+  }
+
+  /** Whether a meaning only marks a column as indoor or private, and leaves its variable open. */
+  public static boolean isMark(String text) {
+    Matcher scaled = FACTOR.matcher(text.strip());
+    return (scaled.matches() ? scaled.group(1) : text.strip()).matches("(?i)indoors?|private");
+  }
+
+  /** The column that a private one would be without its mark. */
+  private static Column unmarked(Column column) {
+    return column.withVariable(Sensitivity.unmarked(column.variable()));
+  }
+
+  private static String knownUnit(Column column) {
+    return column.unit().equals(HeadingVocabulary.UNKNOWN_UNIT) ? "" : column.unit();
   }
 
   private static Column indoors(Column column) {
@@ -229,7 +250,7 @@ public final class ColumnText {
 
   /** A column outside the dictionary takes any known unit. */
   private static Optional<String> unitFor(String text, Column column) {
-    return choice(column.variable())
+    return choice(unmarked(column).variable())
         .map(known -> UnitNames.code(text, known.unit()))
         .orElseGet(() -> UnitNames.code(text, column.unit()).or(() -> UnitNames.code(text)));
   }

@@ -35,6 +35,12 @@ public enum Sensitivity {
     return LoggedStatistic.extremeNamed(measured).isPresent() ? WEATHER : UNKNOWN;
   }
 
+  /** A variable without its {@link #PRIVATE_PREFIX}. */
+  public static String unmarked(String variable) {
+    boolean isMarked = variable.startsWith(PRIVATE_PREFIX) && !variable.equals(PRIVATE_PREFIX);
+    return isMarked ? variable.substring(PRIVATE_PREFIX.length()) : variable;
+  }
+
   /** The variable that a column of quality flags belongs to; any other variable itself. */
   public static String measured(String variable) {
     return Objects.requireNonNullElse(PlainNames.flagged(variable), variable);

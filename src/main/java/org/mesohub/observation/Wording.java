@@ -46,6 +46,10 @@ public final class Wording {
   /** A variable by itself: {@code Solar radiation}. A file's own column keeps its spelling. */
   public static String title(String variable) {
     Map<String, String> labels = VariableDictionary.everydayLabels();
+    String unmarked = Sensitivity.unmarked(variable);
+    if (!unmarked.equals(variable) && labels.containsKey(unmarked)) {
+      return "Private " + label(unmarked);
+    }
     String flagged = labels.get(PlainNames.flagged(variable));
     return flagged == null ? labels.getOrDefault(variable, variable) : flagged + " flags";
   }

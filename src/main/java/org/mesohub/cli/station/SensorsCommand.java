@@ -248,7 +248,7 @@ public record SensorsCommand(Console console) implements Runnable {
               arity = "1..*",
               paramLabel = "[STATION] NAME=MEANING",
               description =
-                  "Such as temp=degF, 'rain=precipitation_since_local_midnight', 'tips=rain mm * 0.2', temp2=indoor or rssi=ignore.")
+                  "Such as temp=degF, 'rain=precipitation_since_local_midnight', 'tips=rain mm * 0.2', temp2=indoor, door=private or rssi=ignore.")
           List<String> arguments) {
     List<String> changes = owner.take(arguments, !arguments.get(0).contains("="));
     if (changes.isEmpty() || (owner.station + owner.network).isEmpty()) {

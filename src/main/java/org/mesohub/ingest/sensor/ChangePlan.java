@@ -31,6 +31,9 @@ final class ChangePlan {
   /** The columns that another heading of another table has too. */
   final Set<Column> shared = new HashSet<>();
 
+  /** The corrections that mark a column as indoor or private, until it has its sensor number. */
+  private final List<Correction> unnumbered = new ArrayList<>();
+
   private final SensorList list;
   private final List<SensorList.Row> rows;
   private final TimeRange period;
@@ -49,6 +52,12 @@ final class ChangePlan {
       for (SensorList.Row row : named(change.getName().strip(), request.getTable())) {
         add(row, change.getMeaning());
       }
+    }
+    while (!unnumbered.isEmpty()) {
+      Correction marked = unnumbered.remove(0);
+      corrections.set(
+          corrections.indexOf(marked),
+          new Correction(marked.table(), withFreeNumber(marked.next()), List.of()));
     }
     corrections.forEach(this::check);
   }
@@ -184,15 +193,40 @@ final class ChangePlan {
           "'%s' is named twice; give it one meaning".formatted(present.heading()));
     }
     try {
-      corrections.add(
-          new Correction(
-              table,
-              GivenColumns.meaning(meaning, present).withBasis(Basis.SET, false),
-              List.of()));
+      SensorRecord next = GivenColumns.meaning(meaning, present);
+      var correction = new Correction(table, next.withBasis(Basis.SET, false), List.of());
+      corrections.add(correction);
+      if (ColumnText.isMark(meaning) && !Objects.equals(next.column(), present.column())) {
+        unnumbered.add(correction);
+      }
     } catch (IllegalArgumentException e) {
       throw ApiException.invalid(
           "the meaning of '%s': %s".formatted(present.heading(), e.getMessage()));
     }
+  }
+
+  /** Gives a sensor the first number, from its own on, that no other has for its variable. */
+  private SensorRecord withFreeNumber(SensorRecord sensor) {
+    Set<Column> taken =
+        Stream.concat(
+                rows.stream()
+                    .filter(row -> !row.period().intersect(period).isEmpty())
+                    .filter(row -> corrections.stream().noneMatch(one -> isOf(row, one)))
+                    .map(SensorList.Row::sensor),
+                corrections.stream().filter(one -> !unnumbered.contains(one)).map(Correction::next))
+            .filter(other -> !other.hasHeadingOf(sensor))
+            .flatMap(other -> Stream.ofNullable(other.column()))
+            .map(ChangePlan::instrument)
+            .collect(Collectors.toSet());
+    Column column = Objects.requireNonNull(sensor.untimed());
+    while (taken.contains(instrument(column))) {
+      column = column.withSensor(column.sensor() + 1);
+    }
+    return sensor.withMeaning(column, sensor.scale());
+  }
+
+  private static Column instrument(Column column) {
+    return column.withUnit("").withInterval(0);
   }
 
   /** Refuses a column that another heading of the table has, and warns of one that it shares. */

@@ -95,7 +95,7 @@ class StationCommandsIT {
         .out
         .lines()
         .skip(1)
-        .map(row -> row.replaceFirst("^7,\\w+,(.*?)(,[^,]*){6}$", "$1").replace("T00:00:00Z", ""))
+        .map(row -> row.replaceFirst("^7,\\w+,(.*?)(,[^,]*){7}$", "$1").replace("T00:00:00Z", ""))
         .toList();
   }
 
@@ -310,5 +310,50 @@ class StationCommandsIT {
     ok("flag SPARE -v temperature --from 2024-01 --as bad --reason worn");
     ok("station rename WORN SPARE --join");
     assertThat(run("flag SPARE --end").err).contains("older than a join");
+  }
+
+  /** The value, the reason and the mark of each note, flag and adjustment. */
+  private static List<String> marks(String station) {
+    return ok("station show " + station)
+        .out
+        .lines()
+        .map(row -> row.split(",", -1))
+        .filter(cells -> cells[2].matches("note|flag|adjust"))
+        .map(cells -> String.join("|", cells[4], cells[8], cells[13]))
+        .toList();
+  }
+
+  @Test
+  void repeating_a_note_changes_its_public_mark() {
+    assertThat(ok("station set 7/NOTED --name Mill --attribute mast=steel --public").err)
+        .contains("mesohub access show 7 attribute:mast");
+    ok("station note NOTED Mown --on 2024-02");
+    assertThat(marks("NOTED")).containsExactly("Mown||");
+
+    Run published = ok("station note NOTED Mown --public");
+    assertThat(published.out).contains("public note 'Mown', dated 2024-02-01", "was private");
+    assertThat(ok("station note NOTED Mown --on 2024-02 --public").out).contains("nothing changed");
+    ok("station rename NOTED MILL");
+    assertThat(marks("MILL")).containsExactly("Mown||yes");
+
+    Run hidden = ok("station note MILL Mown --on 2024-02");
+    assertThat(marks("MILL")).containsExactly("Mown||");
+    hidden.undo("");
+    assertThat(marks("MILL")).containsExactly("Mown||yes");
+  }
+
+  @Test
+  void repeating_a_rule_changes_its_public_mark_but_no_value() {
+    node.put("network,station,time,TMPF\n7,MARKED,2024-02-02T00:00:00Z,50\n".getBytes(UTF_8));
+    String adjust = "adjust -s MARKED -v TMPF --from 2024-02 --offset '1 degF' --reason ";
+    ok(adjust + "secret");
+    ok(adjust + "drift --public");
+    ok("flag -s MARKED -v TMPF --from 2024-01 --as suspect --reason ice --public");
+    ok("flag -s MARKED --end --to 2024-02");
+    assertThat(marks("MARKED")).containsExactly("offset 1 [degF]|drift|yes", "suspect|ice|yes");
+    assertThat(ok("get -s MARKED -v TMPF").out).contains("Z,51");
+
+    ok("adjust -s MARKED -v TMPF --from 2024-02 --gain 2 --reason later");
+    assertThat(run(adjust + "drift").err).contains("would then apply after");
   }
 }

@@ -258,4 +258,20 @@ class ListDiffTest {
         .returns(state.edits().bytes(), Edits::bytes)
         .returns(state.edits().listBytes(), Edits::listBytes);
   }
+
+  @Test
+  void a_public_mark_is_refused_until_all_members_keep_it() {
+    Edit note = new Edit(new StationKey("net", "A"), TimeRange.ALL, new Change.Note("mown"), "");
+    level.set(Snapshots.WITH_PUBLIC_EDITS - 1);
+    commit(List.of(note), "", Map.of());
+    List<Edit> marked = List.of(note.with(new Change.Note("painted")).marked(true));
+    assertThatThrownBy(() -> commit(marked, "", Map.of()))
+        .hasMessageContaining("public notes and reasons");
+
+    level.set(Snapshots.WITH_PUBLIC_EDITS);
+    commit(marked, "", Map.of());
+
+    assertThat(Snapshots.levelOf(Snapshots.decode(Snapshots.encode(world.state()))))
+        .isEqualTo(Snapshots.WITH_PUBLIC_EDITS);
+  }
 }

@@ -466,4 +466,48 @@ class SensorsIT extends CommandsOnNode {
     assertThat(put("offered", "", UNKNOWN).err())
         .contains("proposed, but not applied", "scale t7 : 0.2");
   }
+
+  @Test
+  void a_sensor_is_marked_private_until_it_gets_a_meaning_again() {
+    String table = "time,Temp (C),AirTC_Max,t7,Door\n2024-05-01T10:00Z,5,6,7,open\n";
+    put("marked", "--column Temp~(C)=temp~C --column t7=private", table);
+    ok("flag -s marked/X -v temp --from 2024 --as suspect --reason shield --public");
+    List<String> before = values("-n marked");
+    assertThat(before).anyMatch(value -> value.contains(" private_t7"));
+
+    for (int repeat = 0; repeat < 2; repeat++) {
+      assertThat(ok("sensors set marked/X Temp~(C)=private AirTC_Max=private Door=private --apply"))
+          .contains("Temperature, °C, private");
+    }
+    put("marked", "", table.replace("T10", "T11"));
+    assertThat(values("-n marked")).hasSize(8).allMatch(value -> value.contains(" private_"));
+    assertThat(ok("flag --list -s marked/X"))
+        .containsPattern("private_air_temperature.*shield.*,yes");
+
+    ok("sensors set marked/X Temp~(C)=temp t7=own --apply");
+    assertThat(values("-n marked"))
+        .contains("2024-05-01T10:00 air_temperature[Cel]=5", "2024-05-01T11:00 t7[]=7");
+  }
+
+  @Test
+  void a_marked_column_gets_a_free_number_and_leaves_no_warning_behind() {
+    put(
+        "rooms",
+        "--column Temp2[Cel]=own --column Temp3[Cel]=own",
+        "time,air_temperature[Cel],indoor_temperature[Cel],Temp2[Cel],Temp3[Cel]\n2024-05-01T10:00Z,5,20,21,22\n");
+    String flag = "flag -s rooms/X -v temp --from 2024 --as bad --reason test --dry-run";
+    assertThat(ok(flag, "").err()).contains("does not include Temp2[Cel], Temp3[Cel]");
+
+    for (int repeat = 0; repeat < 2; repeat++) {
+      ok("sensors set rooms/X Temp2[Cel]=indoor Temp3[Cel]=indoor --apply");
+      assertThat(values("-n rooms"))
+          .map(value -> value.substring(17))
+          .containsExactlyInAnyOrder(
+              "air_temperature[Cel]=5",
+              "indoor_temperature[Cel]=20",
+              "indoor_temperature[Cel]#1=21",
+              "indoor_temperature[Cel]#2=22");
+    }
+    assertThat(ok(flag, "").err()).doesNotContain("does not include");
+  }
 }

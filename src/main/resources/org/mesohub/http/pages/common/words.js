@@ -4,8 +4,12 @@ import { LABELS, SYMBOLS } from "./dictionary.js";
 
 export const unit = (code) => SYMBOLS.get(code) ?? code?.replace(/\bm2\b/, "m²");
 
+/** Begins the variables of the sensors that are marked as private. */
+export const PRIVATE_PREFIX = "private_";
+
 /** @type {(id: string) => string} The everyday label of a variable or of its flags. */
 export const variable = (id) => LABELS.get(id)
+  ?? (id.startsWith(PRIVATE_PREFIX) ? LABELS.get(id.slice(PRIVATE_PREFIX.length))?.replace(/^.(?=[a-z])|^/, (c) => `Private ${c.toLowerCase()}`) : undefined)
   ?? (id.endsWith("_qc") ? `${variable(id.slice(0, -3))} flags` : id.replaceAll("_", " ").replace(/^./, (c) => c.toUpperCase()));
 
 /** The labels of the variables that lists offer first. */

@@ -284,7 +284,12 @@ export function periodForm(selection, context, onClose) {
       value === "flag"
         ? [field("Flag as", grade), h("label", { className: "check" }, everything, "All variables")]
         : [field("Adjustment", operation), field("Amount", amount)];
-    rule.replaceChildren(...inputs, field("Reason", reason), h("label", { className: "check" }, isPublic, PUBLIC.label), save);
+    rule.replaceChildren(
+      ...inputs,
+      field("Reason", reason),
+      h("label", { className: "check" }, isPublic, PUBLIC.label),
+      save,
+    );
     if (selection.action) rule.append(h("button", { type: "button", onclick: () => close("") }, "Cancel"));
     (value === "flag" ? reason : amount).focus();
     if (everything.checked) recount();

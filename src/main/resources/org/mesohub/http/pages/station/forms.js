@@ -190,7 +190,8 @@ export async function noteDialog(key) {
   const station = await current(key);
   const zone = stationZone(station);
   return editDialog("Note", station, {
-    about: "Your organisation sees the note in the station’s history. Visitors and partners see it only if you choose so.",
+    about:
+      "Your organisation sees the note in the station’s history. Visitors and partners see it only if you choose so.",
     fields: [
       { name: "text", label: "Note", type: "textarea", required: true, sentAs: "note" },
       dateField("Date", zone),

@@ -9,7 +9,7 @@ import { gaugeDialog, gaugeKinds } from "./gauge.js";
 import { parseLocal, periodText } from "../common/time.js";
 import { unitName } from "../upload/columns.js";
 import { note } from "../common/widgets.js";
-import { VARIABLES, count, counted, h, variable } from "../common/words.js";
+import { PRIVATE_PREFIX, VARIABLES, count, counted, h, variable } from "../common/words.js";
 import { call } from "../common/write.js";
 
 /** @typedef {import("../common/form.js").Values} Values */
@@ -152,6 +152,7 @@ const moves = (done, zone) =>
  */
 async function changeDialog(sensor, variables, { stations: [{ network, id }], zone }) {
   const { variable: present = "", unit: code = "", level = "", sensor: number = 0 } = sensor.column ?? {};
+  const other = present.startsWith(PRIVATE_PREFIX) ? "private" : "own";
   const numeric = variables.filter(({ kind }) => kind !== "TEXT");
   /** @type {(choices: Choice[]) => string[][]} */
   const named = (choices) => choices.map((one) => [one.id, variable(one.id)]).sort((a, b) => a[1].localeCompare(b[1]));
@@ -188,9 +189,10 @@ async function changeDialog(sensor, variables, { stations: [{ network, id }], zo
       {
         name: "meaning",
         label: "Meaning",
-        value: numeric.some((one) => one.id === present) ? present : present ? "own" : "ignore",
+        value: numeric.some((one) => one.id === present) ? present : present ? other : "ignore",
         options: [
           ["own", "Own column"],
+          ["private", "Private: never shown outside the organisation"],
           ["ignore", "Not stored"],
           ...named(numeric.filter((one) => one.id in VARIABLES)),
           ...named(numeric.filter((one) => !(one.id in VARIABLES))),

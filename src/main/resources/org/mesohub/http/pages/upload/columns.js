@@ -2,7 +2,7 @@
 
 import { noticeText } from "../common/notices.js";
 import { OPEN } from "./mapping.js";
-import { VARIABLES, h, levelText, span, unit, variable } from "../common/words.js";
+import { PRIVATE_PREFIX, VARIABLES, h, levelText, span, unit, variable } from "../common/words.js";
 
 /** @typedef {import("./request.js").Column} Column */
 /** @typedef {import("./request.js").Source} Source */
@@ -87,7 +87,8 @@ const knownVariable = ({ target }, { variables }) => variables.find(({ id }) => 
 function meaningSelect(column, editor, id) {
   const { role, target, own } = column;
   const known = knownVariable(column, editor);
-  const chosen = role ? `role:${role}` : (known?.id ?? (target ? "own:" : ""));
+  const isPrivate = target?.variable.startsWith(PRIVATE_PREFIX);
+  const chosen = role ? `role:${role}` : (known?.id ?? (isPrivate ? "private:" : target ? "own:" : ""));
   /** @type {(variables: Variable[]) => string[][]} */
   const named = (variables) =>
     variables.map((one) => [one.id, variable(one.id)]).sort((a, b) => a[1].localeCompare(b[1]));
@@ -100,14 +101,22 @@ function meaningSelect(column, editor, id) {
     "Common variables": named(offered.filter((one) => one.id in VARIABLES)),
     "Other variables": named(offered.filter((one) => !(one.id in VARIABLES))),
   };
-  const kept = target && !known ? target : { ...own, intervalS: own.kind === "TEXT" ? 0 : (target?.intervalS ?? 0) };
+  const kept =
+    target && !known && !isPrivate ? target : { ...own, intervalS: own.kind === "TEXT" ? 0 : (target?.intervalS ?? 0) };
+  const unmarked = target && target.unit !== OPEN ? target : kept;
+  const marked = isPrivate ? target : { ...unmarked, variable: PRIVATE_PREFIX + unmarked.variable };
   const select = h(
     "select",
     { id, ariaLabel: `Meaning of ${column.heading}`, onchange: choose },
     options(
       [
         ...(isColumn ? [["", "Not stored"]] : []),
-        ...(holdsValues ? [["own:", `Own column: ${variable(kept.variable)}`]] : []),
+        ...(holdsValues
+          ? [
+              ["own:", `Own column: ${variable(kept.variable)}`],
+              ["private:", "Private: never shown outside the organisation"],
+            ]
+          : []),
       ],
       chosen,
     ),
@@ -122,7 +131,7 @@ function meaningSelect(column, editor, id) {
         column,
         select.value.startsWith("role:")
           ? { role: select.value.slice("role:".length) }
-          : { target: select.value ? kept : undefined },
+          : { target: { "own:": kept, "private:": marked }[select.value] },
       );
       return;
     }
@@ -194,7 +203,7 @@ function intervalSelect(column, editor, id) {
 /** @type {(column: Source, variables: Variable[]) => string} */
 function meaningText({ role, target }, variables) {
   if (!target) return role ? (ROLES[role] ?? role) : "Not stored";
-  return variables.some(({ id }) => id === target.variable)
+  return variables.some(({ id }) => id === target.variable) || target.variable.startsWith(PRIVATE_PREFIX)
     ? variable(target.variable)
     : `Own column: ${variable(target.variable)}`;
 }
