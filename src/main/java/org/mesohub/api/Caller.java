@@ -63,6 +63,12 @@ public record Caller(
     return new Caller(name, deadlineNanos, other, revoked, profile, pastBarrier);
   }
 
+  /** The same caller, who gets of its networks only what visitors would. */
+  @Internal(shared = true)
+  public Caller asOutsider() {
+    return within(scope.outside(NetworkScope.PUBLIC.path()));
+  }
+
   @Internal(shared = true)
   public Caller profiled(ReadProfile counts) {
     return new Caller(name, deadlineNanos, scope, revoked, counts, pastBarrier);

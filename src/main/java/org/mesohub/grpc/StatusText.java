@@ -19,6 +19,10 @@ public final class StatusText {
   @Internal(shared = true)
   public static final String TOO_LARGE = "mesohub-too-large";
 
+  /** Trailer of a read that has only what leaves the organisation, as its request has asked. */
+  @Internal(shared = true)
+  public static final String OUTSIDE = "mesohub-outside";
+
   private StatusText() {}
 
   /** The notice of a failed call; null if it has none. Call it after the response has ended. */

@@ -24,6 +24,9 @@ public final class Ledger {
 
   public static final Ledger EMPTY = new Ledger(List.of());
 
+  /** The reason of a withdrawal that also takes away the public mark of what it undoes. */
+  public static final String MADE_PRIVATE = "made private";
+
   private final List<Edit> all;
   private final List<Edit> inForce;
   private final Renames renames;
@@ -91,15 +94,21 @@ public final class Ledger {
     return ofBatch != null ? ofBatch : withdrawals.get(new StationKey(network, edit.id()));
   }
 
+  /** An edit without its public mark if it has since been {@link #MADE_PRIVATE}. */
+  public Edit withPresentMark(Edit edit) {
+    Edit withdrawal = edit.isPublic() ? withdrawalOf(edit) : null;
+    return withdrawal != null && withdrawal.reason().equals(MADE_PRIVATE) ? edit.marked(false) : edit;
+  }
+
   public Ledger with(List<Edit> others) {
     return others.isEmpty()
         ? this
         : new Ledger(Stream.concat(all.stream(), others.stream()).toList());
   }
 
-  /** The edits that this cluster had after a commit. */
+  /** The edits that this cluster had after a commit, with their present marks. */
   public Ledger asOf(long commit) {
-    List<Edit> earlier = all.stream().filter(edit -> edit.stamp().commit() <= commit).toList();
+    List<Edit> earlier = all.stream().filter(edit -> edit.stamp().commit() <= commit).map(this::withPresentMark).toList();
     return earlier.size() == all.size() ? this : new Ledger(earlier);
   }
 

@@ -23,6 +23,7 @@ public final class QueryResultReader implements AutoCloseable {
   private final ResponseReader<AnswerMessage> messages;
   private final QueryHeader header;
   private final List<Column> columns;
+  private boolean mustBeOutside;
   private QueryEnd end = QueryEnd.getDefaultInstance();
 
   private QueryResultReader(ResponseReader<AnswerMessage> messages) {
@@ -36,8 +37,11 @@ public final class QueryResultReader implements AutoCloseable {
     this.columns = BatchCodec.columns(given.getColumnsList());
   }
 
+  /** If the node ignores the request's field {@code outside}, the result fails at its end. */
   public static QueryResultReader query(NodeClient client, QueryRequest request) {
-    return open(client, ObservationServiceGrpcClient.Query, request);
+    QueryResultReader result = open(client, ObservationServiceGrpcClient.Query, request);
+    result.mustBeOutside = request.getOutside();
+    return result;
   }
 
   /** Asks, and waits for the header. */
@@ -90,6 +94,9 @@ public final class QueryResultReader implements AutoCloseable {
         end = told;
       }
       next = messages.next();
+    }
+    if (next == null && mustBeOutside) {
+      StationCalls.requireOutside(messages.isOutside());
     }
     try {
       return next == null ? null : next.batch(columns);

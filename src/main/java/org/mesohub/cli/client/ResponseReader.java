@@ -1,5 +1,6 @@
 package org.mesohub.cli.client;
 
+import org.mesohub.grpc.StatusText;
 import io.vertx.core.Future;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
@@ -107,6 +108,11 @@ public final class ResponseReader<R> implements AutoCloseable {
   public long commit() {
     String text = response.trailers().get("mesohub-commit");
     return text == null ? 0 : Long.parseLong(text);
+  }
+
+  /** Whether the node has confirmed a request's field {@code outside}; false before the end. */
+  boolean isOutside() {
+    return response.trailers().contains(StatusText.OUTSIDE);
   }
 
   /** Stops the node from going on; without effect at the end. */

@@ -45,7 +45,18 @@ public final class StationCalls {
 
   /** The matching edits, oldest first. */
   public static List<StationEdit> list(NodeClient client, ListEditsRequest request) {
-    return listing(client, request).getEditsList();
+    ListEditsResponse all = listing(client, request);
+    if (request.getOutside() && all.getEditsCount() > 0) {
+      requireOutside(all.getOutside());
+    }
+    return all.getEditsList();
+  }
+
+  static void requireOutside(boolean isConfirmed) {
+    if (!isConfirmed) {
+      throw CliException.refused(
+          "the release of the node cannot leave out private notes and columns; upgrade all members");
+    }
   }
 
   /** Warnings of the renames, among a request's stations, that 0.3.0 stored without their join. */
@@ -85,7 +96,11 @@ public final class StationCalls {
   }
 
   public static ShowResponse show(NodeClient client, ShowRequest request) {
-    return supported(client, () -> client.call(StationServiceGrpcClient.Show, request));
+    ShowResponse shown = supported(client, () -> client.call(StationServiceGrpcClient.Show, request));
+    if (request.getOutside()) {
+      requireOutside(shown.getOutside());
+    }
+    return shown;
   }
 
   /** The configured descriptions of the caller's networks, by id. */

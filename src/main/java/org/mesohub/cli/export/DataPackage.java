@@ -36,7 +36,7 @@ import org.mesohub.station.NetworkDescription;
 
 /**
  * The files that make an export a Frictionless data package. They depend only on the options, the
- * commit and the descriptions of the networks.
+ * commit, the descriptions of the networks and what their owner has chosen to show.
  */
 final class DataPackage {
   private static final String DESCRIPTOR = "datapackage.json";
@@ -56,6 +56,9 @@ final class DataPackage {
   /** What the package lacks, once its {@link #files} are made. */
   final List<String> warnings = new ArrayList<>();
 
+  final Omissions omissions = new Omissions();
+
+  private final NodeClient client;
   private final QueryRequest query;
   private final TimeRange range;
   private final Map<String, NetworkDescription> described;
@@ -67,10 +70,16 @@ final class DataPackage {
    * @param query of the exported rows, with their commit
    */
   DataPackage(NodeClient client, QueryRequest query, TimeRange range) {
+    this.client = client;
     this.query = query;
     this.range = range;
     this.described = StationCalls.networks(client);
     this.stations = new StationTables(client, query, range);
+  }
+
+  /** See {@link LaterMarks}. Call it after all rows were added to the {@link #contents}. */
+  void requireNoLaterMarks() {
+    LaterMarks.requireNone(client, query, contents.columns);
   }
 
   /** The text of each file by name, after all rows were added to the {@link #contents}. */
@@ -79,7 +88,8 @@ final class DataPackage {
     warnings.addAll(citation.missing());
     Map<PackageTable, Csv> tables = new EnumMap<>(PackageTable.class);
     tables.put(PackageTable.networks, networks(citation));
-    stations.fill(tables, contents);
+    stations.fill(tables, contents, omissions);
+    omissions.text().ifPresent(warnings::add);
     if (contents.hasAllSources) {
       tables.put(PackageTable.sources, sources(manifest.cluster()));
     } else {

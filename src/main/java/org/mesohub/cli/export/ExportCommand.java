@@ -61,7 +61,7 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
       names = "--package",
       description =
           "Add what a repository needs: station records, flags, adjustments, licences, sources,"
-              + " datapackage.json, a citation and checksums. The same options at the same commit"
+              + " datapackage.json, a citation and checksums. It has only what visitors would get. The same options at the same commit"
               + " give the same bytes.")
   boolean packaged;
 
@@ -156,7 +156,7 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
                 !read.output.quiet,
                 seconds -> ProgressText.download(rows.get(), seconds))) {
       client.fresh(); // whole months would only displace other results from the cache
-      var run = new ExportRun(new ExportSource(client, query), target, overwrite, rows::addAndGet);
+      var run = new ExportRun(new ExportSource(client, query.toBuilder().setOutside(packaged).build()), target, overwrite, rows::addAndGet);
       return packaged ? run.runPackaged() : run.run();
     } catch (ExportException e) {
       throw failed(root, ExitCode.REFUSED, e.getMessage());

@@ -106,6 +106,7 @@ final class ExportRun {
     contents = dataPackage.contents;
     Set<String> decimals = new HashSet<>();
     List<Column> columns = new ArrayList<>(source.columns());
+    dataPackage.omissions.addColumns(source.ownColumns(), columns);
     ExportSchema schema = stageAll(columns, decimals);
     // Which empty columns a read returns depends on later commits and on compaction.
     if (columns.removeIf(
@@ -113,6 +114,9 @@ final class ExportRun {
             !dataPackage.contents.columns.contains(column)
                 && !column.equals(Quality.FAILED_CHECKS))) {
       schema = stageAll(columns, decimals);
+    }
+    if (source.commit(snapshot) < snapshot.commit()) {
+      dataPackage.requireNoLaterMarks();
     }
     Manifest next = manifest(schema).reproducible();
     Map<String, String> files = dataPackage.files(next);

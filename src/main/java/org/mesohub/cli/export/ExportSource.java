@@ -130,6 +130,11 @@ final class ExportSource {
     }
   }
 
+  /** The same with the columns that do not leave the organisation. */
+  List<Column> ownColumns() {
+    return new ExportSource(client, query.toBuilder().clearOutside().build()).columns();
+  }
+
   /**
    * Reads a range as the snapshot has it, or fails. If the cluster no longer keeps that commit, the
    * latest one serves, provided that the range has not changed.

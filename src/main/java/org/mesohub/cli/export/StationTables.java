@@ -70,15 +70,19 @@ final class StationTables {
             .addAllNetworks(query.getSelection().getNetworksList())
             .addAllStations(query.getSelection().getStationsList())
             .setScope(query.getScope())
+            .setOutside(query.getOutside())
             .setAsOfCommit(query.getAsOfCommit());
     EditCodec.bounds(range, request::setFromUs, request::setToUs);
     this.rules = StationCalls.list(client, request.build()).stream().map(EditCodec::read).toList();
   }
 
-  void fill(Map<PackageTable, Csv> tables, ExportContents contents) {
+  void fill(Map<PackageTable, Csv> tables, ExportContents contents, Omissions omissions) {
     Csv stations = PackageTable.stations.empty();
     Csv records = PackageTable.station_history.empty();
-    Map<StationKey, RecordHistory> histories = histories(List.copyOf(contents.stations.keySet()));
+    List<StationKey> keys = List.copyOf(contents.stations.keySet());
+    Map<StationKey, RecordHistory> histories = histories(keys, query.getOutside());
+    histories(keys, false)
+        .forEach((key, whole) -> omissions.addHistory(whole, histories.getOrDefault(key, RecordHistory.NONE)));
     Map<StationKey, Description> positions = positionsInRows(contents, histories);
     contents.stations.forEach(
         (key, times) -> {
@@ -103,9 +107,11 @@ final class StationTables {
       } else {
         cells.add(((Change.Flag) rule).grade().toString());
       }
-      cells.add(
-          edit.reason()
-              + Overlaps.repetition(edit, byStation.getOrDefault(edit.station(), List.of())));
+      if (!edit.isPublic()) {
+        omissions.addReason();
+      }
+      String repetition = Overlaps.repetition(edit, byStation.getOrDefault(edit.station(), List.of()));
+      cells.add((edit.reason() + repetition).strip());
       row(rule instanceof Change.Flag ? flags : adjustments, edit.station(), cells);
     }
     tables.put(PackageTable.stations, stations);
@@ -181,11 +187,11 @@ final class StationTables {
     return micros < TimeRange.TIME_END_MICROS ? Timestamps.format(micros) : "";
   }
 
-  private Map<StationKey, RecordHistory> histories(List<StationKey> keys) {
+  private Map<StationKey, RecordHistory> histories(List<StationKey> keys, boolean outside) {
     Map<StationKey, RecordHistory> histories = new HashMap<>();
     for (int i = 0; i < keys.size(); i += SHOWN_MAX) {
       var request =
-          ShowRequest.newBuilder().setAsOfCommit(query.getAsOfCommit()).setScope(Scope.SCOPE_LOCAL);
+          ShowRequest.newBuilder().setAsOfCommit(query.getAsOfCommit()).setScope(Scope.SCOPE_LOCAL).setOutside(outside);
       for (StationKey key : keys.subList(i, Math.min(keys.size(), i + SHOWN_MAX))) {
         // The first slash ends the network, so one that has a slash is selected as "any".
         String network = key.network().contains("/") ? "" : key.network();
@@ -211,6 +217,7 @@ final class StationTables {
             .setAsOfCommit(query.getAsOfCommit())
             .setScope(Scope.SCOPE_LOCAL)
             .setRaw(query.getRaw())
+            .setOutside(query.getOutside())
             .build();
     Map<StationKey, String[]> found = new HashMap<>();
     try (var result = QueryResultReader.query(client, request)) {

@@ -73,7 +73,7 @@ public final class Call {
   private final String method;
   private final Principal principal;
   private final long startedNanos = System.nanoTime();
-  private final Caller caller;
+  private Caller caller;
   private final CallAudit audit;
   private final StallWatch stalls;
   private long deadlineTimer = -1;
@@ -204,6 +204,13 @@ public final class Call {
    */
   public Caller caller() {
     return caller;
+  }
+
+  /** Limits the reads of the call to what leaves the organisation, and confirms that. */
+  @Internal(shared = true)
+  public void readAsOutsider() {
+    caller = caller.asOutsider();
+    trailers().set(StatusText.OUTSIDE, "true");
   }
 
   /** The caller of a read, whose profile becomes a trailer of the response. */

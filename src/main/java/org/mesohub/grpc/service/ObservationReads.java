@@ -80,6 +80,9 @@ public final class ObservationReads {
       throw invalid("arrow: count_only returns no rows; omit one of the two");
     }
     Question.Rows question = QuestionCodec.read(request);
+    if (request.getOutside()) {
+      call.readAsOutsider();
+    }
     ReadContext context =
         contexts.redirectable(call, request.getMaxStalenessMs(), request.getScope());
     context.notices().addAll(RequestCodec.notices(request.getSelection()));

@@ -1,5 +1,6 @@
 package org.mesohub.grpc.service;
 
+import org.mesohub.api.Caller;
 import static org.mesohub.api.ApiException.invalid;
 import static org.mesohub.proto.v1.Scope.SCOPE_LOCAL;
 
@@ -185,7 +186,7 @@ public record StationApi(NodeApi node) {
             Set.copyOf(request.getNetworksList()),
             null,
             List.of());
-    NodeApi view = node.calledBy(call.caller());
+    NodeApi view = calledBy(call.caller(), request.getOutside());
     view.checkAccess(selection);
     Set<String> kinds = Set.copyOf(request.getKindsList());
     Set<Long> commits = Set.copyOf(request.getCommitsList());
@@ -200,7 +201,11 @@ public record StationApi(NodeApi node) {
                 all.stream()
                     .filter(
                         one -> commits.isEmpty() || commits.contains(one.edit().stamp().commit())))
-        .onComplete(entries -> write(call, entries.iterator()), call::fail);
+        .onComplete(entries -> write(call, entries.iterator(), request.getOutside()), call::fail);
+  }
+
+  private NodeApi calledBy(Caller caller, boolean outside) {
+    return node.calledBy(outside ? caller.asOutsider() : caller);
   }
 
   /** Adds the other ids of the named stations, since only a peer may know of their renames. */
@@ -226,11 +231,11 @@ public record StationApi(NodeApi node) {
             });
   }
 
-  private static void write(Call call, Iterator<StationEdits.Entry> remaining) {
+  private static void write(Call call, Iterator<StationEdits.Entry> remaining, boolean outside) {
     Outbound.pump(
         call,
         () -> {
-          var response = ListEditsResponse.newBuilder();
+          var response = ListEditsResponse.newBuilder().setOutside(outside);
           for (int bytes = 0; remaining.hasNext() && bytes < MESSAGE_BYTES; ) {
             StationEdits.Entry entry = remaining.next();
             StationEdit edit =
@@ -255,7 +260,7 @@ public record StationApi(NodeApi node) {
       throw invalid("stations: " + request.getStationsCount() + " given; name 1 to " + SHOWN_MAX);
     }
     var selection = Selection.ALL.withStations(RequestCodec.stations(request.getStationsList()));
-    NodeApi view = node.calledBy(principal.caller());
+    NodeApi view = calledBy(principal.caller(), request.getOutside());
     view.checkAccess(selection);
     return view.edits()
         .histories(
@@ -269,7 +274,7 @@ public record StationApi(NodeApi node) {
                         ReadContext.of(view, Notices.acceptingFailures()), selection, stored))
         .map(
             histories -> {
-              var response = ShowResponse.newBuilder();
+              var response = ShowResponse.newBuilder().setOutside(request.getOutside());
               histories.forEach(
                   (key, history) ->
                       response

@@ -37,6 +37,7 @@ public record EditCopies(EditWriter writer) {
       return new Ledger(
               Stream.concat(ledger.all().stream(), inline)
                   .filter(edit -> edit.stamp().commit() > commit)
+                  .map(ledger::withPresentMark)
                   .toList())
           .all();
     }

@@ -338,6 +338,7 @@ class StationCommandsIT {
 
     Run hidden = ok("station note MILL Mown --on 2024-02");
     assertThat(marks("MILL")).containsExactly("Mown||");
+    assertThat(marks("NOTED --as-of " + published.find("commit (\\d+)"))).containsExactly("Mown||");
     hidden.undo("");
     assertThat(marks("MILL")).containsExactly("Mown||yes");
   }

@@ -375,7 +375,7 @@ class FailingStationIT {
     new StationCalls(nodes.at("a"))
         .edit(
             StationCalls.flag("open/A", "SUSPECT")
-                .replace("test", "check offset: 6.95 Cel above; neighbours open/B secret/S3"));
+                .replace("test", "check offset: 6.95 Cel above; neighbours open/B secret/S3") + " is_public: true");
     var copy = new Client(nodes.start("copy", "", nodes.peer("a", "pull: {every: 1s}")).port(), "");
     nodes.settle();
     ops.ok("export --package " + folder.resolve("package"));
@@ -398,8 +398,8 @@ class FailingStationIT {
     start("");
     ops.ok("put - --source =5+5", "network,station,time,TMPF\nn,=1+1,2024-01-05T00:00Z,1\n");
     ops.ok("station set n/=1+1 --name =2+2 --lat=-33.5 --lon=-70.5");
-    ops.ok("station note n/=1+1 =3 --on 2024-01-05");
-    ops.ok("adjust -s n/=1+1 -v air_temperature --offset=-1Cel --reason =4+4");
+    ops.ok("station note n/=1+1 =3 --on 2024-01-05 --public");
+    ops.ok("adjust -s n/=1+1 -v air_temperature --offset=-1Cel --reason =4+4 --public");
     Path files = folder.resolve("package");
     ops.ok("export --raw --package " + files);
 

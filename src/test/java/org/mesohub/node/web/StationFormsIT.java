@@ -41,8 +41,9 @@ class StationFormsIT {
 
       user.manage("Rename").fill("New id", "BARN").press("Rename").sees("This joins two stations");
       user.fill("New id", "LAKE").press("Rename").sees("farm/LAKE", "Formerly POND");
-      user.manage("Note").fill("Note", "Mown").fill("Date", "2022-07-01").press("Save");
-      user.sees("Note by manager 2022-07-01 00:00 Mown");
+      user.manage("Note").fill("Note", "Mown").fill("Date", "2022-07-01");
+      user.press("Show outside the organisation").press("Save");
+      user.sees("Note by manager (public) 2022-07-01 00:00 Mown");
 
       user.manage("Retire").fill("Retired from", "2022-12-01").press("Retire");
       user.sees("Retired since 2022-12-01").press("Stations").fill("Name or id", "lake");
