@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -47,9 +48,16 @@ import org.mesohub.store.RejectStore.Rejected;
  * and overviews. Which networks it may read is left to {@link ScopedNode}.
  *
  * @param disclosures asked for each read
+ * @param previewed as in {@link DisclosedReads}
  */
 @Internal(shared = true)
-public record DisclosedNode(NodeApi node, Supplier<Disclosures> disclosures) implements NodeApi {
+public record DisclosedNode(
+    NodeApi node, Supplier<Disclosures> disclosures, Predicate<String> previewed)
+    implements NodeApi {
+  public DisclosedNode(NodeApi node, Supplier<Disclosures> disclosures) {
+    this(node, disclosures, network -> false);
+  }
+
   /** What is disclosed of some stations; the same list if that is everything. */
   public static List<StationInfo> stations(List<StationInfo> all, Disclosures disclosures) {
     if (disclosures.isWhole()) {
@@ -88,7 +96,7 @@ public record DisclosedNode(NodeApi node, Supplier<Disclosures> disclosures) imp
   }
 
   private DisclosedReads reads() {
-    return new DisclosedReads(node, disclosures.get());
+    return new DisclosedReads(node, disclosures.get(), previewed);
   }
 
   private List<StationInfo> disclosed(List<StationInfo> all) {
@@ -96,7 +104,7 @@ public record DisclosedNode(NodeApi node, Supplier<Disclosures> disclosures) imp
   }
 
   private NodeApi over(NodeApi other) {
-    return new DisclosedNode(other, disclosures);
+    return new DisclosedNode(other, disclosures, previewed);
   }
 
   @Override

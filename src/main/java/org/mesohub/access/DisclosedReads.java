@@ -41,9 +41,14 @@ import org.mesohub.station.Disclosures;
  * commit cannot be read.
  *
  * @param node lists stations, and the columns of networks
+ * @param previewed the reader's own networks, whose earlier commits it may read for a package
  */
 @Internal(shared = true)
-public record DisclosedReads(NodeApi node, Disclosures disclosures) {
+public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<String> previewed) {
+  public DisclosedReads(NodeApi node, Disclosures disclosures) {
+    this(node, disclosures, network -> false);
+  }
+
   /** The disclosures of the networks that a selection may cover. */
   private Stream<Disclosure> of(Selection rows) {
     Set<String> named = rows.namedNetworks();
@@ -195,6 +200,7 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures) {
                 commit >= latest.commit()
                     ? Future.succeededFuture()
                     : withoutEarlierValues(query.selection())
+                        .map(all -> all.stream().filter(previewed.negate()).toList())
                         .compose(
                             networks ->
                                 networks.isEmpty()
@@ -203,7 +209,7 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures) {
                                         new ApiException(
                                             ApiException.Reason.HISTORY_EXPIRED,
                                             ReadCode.COMMIT_WITHHELD.of(
-                                                commit, List.copyOf(networks), latest.commit())))));
+                                                commit, networks, latest.commit())))));
   }
 
   /** A row without a value satisfies no condition, so one on a withheld value excludes networks. */

@@ -104,7 +104,10 @@ public final class ScopedNode implements NodeApi {
     Supplier<Disclosures> disclosures =
         () -> NetworkView.of(first, shared.federation).disclosures();
     return new ScopedNode(
-        scope == null ? new DisclosedNode(called, disclosures) : called, shared, first, federated);
+        scope == null ? new DisclosedNode(called, disclosures, first::previews) : called,
+        shared,
+        first,
+        federated);
   }
 
   @Override

@@ -66,7 +66,7 @@ public record Caller(
   /** The same caller, who gets of its networks only what visitors would. */
   @Internal(shared = true)
   public Caller asOutsider() {
-    return within(scope.outside(NetworkScope.PUBLIC.path()));
+    return within(scope.asOutsider());
   }
 
   @Internal(shared = true)

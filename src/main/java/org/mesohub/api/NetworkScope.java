@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.notice.ChangeCode;
@@ -63,6 +64,17 @@ public record NetworkScope(
   @Internal(shared = true)
   public NetworkScope outside(List<String> other) {
     return new NetworkScope(networks, publicOnly, other, visitor);
+  }
+
+  /** The same networks, with only what visitors would get of them. */
+  NetworkScope asOutsider() {
+    return publicOnly ? this : outside(Stream.concat(path.stream(), PUBLIC.path.stream()).toList());
+  }
+
+  /** Whether it could read all of a network, and has {@link Caller#asOutsider asked} for less. */
+  @Internal(shared = true)
+  public boolean previews(String network) {
+    return !publicOnly && path.equals(PUBLIC.path) && permits(network);
   }
 
   /** A scope that also reads what a visitor may. Suppliers are compared, so pass a lasting one. */

@@ -97,7 +97,9 @@ public final class Ledger {
   /** An edit without its public mark if it has since been {@link #MADE_PRIVATE}. */
   public Edit withPresentMark(Edit edit) {
     Edit withdrawal = edit.isPublic() ? withdrawalOf(edit) : null;
-    return withdrawal != null && withdrawal.reason().equals(MADE_PRIVATE) ? edit.marked(false) : edit;
+    return withdrawal != null && withdrawal.reason().equals(MADE_PRIVATE)
+        ? edit.marked(false)
+        : edit;
   }
 
   public Ledger with(List<Edit> others) {
@@ -108,7 +110,11 @@ public final class Ledger {
 
   /** The edits that this cluster had after a commit, with their present marks. */
   public Ledger asOf(long commit) {
-    List<Edit> earlier = all.stream().filter(edit -> edit.stamp().commit() <= commit).map(this::withPresentMark).toList();
+    List<Edit> earlier =
+        all.stream()
+            .filter(edit -> edit.stamp().commit() <= commit)
+            .map(this::withPresentMark)
+            .toList();
     return earlier.size() == all.size() ? this : new Ledger(earlier);
   }
 

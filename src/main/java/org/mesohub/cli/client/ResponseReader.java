@@ -1,6 +1,5 @@
 package org.mesohub.cli.client;
 
-import org.mesohub.grpc.StatusText;
 import io.vertx.core.Future;
 import io.vertx.grpc.client.GrpcClientRequest;
 import io.vertx.grpc.client.GrpcClientResponse;
@@ -9,6 +8,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.grpc.StatusText;
 import org.mesohub.query.ReadProfile;
 
 /**

@@ -96,7 +96,8 @@ public final class StationCalls {
   }
 
   public static ShowResponse show(NodeClient client, ShowRequest request) {
-    ShowResponse shown = supported(client, () -> client.call(StationServiceGrpcClient.Show, request));
+    ShowResponse shown =
+        supported(client, () -> client.call(StationServiceGrpcClient.Show, request));
     if (request.getOutside()) {
       requireOutside(shown.getOutside());
     }

@@ -156,7 +156,12 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
                 !read.output.quiet,
                 seconds -> ProgressText.download(rows.get(), seconds))) {
       client.fresh(); // whole months would only displace other results from the cache
-      var run = new ExportRun(new ExportSource(client, query.toBuilder().setOutside(packaged).build()), target, overwrite, rows::addAndGet);
+      var run =
+          new ExportRun(
+              new ExportSource(client, query.toBuilder().setOutside(packaged).build()),
+              target,
+              overwrite,
+              rows::addAndGet);
       return packaged ? run.runPackaged() : run.run();
     } catch (ExportException e) {
       throw failed(root, ExitCode.REFUSED, e.getMessage());

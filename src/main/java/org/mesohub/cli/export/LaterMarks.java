@@ -73,9 +73,13 @@ final class LaterMarks {
 
   private void add(AnswerBatch batch) {
     var rows = batch.rows();
-    var marked = rows.columns().stream().filter(one -> isMarked(one.column()) && !isExported(one.column())).toList();
+    var marked =
+        rows.columns().stream()
+            .filter(one -> isMarked(one.column()) && !isExported(one.column()))
+            .toList();
     var shown = rows.columns().stream().filter(one -> isExported(one.column())).toList();
-    var deleted = rows.columns().stream().filter(one -> one.column().equals(HistoryColumns.DELETED)).toList();
+    var deleted =
+        rows.columns().stream().filter(one -> one.column().equals(HistoryColumns.DELETED)).toList();
     int[] origin = Objects.requireNonNull(batch.origin());
     for (int row = 0; row < rows.rows(); row++) {
       if (!rows.stationAt(row).equals(station) || rows.timeMicros()[row] != timeMicros) {

@@ -82,7 +82,9 @@ final class StationTables {
     List<StationKey> keys = List.copyOf(contents.stations.keySet());
     Map<StationKey, RecordHistory> histories = histories(keys, query.getOutside());
     histories(keys, false)
-        .forEach((key, whole) -> omissions.addHistory(whole, histories.getOrDefault(key, RecordHistory.NONE)));
+        .forEach(
+            (key, whole) ->
+                omissions.addHistory(whole, histories.getOrDefault(key, RecordHistory.NONE)));
     Map<StationKey, Description> positions = positionsInRows(contents, histories);
     contents.stations.forEach(
         (key, times) -> {
@@ -110,7 +112,8 @@ final class StationTables {
       if (!edit.isPublic()) {
         omissions.addReason();
       }
-      String repetition = Overlaps.repetition(edit, byStation.getOrDefault(edit.station(), List.of()));
+      String repetition =
+          Overlaps.repetition(edit, byStation.getOrDefault(edit.station(), List.of()));
       cells.add((edit.reason() + repetition).strip());
       row(rule instanceof Change.Flag ? flags : adjustments, edit.station(), cells);
     }
@@ -191,7 +194,10 @@ final class StationTables {
     Map<StationKey, RecordHistory> histories = new HashMap<>();
     for (int i = 0; i < keys.size(); i += SHOWN_MAX) {
       var request =
-          ShowRequest.newBuilder().setAsOfCommit(query.getAsOfCommit()).setScope(Scope.SCOPE_LOCAL).setOutside(outside);
+          ShowRequest.newBuilder()
+              .setAsOfCommit(query.getAsOfCommit())
+              .setScope(Scope.SCOPE_LOCAL)
+              .setOutside(outside);
       for (StationKey key : keys.subList(i, Math.min(keys.size(), i + SHOWN_MAX))) {
         // The first slash ends the network, so one that has a slash is selected as "any".
         String network = key.network().contains("/") ? "" : key.network();

@@ -1,6 +1,5 @@
 package org.mesohub.grpc.service;
 
-import org.mesohub.api.Caller;
 import static org.mesohub.api.ApiException.invalid;
 import static org.mesohub.proto.v1.Scope.SCOPE_LOCAL;
 
@@ -18,6 +17,7 @@ import org.mesohub.access.NetworkView;
 import org.mesohub.analysis.EditPlan;
 import org.mesohub.analysis.RuleEnding;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NoticeCodec;

@@ -148,7 +148,8 @@ public record EditService(
 
   private static Entry entry(Edit edit, Ledger ledger, String warning) {
     Edit withdrawal = ledger.withdrawalOf(edit);
-    return new Entry(ledger.withPresentMark(edit), withdrawal == null ? "" : withdrawal.id(), warning);
+    return new Entry(
+        ledger.withPresentMark(edit), withdrawal == null ? "" : withdrawal.id(), warning);
   }
 
   @Override

@@ -89,7 +89,13 @@ final class Editor {
     }
     // A withdrawal also reaches the copies of partners, which get no private note.
     Stream<Edit> withdrawals =
-        remarked.stream().map(old -> Edit.withdrawal(old.station().network(), old.id(), old.isPublic() ? Ledger.MADE_PRIVATE : "made public"));
+        remarked.stream()
+            .map(
+                old ->
+                    Edit.withdrawal(
+                        old.station().network(),
+                        old.id(),
+                        old.isPublic() ? Ledger.MADE_PRIVATE : "made public"));
     List<Edit> batch =
         EditWriter.batch(
             Stream.concat(added.stream(), withdrawals).toList(), request.principal(), "");

@@ -375,7 +375,8 @@ class FailingStationIT {
     new StationCalls(nodes.at("a"))
         .edit(
             StationCalls.flag("open/A", "SUSPECT")
-                .replace("test", "check offset: 6.95 Cel above; neighbours open/B secret/S3") + " is_public: true");
+                    .replace("test", "check offset: 6.95 Cel above; neighbours open/B secret/S3")
+                + " is_public: true");
     var copy = new Client(nodes.start("copy", "", nodes.peer("a", "pull: {every: 1s}")).port(), "");
     nodes.settle();
     ops.ok("export --package " + folder.resolve("package"));

@@ -1,10 +1,10 @@
 package org.mesohub.node.access;
 
-import java.nio.charset.StandardCharsets;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HexFormat;
@@ -65,10 +65,12 @@ class PublishingIT {
     ops.ok("put - --source guest --licence CC0-1.0", HEADING + "uni,OLD,2023-01-02T12:00:00Z,2,1");
     ops.ok("station set uni/ROOF --name Roof --lat 40 --lon -111 --wigos 0-840-0-ROOF");
     ops.ok("station move uni/ROOF --from 2024-05-15 --lat 41 --lon -112 --elevation 1400");
-    ops.ok("flag -s ROOF -v wind_speed --from 2024-05 --to 2024-05-02 --as bad --reason frozen --public");
+    ops.ok(
+        "flag -s ROOF -v wind_speed --from 2024-05 --to 2024-05-02 --as bad --reason frozen --public");
     ops.ok("flag -s ROOF -v wind_speed --from 2020 --to 2021 --as bad --reason earlier");
     ops.ok("flag -s OLD -v wind_speed --from 2020 --as bad --reason elsewhere");
-    ops.ok("adjust -s ROOF -v air_temperature --from 2024-06 --offset=-1Cel --reason drift --public");
+    ops.ok(
+        "adjust -s ROOF -v air_temperature --from 2024-06 --offset=-1Cel --reason drift --public");
   }
 
   @AfterAll
@@ -201,7 +203,8 @@ class PublishingIT {
 
   @Test
   void a_package_has_nothing_private_and_stays_reproducible_while_feeds_run() throws IOException {
-    String table = "time,air_temperature[Cel],wind_speed[m/s],indoor_humidity[%],hush_radon,hush_door\n2024-05-01T12:00Z,1,2,3,4,5\n";
+    String table =
+        "time,air_temperature[Cel],wind_speed[m/s],indoor_humidity[%],hush_radon,hush_door\n2024-05-01T12:00Z,1,2,3,4,5\n";
     String put = "put - --network mill --station M --column hush_door=private";
     ops.ok(put, table);
     ops.ok("station set mill/M --attribute hush_phone=hush --attribute mast=steel");
@@ -216,14 +219,21 @@ class PublishingIT {
     assertThat(everything()).contains("hush_radon", "hush_door", "indoor_humidity");
 
     assertThat(ops.run(export + " --package", "").err())
-        .contains("3 variables (hush_radon, indoor_humidity, private_hush_door); 1 attribute (hush_phone); 1 note; 1 reason", "mesohub access show");
-    assertThat(everything()).contains("steel", "mown", "cups").doesNotContain("hush", "indoor", "(private)", ",ops");
+        .contains(
+            "3 variables (hush_radon, indoor_humidity, private_hush_door); 1 attribute (hush_phone); 1 note; 1 reason",
+            "mesohub access show");
+    assertThat(everything())
+        .contains("steel", "mown", "cups")
+        .doesNotContain("hush", "indoor", "(private)", ",ops");
     assertThat(rows("flags.csv")).containsExactly("mill,M,all,2024-01-01T00:00:00Z,,bad,");
 
     Map<String, String> cited = hashes(folder);
     String again =
-        export + " --package --as-of "
-            + new JsonObject(Files.readString(folder.resolve("datapackage.json"))).getJsonObject("mesohub").getLong("commit");
+        export
+            + " --package --as-of "
+            + new JsonObject(Files.readString(folder.resolve("datapackage.json")))
+                .getJsonObject("mesohub")
+                .getLong("commit");
     ops.ok(put, table.replace("T12", "T11"));
     ops.ok("sensors set mill/M hush_radon=private --apply");
     ops.ok(again);
@@ -231,6 +241,13 @@ class PublishingIT {
 
     ops.ok("sensors set mill/M wind_speed=private --apply");
     assertThat(ops.refused(again, "")).contains("mill/M that have since been marked");
+    String earlier =
+        "{\"selection\": {\"networks\": [\"mill\"]}, \"outside\": true, \"asOfCommit\": %s}"
+            .formatted(again.substring(again.lastIndexOf(' ') + 1));
+    for (String outsider : List.of("", "uni-token")) {
+      assertThat(new Client(node.port(), outsider).post("/mesohub.v1.ObservationService/Query", earlier).text())
+          .contains("is withheld");
+    }
     ops.ok(export + " --package");
     assertThat(everything()).contains("air_temperature").doesNotContain("wind_speed");
   }
