@@ -360,6 +360,19 @@ class StoredFormatsIT {
     }
   }
 
+  @Test
+  void restored_edits_and_sensors_stay_public_or_private() throws IOException {
+    unpack("f1d73736");
+    Path files = folder.resolve("package");
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("marks").toString()).succeeded();
+      assertThat(RecoveryRig.run(node, "export", files.toString(), "--package").succeeded().err())
+          .contains("1 variable (private_wind_speed); 1 attribute (phone); 1 note; 1 reason");
+    }
+    assertThat(files.resolve("station_history.csv")).content().contains("mown", "steel");
+    assertThat(files.resolve("flags.csv")).content().contains("frost");
+  }
+
   /** The fixture has tips at 0.2 mm, which no other factor has ever read. */
   @Test
   void values_without_meanings_are_converted_once_by_their_only_factor() throws IOException {
