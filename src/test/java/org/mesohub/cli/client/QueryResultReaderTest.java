@@ -15,7 +15,9 @@ class QueryResultReaderTest {
   @Test
   void a_read_as_an_outsider_fails_at_a_node_that_ignores_it() {
     try (var node = new FakeNode();
-        var client = new NodeClient(HostPort.parse(node.address()).orElseThrow(), null, Duration.ofSeconds(30))) {
+        var client =
+            new NodeClient(
+                HostPort.parse(node.address()).orElseThrow(), null, Duration.ofSeconds(30))) {
       node.answer =
           List.of(QueryResponse.newBuilder().setHeader(QueryHeader.getDefaultInstance()).build());
       var request = QueryRequest.newBuilder().setOutside(true).build();

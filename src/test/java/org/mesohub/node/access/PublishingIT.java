@@ -245,7 +245,10 @@ class PublishingIT {
         "{\"selection\": {\"networks\": [\"mill\"]}, \"outside\": true, \"asOfCommit\": %s}"
             .formatted(again.substring(again.lastIndexOf(' ') + 1));
     for (String outsider : List.of("", "uni-token")) {
-      assertThat(new Client(node.port(), outsider).post("/mesohub.v1.ObservationService/Query", earlier).text())
+      assertThat(
+              new Client(node.port(), outsider)
+                  .post("/mesohub.v1.ObservationService/Query", earlier)
+                  .text())
           .contains("is withheld");
     }
     ops.ok(export + " --package");
