@@ -349,6 +349,10 @@ class WritingPagesIT {
           .look("sensor-change")
           .press("Change");
       user.sees("is now Wind speed, km/h", "The stored values are corrected");
+      user.manage("Sensors").in("Temp (degC)").press("Change");
+      user.choose("Meaning", "Private: never shown outside the organisation");
+      user.press("Preview").sees("It will be Temperature, °C, private").press("Change");
+      user.sees("is now Temperature, °C, private");
     }
     assertThat(new NodeClient(open.port()).table("mast", "wind_speed")).containsExactly("10.0");
   }
