@@ -341,6 +341,7 @@ class WritingPagesIT {
         "station,time,Wind (m/s),Temp (degC)\nMAST,2024-02-01T10:00Z,36,4\n");
     try (var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {
       user.browser().open(root(open) + "#/station?station=mast/MAST");
+      user.sees("Manage");
       user.manage("Sensors").sees("Wind speed, m/s").look("sensors");
       user.in("Wind speed, m/s").press("Change");
       user.choose("Unit in the input", "km/h")

@@ -131,7 +131,7 @@ function meaningSelect(column, editor, id) {
         column,
         select.value.startsWith("role:")
           ? { role: select.value.slice("role:".length) }
-          : { target: { "own:": kept, "private:": marked }[select.value] },
+          : { target: select.value === "private:" ? marked : select.value ? kept : undefined },
       );
       return;
     }
