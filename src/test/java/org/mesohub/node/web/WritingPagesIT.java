@@ -359,6 +359,20 @@ class WritingPagesIT {
   }
 
   @Test
+  void aSensorThatIsUploadedAsPrivateStaysSoInLaterFiles() throws Exception {
+    String table = "network,station,time,Wind (m/s),Temp (degC)\nyard,HUT,2024-02-01T10:00Z,3,4\n";
+    Path file = Files.writeString(folder.resolve("hut.csv"), table);
+    try (var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {
+      user.browser().open(root(open) + "#/upload");
+      user.chooseFile(UploadTasks.PICKER, file).sees("yard/HUT");
+      user.browser().select("#meaning-4", "private:");
+      user.sees("then store the file").press("Store").sees("Stored hut.csv");
+    }
+    send(open, "observations/later.csv", table.replace("T10", "T11"));
+    assertThat(new NodeClient(open.port()).table("yard", "private_air_temperature")).hasSize(2);
+  }
+
+  @Test
   void aRainGaugeIsDeclaredOnItsStationsPage() throws Exception {
     send(
         open,
