@@ -8,6 +8,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.grpc.StatusText;
 import org.mesohub.query.ReadProfile;
 
 /**
@@ -107,6 +108,11 @@ public final class ResponseReader<R> implements AutoCloseable {
   public long commit() {
     String text = response.trailers().get("mesohub-commit");
     return text == null ? 0 : Long.parseLong(text);
+  }
+
+  /** Whether the node has confirmed a request's field {@code outside}; false before the end. */
+  boolean isOutside() {
+    return response.trailers().contains(StatusText.OUTSIDE);
   }
 
   /** Stops the node from going on; without effect at the end. */

@@ -341,6 +341,7 @@ class WritingPagesIT {
         "station,time,Wind (m/s),Temp (degC)\nMAST,2024-02-01T10:00Z,36,4\n");
     try (var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {
       user.browser().open(root(open) + "#/station?station=mast/MAST");
+      user.sees("Manage");
       user.manage("Sensors").sees("Wind speed, m/s").look("sensors");
       user.in("Wind speed, m/s").press("Change");
       user.choose("Unit in the input", "km/h")
@@ -349,8 +350,26 @@ class WritingPagesIT {
           .look("sensor-change")
           .press("Change");
       user.sees("is now Wind speed, km/h", "The stored values are corrected");
+      user.manage("Sensors").in("Temp (degC)").press("Change");
+      user.choose("Meaning", "Private: never shown outside the organisation");
+      user.press("Preview").sees("It will be Temperature, °C, private").press("Change");
+      user.sees("is now Temperature, °C, private");
     }
     assertThat(new NodeClient(open.port()).table("mast", "wind_speed")).containsExactly("10.0");
+  }
+
+  @Test
+  void aSensorThatIsUploadedAsPrivateStaysSoInLaterFiles() throws Exception {
+    String table = "network,station,time,Wind (m/s),Temp (degC)\nyard,HUT,2024-02-01T10:00Z,3,4\n";
+    Path file = Files.writeString(folder.resolve("hut.csv"), table);
+    try (var user = new User(CHROMIUM.newBrowser(), "desktop", List.of())) {
+      user.browser().open(root(open) + "#/upload");
+      user.chooseFile(UploadTasks.PICKER, file).sees("yard/HUT");
+      user.browser().select("#meaning-4", "private:");
+      user.sees("then store the file").press("Store").sees("Stored hut.csv");
+    }
+    send(open, "observations/later.csv", table.replace("T10", "T11"));
+    assertThat(new NodeClient(open.port()).table("yard", "private_air_temperature")).hasSize(2);
   }
 
   @Test
