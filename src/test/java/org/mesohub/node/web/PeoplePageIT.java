@@ -123,7 +123,10 @@ class PeoplePageIT {
           """
               .getBytes(UTF_8));
       var visitor = new Client(node.port(), "", List.of());
-      var show = new HttpProbe(node.port()).request("/mesohub.v1.StationService/Show", "content-type", "application/json").POST(BodyPublishers.ofString("{\"stations\": [\"TOP\"]}"));
+      var show =
+          new HttpProbe(node.port())
+              .request("/mesohub.v1.StationService/Show", "content-type", "application/json")
+              .POST(BodyPublishers.ofString("{\"stations\": [\"TOP\"]}"));
       try (User owner = open(node)) {
         owner.press("Become the administrator").fill("Name", "anna").press("Create token");
         new Client(node.port(), owner.valueOf("Token"), List.of())
