@@ -373,8 +373,9 @@ class OwnerAnswersIT {
         .contains("unlike nearby stations")
         .containsPattern(evidence);
     assertThat(body("farm", faulty))
+        .as("the shared neighbours suffice")
         .contains("unlike nearby stations")
-        .doesNotContainPattern(evidence);
+        .containsPattern(evidence);
     var urls = new ArrayList<>(OF_TWO_OWNERS);
     urls.addAll(
         List.of(
