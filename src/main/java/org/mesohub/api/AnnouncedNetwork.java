@@ -3,8 +3,10 @@ package org.mesohub.api;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.routing.Grant;
+import org.mesohub.station.Disclosure;
 import org.mesohub.station.NetworkDescription;
 
 /**
@@ -13,6 +15,7 @@ import org.mesohub.station.NetworkDescription;
  * @param network its name in this cluster
  * @param peer the peer that announces it, which may be a hub
  * @param former the names that it had before its owner renamed it
+ * @param disclosure what every reader outside the organisation gets; null if the peer has not said
  */
 @Internal(shared = true)
 public record AnnouncedNetwork(
@@ -20,7 +23,8 @@ public record AnnouncedNetwork(
     String peer,
     Set<Grant> grants,
     NetworkDescription description,
-    List<String> former) {
+    List<String> former,
+    @Nullable Disclosure disclosure) {
   public AnnouncedNetwork {
     // The stored announcements of 0.4.0 have none.
     former = Objects.requireNonNullElse(former, List.of());
@@ -29,6 +33,6 @@ public record AnnouncedNetwork(
   /** Creates a network that was never renamed. */
   public AnnouncedNetwork(
       String network, String peer, Set<Grant> grants, NetworkDescription description) {
-    this(network, peer, grants, description, List.of());
+    this(network, peer, grants, description, List.of(), null);
   }
 }

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
@@ -215,11 +216,27 @@ public interface FederationApi {
    */
   Future<Given> give(String to, PassCursor at, Choice choice, @Nullable String caller);
 
-  /** Serves the pull of a peer that stores edits, and has those up to a commit. */
+  /** Serves the pull of a peer that describes its copy. */
   @Internal(shared = true)
   default Future<Given> give(
-      String to, PassCursor at, Choice choice, @Nullable String caller, long editsAfter) {
+      String to, PassCursor at, Choice choice, @Nullable String caller, PulledCopy copy) {
     return give(to, at, choice, caller);
+  }
+
+  /**
+   * What a pulling cluster says of its copy.
+   *
+   * @param editsAfter it has the edits up to this commit; empty if it cannot store edits
+   * @param keptUnread the networks whose private parts none of its readers would get
+   * @param withoutRows networks of which it stores no rows
+   */
+  @Internal(shared = true)
+  record PulledCopy(OptionalLong editsAfter, Set<String> keptUnread, Set<String> withoutRows) {}
+
+  /** A sentence for each copy at a partner that holds private parts without the grant. */
+  @Internal(shared = true)
+  default List<String> privateCopies() {
+    return List.of();
   }
 
   /** The rows of one replication round. Confined to one context. */

@@ -23,6 +23,7 @@ import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.routing.NotedDays;
 import org.mesohub.routing.Sharing;
 import org.mesohub.segment.ChunkId;
+import org.mesohub.settings.GuardedCopies;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.StoreException;
 import org.mesohub.upkeep.Inventory;
@@ -56,6 +57,8 @@ final class BackupSnapshot implements Backups.Copy {
           NotedDays.OVERFLOW,
           Sharing.CLOSED,
           Sharing.GIVEN,
+          GuardedCopies.PREFIX,
+          SharedRows.SENT_TO,
           SharedRows.PULLED_BY,
           SharedRows.EDITS_PULLED_BY);
 

@@ -27,6 +27,10 @@ public final class SharedRows {
   @Internal(shared = true)
   public static final String PULLED_FROM = "pull-from/";
 
+  /** Prefix of the registers with what the copies at partners have got. */
+  @Internal(shared = true)
+  public static final String SENT_TO = "copy-sent/";
+
   /** Register of the last epoch day that retention has dropped, as decimal text. */
   private static final String EXPIRED = "expired";
 

@@ -15,6 +15,7 @@ import org.mesohub.forward.sync.DeletionExchange;
 import org.mesohub.proto.internal.v1.SetRegister;
 import org.mesohub.routing.NotedDays;
 import org.mesohub.routing.Sharing;
+import org.mesohub.settings.GuardedCopies;
 
 /** The networks of which replication or overflow has moved rows between this cluster and a peer. */
 @Internal(shared = true)
@@ -57,6 +58,12 @@ public record ExchangedRows(Registers registers, String peer) {
     return pull != null && DeletionExchange.puller(pull).choice().has(network);
   }
 
+  /** Whether the peer's last pull named a network, which a pull of all networks does not. */
+  public boolean namesInPull(String network) {
+    Registers.Value pull = registers.get(SharedRows.PULLED_BY + peer);
+    return pull != null && DeletionExchange.puller(pull).choice().networks().contains(network);
+  }
+
   /** Whether any network was pushed to the peer. */
   public boolean hasPush() {
     return registers.get(PUSH + peer) != null;
@@ -91,6 +98,7 @@ public record ExchangedRows(Registers registers, String peer) {
         registers.change(
             NotedDays.COPIES,
             copied.isEmpty() ? ByteString.EMPTY : ByteString.copyFrom(copied.with(days).toBytes())),
-        registers.change(CopyLedger.PREFIX + peer, ByteString.EMPTY));
+        registers.change(CopyLedger.PREFIX + peer, ByteString.EMPTY),
+        GuardedCopies.renaming(registers, network, name));
   }
 }

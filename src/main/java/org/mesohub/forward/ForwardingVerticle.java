@@ -80,11 +80,13 @@ import org.mesohub.forward.query.Forwarder;
 import org.mesohub.forward.query.RouteCounts;
 import org.mesohub.forward.query.RoutePlanner;
 import org.mesohub.forward.question.PeerOwners;
+import org.mesohub.forward.sync.CopyGuards;
 import org.mesohub.forward.sync.DeletionExchange;
 import org.mesohub.forward.sync.EditExchange;
 import org.mesohub.forward.sync.PartnerCopies;
 import org.mesohub.forward.sync.ReplicationSink;
 import org.mesohub.forward.sync.SentAheadTracker;
+import org.mesohub.forward.sync.SentCopies;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.PassedPolicies;
@@ -119,6 +121,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   private static final long WARNINGS_INTERVAL_MS = 1_000;
   private static final long LEADERSHIP_INTERVAL_MS = 500;
+  private static final long COPIES_INTERVAL_MS = 200;
 
   /** Interval between checks of whether peers still hold this cluster's overflow rows. */
   private static final long PRUNE_INTERVAL_MS = 60_000;
@@ -145,6 +148,8 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   private final LocalCommits commits;
   private final DeletionExchange deletions;
   private final EditExchange edits;
+  private final SentCopies sentCopies;
+  private final CopyGuards guards;
   private final ResultWarnings resultWarnings;
   private final AtomicReference<@Nullable DigestBarrier> barrier = new AtomicReference<>();
   private final AtomicReference<@Nullable RouteKeeper> keeper = new AtomicReference<>();
@@ -195,6 +200,8 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
     this.commits = commits;
     this.deletions = new DeletionExchange(settings, commits, policies);
     this.edits = new EditExchange(settings, commits, policies, deletions);
+    this.sentCopies = new SentCopies(settings, commits, policies);
+    this.guards = new CopyGuards(commits);
     this.routes =
         new TransitRoutes(
             settings,
@@ -263,6 +270,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
             this::trackers,
             policies,
             edits,
+            sentCopies,
             replicationSink,
             new SentAheadTracker(),
             workers));
@@ -278,7 +286,9 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
             overflowLocations,
             policies,
             deletions,
-            edits);
+            edits,
+            sentCopies,
+            guards);
     peers.set(connections);
     keeper.set(new RouteKeeper(vertx, settings, connections, quietAfter));
     vertx.setPeriodic(
@@ -295,6 +305,14 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         });
     vertx.setPeriodic(
         PRUNE_INTERVAL_MS, timer -> workers.executeBlocking(this::pruneOverflowLocations));
+    ResultWarnings.repeat(
+        vertx,
+        COPIES_INTERVAL_MS,
+        () -> vertx.executeBlocking(() -> guards.update(trackers()), false));
+    ResultWarnings.repeat(
+        vertx,
+        COPIES_INTERVAL_MS,
+        () -> vertx.executeBlocking(() -> sentCopies.compare(local), false));
     return applyPeers(connections, settings.peers())
         .andThen(applied -> resultWarnings.start(vertx, local));
   }
@@ -444,13 +462,21 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   @Override
   public Future<Given> give(String to, PassCursor cursor, Choice choice, @Nullable String caller) {
-    return started(replication).give(to, cursor, choice, caller, OptionalLong.empty());
+    return give(
+        to, cursor, choice, caller, new PulledCopy(OptionalLong.empty(), Set.of(), Set.of()));
   }
 
   @Override
+  @Internal(shared = true)
   public Future<Given> give(
-      String to, PassCursor cursor, Choice choice, @Nullable String caller, long editsAfter) {
-    return started(replication).give(to, cursor, choice, caller, OptionalLong.of(editsAfter));
+      String to, PassCursor cursor, Choice choice, @Nullable String caller, PulledCopy copy) {
+    return started(replication).give(to, cursor, choice, caller, copy);
+  }
+
+  @Override
+  @Internal(shared = true)
+  public List<String> privateCopies() {
+    return sentCopies.warnings();
   }
 
   @Override

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.FederationApi.Given;
+import org.mesohub.api.FederationApi.PulledCopy;
 import org.mesohub.api.FederationApi.Taken;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.PutOptions;
@@ -25,14 +26,17 @@ import org.mesohub.forward.sync.ReplicationSink;
 import org.mesohub.forward.sync.ReplicationSource;
 import org.mesohub.forward.sync.ReplicationSource.Curation;
 import org.mesohub.forward.sync.SentAheadTracker;
+import org.mesohub.forward.sync.SentCopies;
 import org.mesohub.forward.sync.WithheldRows;
 import org.mesohub.observation.StationKey;
+import org.mesohub.query.DisclosedVersions;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.Grant;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.Sharing;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.settings.Partner;
+import org.mesohub.station.Disclosures;
 import org.mesohub.station.Edit;
 
 /**
@@ -47,6 +51,7 @@ record InboundReplication(
     Supplier<List<PeerTracker>> trackers,
     SharingPolicies policies,
     EditExchange edits,
+    SentCopies copies,
     ReplicationSink sink,
     SentAheadTracker sentAhead,
     WorkerExecutor workers) {
@@ -103,15 +108,8 @@ record InboundReplication(
         .map(holder -> EditExchange.tooOld(holder.getKey()));
   }
 
-  /**
-   * @param editsAfter empty if the caller cannot store edits
-   */
   Future<Given> give(
-      String to,
-      PassCursor cursor,
-      Choice choice,
-      @Nullable String caller,
-      OptionalLong editsAfter) {
+      String to, PassCursor cursor, Choice choice, @Nullable String caller, PulledCopy copy) {
     if (caller != null && !caller.equals(to)) {
       return Future.failedFuture(
           new ApiException(Reason.FORBIDDEN, caller + " cannot pull rows on behalf of " + to));
@@ -124,28 +122,33 @@ record InboundReplication(
                 workers.executeBlocking(
                     () ->
                         openPullRound(
-                            to, cursor, policies.pullable(to, choice), state.commit(), editsAfter),
+                            to, cursor, policies.pullable(to, choice), state.commit(), copy),
                     false));
   }
 
   /** Opens the round that a pulling cluster has requested. Blocks. */
   private Given openPullRound(
-      String to, PassCursor cursor, Choice allowed, long commit, OptionalLong editsAfter) {
+      String to, PassCursor cursor, Choice allowed, long commit, PulledCopy copy) {
+    OptionalLong editsAfter = copy.editsAfter();
+    Disclosures terms = copies.terms(to, allowed, copy.keptUnread());
+    DisclosedVersions disclosed = copies.sending(to, terms);
     edits.pulledBy(to, editsAfter.isPresent());
     var withheld = WithheldRows.ofPull(commits, to);
     if (!cursor.isBegun()) {
       withheld.clear();
+      copies.emptied(to, copy.withoutRows());
     }
     boolean valid =
-        policies.isCursorValid(to, cursor, allowed)
+        policies.isCursorValid(to, cursor, allowed, terms)
             && !withheld.areDue(allowed, editsAfter.isPresent());
     var curation =
         editsAfter.isPresent()
             ? new Curation(
-                valid ? edits.outgoing(to, allowed, editsAfter.getAsLong()) : List.of(),
+                valid ? edits.outgoing(to, allowed, terms, editsAfter.getAsLong()) : List.of(),
                 List.of(),
-                null)
-            : new Curation(List.of(), edits.gaps(allowed), withheld);
+                null,
+                disclosed)
+            : new Curation(List.of(), edits.gaps(allowed), withheld, disclosed);
     // A round below its cursor makes the caller start over.
     return new ReplicationSource(
         commits,

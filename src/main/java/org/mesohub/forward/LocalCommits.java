@@ -82,6 +82,12 @@ public interface LocalCommits {
     throw ApiException.unavailable("this store does not apply deletions of other clusters");
   }
 
+  /** Whether every member is known to hide the private parts of copies from its readers. */
+  @Internal(shared = true)
+  default boolean guardsCopies() {
+    return false;
+  }
+
   /** Sets the copies of a partner's networks aside, because its history has changed; blocks. */
   @Internal(shared = true)
   default void archiveCopies(String partner) {}

@@ -33,6 +33,7 @@ import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.PendingRenames;
 import org.mesohub.forward.peer.SharingPolicies;
 import org.mesohub.forward.peer.SingleResponseCalls;
+import org.mesohub.forward.sync.CopyGuards;
 import org.mesohub.forward.sync.DeletionExchange;
 import org.mesohub.forward.sync.DeletionPush;
 import org.mesohub.forward.sync.EditExchange;
@@ -43,6 +44,7 @@ import org.mesohub.forward.sync.PartnerCopies;
 import org.mesohub.forward.sync.PeerPull;
 import org.mesohub.forward.sync.PeerPush;
 import org.mesohub.forward.sync.ReplicationSink;
+import org.mesohub.forward.sync.SentCopies;
 import org.mesohub.forward.sync.WithheldRows;
 import org.mesohub.forward.tunnel.TunnelClient;
 import org.mesohub.forward.tunnel.TunnelServer;
@@ -72,6 +74,8 @@ final class PeerConnections implements PeerDirectory {
   private final SharingPolicies policies;
   private final DeletionExchange deletions;
   private final EditExchange edits;
+  private final SentCopies sentCopies;
+  private final CopyGuards guards;
   private final PendingRenames pendingRenames;
   final NetworkOwners owners;
 
@@ -110,7 +114,11 @@ final class PeerConnections implements PeerDirectory {
       OverflowLocations overflowLocations,
       SharingPolicies policies,
       DeletionExchange deletions,
-      EditExchange edits) {
+      EditExchange edits,
+      SentCopies sentCopies,
+      CopyGuards guards) {
+    this.sentCopies = sentCopies;
+    this.guards = guards;
     this.edits = edits;
     this.owners = new NetworkOwners(settings, commits, this::trackers);
     this.pendingRenames = new PendingRenames(commits, policies::renames);
@@ -376,6 +384,7 @@ final class PeerConnections implements PeerDirectory {
               deletionPush,
               editPush,
               allowed,
+              sentCopies,
               pollMs);
       tracker.registerPush(push::state, push::receiverIdentity, push::gaps);
       push.start();
@@ -397,6 +406,7 @@ final class PeerConnections implements PeerDirectory {
               deletions,
               edits,
               new PartnerCopies(settings, commits),
+              guards,
               pulled);
       tracker.registerPull(pull::state, pull::mirrored);
       pull.start();

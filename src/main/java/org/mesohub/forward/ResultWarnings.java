@@ -98,7 +98,8 @@ final class ResultWarnings {
                 : Future.succeededFuture());
   }
 
-  private static void repeat(Vertx vertx, long intervalMs, Supplier<Future<?>> task) {
+  /** Runs a task periodically, but never twice at once. */
+  static void repeat(Vertx vertx, long intervalMs, Supplier<Future<?>> task) {
     var running = new AtomicReference<Future<?>>(Future.succeededFuture());
     vertx.setPeriodic(
         intervalMs,

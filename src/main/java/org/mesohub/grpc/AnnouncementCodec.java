@@ -8,6 +8,8 @@ import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.proto.v1.Announcement;
 import org.mesohub.proto.v1.NetworksResponse;
 import org.mesohub.settings.Partner;
+import org.mesohub.settings.StoredDisclosures;
+import org.mesohub.station.Disclosure;
 import org.mesohub.station.NetworkDescription;
 
 /** Converts the networks that a cluster announces to and from their messages. */
@@ -21,6 +23,10 @@ public final class AnnouncementCodec {
       message.addShares(Partner.share(one.network(), one.grants()));
       one.former()
           .forEach(name -> message.addFormerNamesBuilder().setName(name).setNetwork(one.network()));
+      Disclosure disclosure = one.disclosure();
+      if (disclosure != null) {
+        message.addDisclosures(StoredDisclosures.write(one.network(), disclosure));
+      }
       if (!one.description().equals(NetworkDescription.NONE)) {
         message.addDescriptions(write(one.network(), one.description()));
       }
@@ -31,6 +37,10 @@ public final class AnnouncementCodec {
   public static List<AnnouncedNetwork> read(String peer, Announcement message) {
     var descriptions = new HashMap<String, NetworkDescription>();
     message.getDescriptionsList().forEach(one -> descriptions.put(one.getNetwork(), read(one)));
+    var disclosures = new HashMap<String, Disclosure>();
+    message
+        .getDisclosuresList()
+        .forEach(one -> disclosures.put(one.getNetwork(), StoredDisclosures.read(one)));
     var former = new HashMap<String, List<String>>();
     message
         .getFormerNamesList()
@@ -47,7 +57,8 @@ public final class AnnouncementCodec {
                     peer,
                     Partner.grants(share),
                     descriptions.getOrDefault(share.getNetwork(), NetworkDescription.NONE),
-                    former.getOrDefault(share.getNetwork(), List.of())))
+                    former.getOrDefault(share.getNetwork(), List.of()),
+                    disclosures.get(share.getNetwork())))
         .toList();
   }
 

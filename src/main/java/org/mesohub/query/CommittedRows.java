@@ -4,7 +4,9 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
@@ -43,13 +45,23 @@ public final class CommittedRows implements AutoCloseable {
 
   private final Span span;
   private final VersionCursor versions;
+  private final UnaryOperator<VersionBatch> disclose;
 
   /** The rows that did not fit into the last batch. */
   private @Nullable AnswerBatch carried;
 
   /** Opens no chunk before it is pulled. */
   public CommittedRows(QueryEngine engine, CatalogueState at, Day day, Span span) {
+    this(engine, at, day, span, DisclosedVersions.WHOLE);
+  }
+
+  /** The same with only the cells that the other cluster may have. */
+  @Internal(shared = true)
+  public CommittedRows(
+      QueryEngine engine, CatalogueState at, Day day, Span span, DisclosedVersions disclosed) {
     this.span = span;
+    this.disclose =
+        batch -> disclosed.of(batch, span.after, engine.rank(), at.retention().journal());
     DayEntry entry = at.days().get(day);
     // A reference that compaction has made has the newest commit of those that it took the place
     // of.
@@ -119,7 +131,7 @@ public final class CommittedRows implements AutoCloseable {
       return null;
     }
     // A chunk also names the stations and columns of networks that the receiver must not see.
-    var all = new AnswerBatch(rows, null, named, batch.origin());
+    var all = new AnswerBatch(disclose.apply(batch).rows(), null, named, batch.origin());
     AnswerBatch some = ResultBatches.gather(all, Arrays.copyOf(picks, count));
     return new AnswerBatch(Batches.withoutEmptyColumns(some.rows()), null, named, some.origin())
         .compact();

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.mesohub.Internal;
 import org.mesohub.observation.QualifiedName;
+import org.mesohub.station.Disclosure;
 import org.mesohub.station.Disclosures;
 
 /**
@@ -74,10 +75,34 @@ public record AccessRules(
     if (path.size() == 1) {
       for (String network :
           having(partners.getOrDefault(path.get(0), Map.of()), Set.of(Grant.INDOOR))) {
-        disclosed = disclosed.with(network, chosen.of(network).withIndoor(true));
+        if (!isForeign(network)) {
+          disclosed = disclosed.with(network, chosen.of(network).withIndoor(true));
+        }
       }
     }
     return disclosed;
+  }
+
+  /**
+   * What a cluster's copy of some networks gets. A partner's has the private parts only with their
+   * grant. A joint network never has them, because they would merge with the partner's own.
+   *
+   * @param keptUnread the networks whose private parts no reader at that cluster would get
+   */
+  public Disclosures copiedTo(String peer, Collection<String> networks, Set<String> keptUnread) {
+    Disclosures disclosed = disclosedAlong(List.of(peer));
+    if (disclosed.isWhole()) {
+      return disclosed;
+    }
+    SortedSet<String> whole = granted(peer, Grant.PRIVATE);
+    whole.retainAll(keptUnread);
+    whole.removeAll(granted(peer, Grant.JOINT));
+    var copied = new TreeMap<String, Disclosure>();
+    networks.forEach(
+        network ->
+            copied.put(
+                network, whole.contains(network) ? Disclosure.WHOLE : disclosed.of(network)));
+    return new Disclosures(copied, Disclosure.DEFAULT);
   }
 
   /** What the authenticated users of a cluster may read. */
@@ -143,7 +168,9 @@ public record AccessRules(
                 case FORWARD -> beyond.allows(network);
                 case ANONYMOUS -> anonymous.allows(network);
                 case INDOOR, PRIVATE ->
-                    shared != null && shared.getOrDefault(network, Set.of()).contains(grant);
+                    !isForeign(network)
+                        && shared != null
+                        && shared.getOrDefault(network, Set.of()).contains(grant);
                 case COPY, JOINT ->
                     !isForeign(network)
                         && (shared == null

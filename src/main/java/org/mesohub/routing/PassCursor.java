@@ -3,7 +3,9 @@ package org.mesohub.routing;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.Internal;
 import org.mesohub.hash.Sha256;
+import org.mesohub.station.Disclosures;
 
 /**
  * A replication cursor: how far one cluster has the rows of another. The source's catalogue is the
@@ -30,7 +32,14 @@ public record PassCursor(long commit, long round, int nextDay, long takerCommit,
   /** A 128-bit hash of a replication filter. */
   public record ChoiceId(long high, long low) {
     public static ChoiceId of(Choice choice) {
-      byte[] text = choice.toString().getBytes(StandardCharsets.UTF_8);
+      return of(choice, Disclosures.WHOLE);
+    }
+
+    /** Of a filter whose rows and edits are sent only as far as they are disclosed. */
+    @Internal(shared = true)
+    public static ChoiceId of(Choice choice, Disclosures disclosed) {
+      String terms = disclosed.isWhole() ? "" : " " + disclosed.byNetwork();
+      byte[] text = (choice + terms).getBytes(StandardCharsets.UTF_8);
       ByteBuffer hash = ByteBuffer.wrap(Sha256.newDigest().digest(text));
       return new ChoiceId(hash.getLong(), hash.getLong());
     }

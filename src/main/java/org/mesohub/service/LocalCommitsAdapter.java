@@ -73,6 +73,12 @@ public record LocalCommitsAdapter(
   }
 
   @Override
+  @Internal(shared = true)
+  public boolean guardsCopies() {
+    return featureLevel.getAsInt() >= Snapshots.WITH_MEANINGS;
+  }
+
+  @Override
   public boolean leads() {
     return leading.getAsBoolean();
   }

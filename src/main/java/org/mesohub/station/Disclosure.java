@@ -47,6 +47,25 @@ public record Disclosure(
     return new Disclosure(isWhole, isShown, shown, withheld, attributes);
   }
 
+  /**
+   * These choices for another owner's network, together with what that owner shows to everybody.
+   * Indoor sensors need the choice of both.
+   */
+  public Disclosure passingOn(Disclosure owner) {
+    var variables = new TreeSet<>(shown);
+    variables.addAll(owner.shown);
+    variables.removeIf(
+        name ->
+            !owner.shows(name)
+                || withheld.contains(name)
+                || (Sensitivity.of(name) == Sensitivity.INDOOR && !shows(name)));
+    var hidden = new TreeSet<>(withheld);
+    hidden.addAll(owner.withheld);
+    var names = new TreeSet<>(attributes);
+    names.addAll(owner.attributes);
+    return new Disclosure(false, indoor && owner.indoor, variables, hidden, names);
+  }
+
   public boolean shows(String variable) {
     if (isWhole) {
       return true;

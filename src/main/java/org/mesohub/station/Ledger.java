@@ -32,7 +32,8 @@ public final class Ledger {
   private final Map<StationKey, Edit> withdrawals = new HashMap<>();
 
   /**
-   * @param edits in any order; of those with one id and station, the first counts
+   * @param edits in any order; of those with one id and station, the first counts, and the others
+   *     {@link Completion complete} it
    */
   public Ledger(Collection<Edit> edits) {
     var sorted = new ArrayList<>(edits);
@@ -44,8 +45,8 @@ public final class Ledger {
           || !distinct.get(distinct.size() - 1).station().station().equals(edit.station().station())
           || ORDER.compare(distinct.get(distinct.size() - 1), edit) != 0) {
         distinct.add(edit);
-      } else if (edit.isNewerForm()) {
-        distinct.set(distinct.size() - 1, distinct.get(distinct.size() - 1).with(edit.change()));
+      } else {
+        distinct.set(distinct.size() - 1, Completion.of(distinct.get(distinct.size() - 1), edit));
       }
     }
     // A withdrawal follows what it undoes, so the newest edit is always in force.

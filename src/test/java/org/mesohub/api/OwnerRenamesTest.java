@@ -12,7 +12,8 @@ class OwnerRenamesTest {
   private static final Map<String, String> FOLLOWED = Map.of("rio@lab", "inmet@lab");
 
   private static AnnouncedNetwork at(String peer, String network, String... former) {
-    return new AnnouncedNetwork(network, peer, Set.of(), NetworkDescription.NONE, List.of(former));
+    return new AnnouncedNetwork(
+        network, peer, Set.of(), NetworkDescription.NONE, List.of(former), null);
   }
 
   private static OwnerRenames of(Map<String, String> followed, AnnouncedNetwork... announced) {

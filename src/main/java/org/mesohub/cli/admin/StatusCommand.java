@@ -53,7 +53,8 @@ public final class StatusCommand extends ClientCommand {
       StatusResponse status =
           client.call(ObservationServiceGrpcClient.Status, StatusRequest.getDefaultInstance());
       ClusterStatusResponse cluster = cluster(client);
-      List<PeerStatus> peers = peers(client).getPeersList();
+      PeersResponse federation = peers(client);
+      List<PeerStatus> peers = federation.getPeersList();
       Map<String, String> down = down(peers);
       if (json) {
         var object = MessageJson.object(status);
@@ -65,11 +66,12 @@ public final class StatusCommand extends ClientCommand {
         var peersDown = new JsonObject();
         down.forEach(peersDown::addProperty);
         object.add("peersDown", peersDown);
+        object.add("privateCopies", MessageJson.object(federation).get("privateCopies"));
         output.target.print(console, object + "\n");
       } else {
         output.target.print(
             console,
-            human(status, down)
+            human(status, down, federation.getPrivateCopiesList())
                 + DamageText.details(status.getDamage())
                 + (cluster.getMembersCount() > 1
                     ? ClusterTable.render(cluster, output.target.width(console))
@@ -146,7 +148,8 @@ public final class StatusCommand extends ClientCommand {
     return millis < 0 ? "not reached yet" : "silent for " + Numbers.duration(millis / 1_000);
   }
 
-  private static String human(StatusResponse s, Map<String, String> peersDown) {
+  private static String human(
+      StatusResponse s, Map<String, String> peersDown, List<String> privateCopies) {
     var table = new TextTable(false);
     table.row("node", s.getNode() + " of cluster " + s.getCluster());
     table.row("version", s.getVersion());
@@ -172,6 +175,7 @@ public final class StatusCommand extends ClientCommand {
     s.getProblemsList().forEach(line -> table.row("problem", line));
     s.getSetAsideList().forEach(line -> table.row("set aside", line));
     peersDown.forEach((peer, cause) -> table.row("peer down", peer + ", " + cause));
+    privateCopies.forEach(line -> table.row("copy", line));
     AlertSummary alerts = s.getAlerts();
     if (alerts.getRules() > 0) {
       table.row(

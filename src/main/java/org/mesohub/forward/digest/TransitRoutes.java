@@ -29,6 +29,7 @@ import org.mesohub.routing.Digest;
 import org.mesohub.routing.Grant;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.PeerView;
+import org.mesohub.station.Disclosure;
 import org.mesohub.station.NetworkDescription;
 
 /**
@@ -152,8 +153,13 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
                   source != null && shares.isForeign(network)
                       ? source.former()
                       : settings.names().get().formerNamesOf(network);
+              Disclosure disclosure =
+                  shares.isPartner(subscriber)
+                      ? shares.chosen().of(network)
+                      : source == null ? null : source.disclosure();
               offered.add(
-                  new AnnouncedNetwork(network, settings.cluster(), grants, description, former));
+                  new AnnouncedNetwork(
+                      network, settings.cluster(), grants, description, former, disclosure));
             });
     return offered;
   }

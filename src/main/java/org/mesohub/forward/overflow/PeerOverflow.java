@@ -23,12 +23,14 @@ import org.mesohub.forward.peer.PeerProbe;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.SharingPolicies;
 import org.mesohub.grpc.BatchCodec;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutRequest;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.PutToken;
 import org.mesohub.routing.Choice;
+import org.mesohub.station.Disclosures;
 
 /**
  * Redirects puts to one peer while this cluster is full. The peer receives them as ordinary client
@@ -97,6 +99,7 @@ public final class PeerOverflow implements OverflowTarget {
 
   private PutOutcome store(Surplus put) throws InterruptedException {
     Choice allowed = policies.replicable(tracker.cluster(), Choice.ALL);
+    Disclosures disclosed = policies.now().disclosedAlong(List.of(tracker.cluster()));
     for (String network : put.networks()) {
       Set<String> joint = tracker.peer().joint();
       if (!allowed.has(network) || (joint != null && !joint.contains(network))) {
@@ -107,6 +110,14 @@ public final class PeerOverflow implements OverflowTarget {
                 + (tracker.peer().joint() == null
                     ? " (federation.policies)"
                     : " (peer share --joint --allow copy)"));
+      }
+      for (Column column : put.columns()) {
+        if (!disclosed.shows(network, column.variable())) {
+          throw new PeerFailure(
+              State.REFUSED,
+              "%s of network %s is withheld from it (mesohub access show %2$s)"
+                  .formatted(column.variable(), network));
+        }
       }
     }
     if (tracker.breaker().isOpen()) {

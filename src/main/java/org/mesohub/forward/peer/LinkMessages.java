@@ -35,7 +35,7 @@ public final class LinkMessages {
   static final Map<String, List<String>> FIELDS =
       """
       About owned?
-      Announcement shares? descriptions? former_names?
+      Announcement shares? descriptions? former_names? disclosures?
       CheckRequest selection
       ClosedNetwork network
       CopiedRows networks gaps?
@@ -45,11 +45,12 @@ public final class LinkMessages {
       DigestUpdate reachable about copied? announcement
       Entry network
       FormerName name network
-      GiveRequest networks given?
+      GiveRequest networks given? keeps_unread? without_rows?
       GivenNetworks networks?
       GivenRows rows policies deletion
       InsidePeriod station
       LicensedNetworks networks
+      NetworkDisclosure network
       NetworkShare network
       OverviewRequest selection
       PassedDeletions deletions?

@@ -49,6 +49,8 @@ import org.mesohub.settings.ArchivedCopy;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.PeerTable;
 import org.mesohub.settings.StoredDisclosures;
+import org.mesohub.station.Disclosure;
+import org.mesohub.station.Disclosures;
 
 /**
  * Determines which networks other clusters may read, as peers are added and removed: what the
@@ -153,6 +155,7 @@ public final class SharingPolicies implements PassedPolicies {
         .get()
         .forEach((name, partner) -> partners.put(name, renames.extend(partner.shares())));
     var received = new HashMap<String, Set<Grant>>();
+    var ofOwners = new HashMap<String, Disclosure>();
     var unreached = new HashSet<String>();
     List<String> configured =
         settings.peers().stream()
@@ -172,6 +175,11 @@ public final class SharingPolicies implements PassedPolicies {
         if (!owner.isEmpty() && (partner || !one.grants().contains(Grant.JOINT))) {
           owners.add(owner);
           received.merge(one.network(), one.grants(), SharingPolicies::wider);
+          Disclosure announced = one.disclosure();
+          if (announced != null
+              && (owner.equals(peer.cluster()) || !ofOwners.containsKey(one.network()))) {
+            ofOwners.put(one.network(), announced);
+          }
         }
       }
     }
@@ -187,7 +195,16 @@ public final class SharingPolicies implements PassedPolicies {
         Set.copyOf(owners),
         unreached,
         settings.transit(),
-        StoredDisclosures.of(commits.now().registers(), settings.names().get().aliases()));
+        chosen(ofOwners));
+  }
+
+  /** This cluster's choices, together with those that the owners of other networks announce. */
+  private Disclosures chosen(Map<String, Disclosure> ofOwners) {
+    Disclosures own =
+        StoredDisclosures.of(commits.now().registers(), settings.names().get().aliases());
+    var all = new HashMap<>(own.byNetwork());
+    ofOwners.forEach((network, ofOwner) -> all.put(network, own.of(network).passingOn(ofOwner)));
+    return new Disclosures(all, own.otherwise());
   }
 
   /** The grants of the better of two routes. Their union could allow what neither does. */
@@ -338,7 +355,9 @@ public final class SharingPolicies implements PassedPolicies {
       }
       for (AnnouncedNetwork one : peer.announced()) {
         int grants = one.grants().stream().mapToInt(grant -> grant.name().hashCode()).sum();
-        hash = hash * 1_000_003 + Objects.hash(one.network(), grants, one.description());
+        hash =
+            hash * 1_000_003
+                + Objects.hash(one.network(), grants, one.description(), one.disclosure());
       }
     }
     return hash == 0 ? "" : " " + Long.toHexString(hash);
@@ -504,13 +523,14 @@ public final class SharingPolicies implements PassedPolicies {
 
   /**
    * Whether a pull cursor was advanced under the policies that apply to its cluster now. If not, it
-   * may have passed rows that were withheld then. Blocks.
+   * may have passed rows or values that were withheld then. Blocks.
    */
-  public boolean isCursorValid(String puller, PassCursor cursor, Choice allowed) {
+  public boolean isCursorValid(
+      String puller, PassCursor cursor, Choice allowed, Disclosures disclosed) {
     SortedSet<String> denied = allowed.closed();
     Choice policy = now().isPartner(puller) ? allowed : Choice.ALL.without(denied);
     String register = "pull-policy/" + puller;
-    String current = denied.isEmpty() ? "" : PassCursor.ChoiceId.of(policy).toString();
+    String current = denied.isEmpty() ? "" : PassCursor.ChoiceId.of(policy, disclosed).toString();
     if (!commits.leads()) {
       return true;
     }

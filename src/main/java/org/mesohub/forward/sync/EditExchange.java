@@ -26,6 +26,7 @@ import org.mesohub.routing.Grant;
 import org.mesohub.routing.Sharing;
 import org.mesohub.settings.Partner;
 import org.mesohub.station.Change;
+import org.mesohub.station.Disclosures;
 import org.mesohub.station.Edit;
 
 /**
@@ -75,12 +76,13 @@ public final class EditExchange {
   }
 
   /** The edits after a commit for a cluster with copies of some networks, of any days. Blocks. */
-  public List<Edit> outgoing(String to, Choice choice, long after) {
+  public List<Edit> outgoing(String to, Choice choice, Disclosures disclosed, long after) {
     return commits.now().edits().commit() <= after
         ? List.of()
-        : commits.editsAfter(after).stream()
-            .filter(edit -> isChosen(edit, choice) && !edit.stamp().cluster().equals(to))
-            .toList();
+        : disclosed.edits(
+            commits.editsAfter(after).stream()
+                .filter(edit -> isChosen(edit, choice) && !edit.stamp().cluster().equals(to))
+                .toList());
   }
 
   /** The copies of the edits that another cluster has made since a time. Blocks. */
@@ -92,11 +94,13 @@ public final class EditExchange {
     if (merged == null) {
       return List.of();
     }
-    return commits.editsAfter(0).stream()
-        .filter(edit -> edit.stamp().cluster().equals(author))
-        .filter(edit -> edit.stamp().timeMicros() >= sinceMicros)
-        .filter(edit -> merged.has(edit.station().network()))
-        .toList();
+    List<Edit> made =
+        commits.editsAfter(0).stream()
+            .filter(edit -> edit.stamp().cluster().equals(author))
+            .filter(edit -> edit.stamp().timeMicros() >= sinceMicros)
+            .filter(edit -> merged.has(edit.station().network()))
+            .toList();
+    return policies.now().disclosedAlong(List.of(author)).edits(made);
   }
 
   /** Limits a partner to the joint networks, as others need {@link Reclaim}; null for none. */

@@ -16,6 +16,7 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.Sharing;
+import org.mesohub.station.Disclosures;
 import org.mesohub.station.Edit;
 
 /**
@@ -64,7 +65,8 @@ public final class EditPush {
   }
 
   /** Returns when the peer has the edits of a state, or is known not to store any. */
-  void push(CatalogueState state, Choice choice) throws InterruptedException {
+  void push(CatalogueState state, Choice choice, Disclosures disclosed)
+      throws InterruptedException {
     if (connects != peer.connects()) {
       connects = peer.connects();
       reset(); // after a restart, it may accept edits that it has ignored
@@ -75,7 +77,8 @@ public final class EditPush {
     }
     long after = RestoreOverlay.mayFollow(state, applied) ? 0 : applied;
     boolean accepted = !peer.lacksEdits();
-    List<Edit> edits = accepted ? exchange.outgoing(peer.cluster(), choice, after) : List.of();
+    List<Edit> edits =
+        accepted ? exchange.outgoing(peer.cluster(), choice, disclosed, after) : List.of();
     for (PassedRows message : PeerEditCodec.messages(cluster, edits, sharing.get())) {
       accepted = accepted && send(message);
     }

@@ -5,8 +5,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.FederationApi.Passed;
@@ -74,7 +77,14 @@ public final class PeerPull implements AutoCloseable {
   /** {@link PeerTracker#connects} at the start of the last completed round. */
   private volatile long connectsBefore;
 
+  /** What the peer had announced at the start of the last completed round. */
+  private volatile List<AnnouncedNetwork> announcedBefore = List.of();
+
+  /** The networks whose private parts the last completed round offered to keep unread. */
+  private Set<String> keptBefore = Set.of();
+
   private final PartnerCopies copies;
+  private final CopyGuards guards;
 
   /** The filter of the checkpoint. That of a partner changes with its grants. */
   private Choice choice;
@@ -95,6 +105,7 @@ public final class PeerPull implements AutoCloseable {
       DeletionExchange deletions,
       EditExchange edits,
       PartnerCopies copies,
+      CopyGuards guards,
       Pull pull) {
     this.vertx = vertx;
     this.commits = commits;
@@ -106,6 +117,7 @@ public final class PeerPull implements AutoCloseable {
     this.sink = sink;
     this.policies = policies;
     this.copies = copies;
+    this.guards = guards;
     this.choice = pull.choice();
     this.deletions = deletions;
     this.edits = edits;
@@ -155,7 +167,9 @@ public final class PeerPull implements AutoCloseable {
       return;
     }
     copies.refill(tracker.cluster(), choice, this::startOverDurably);
-    if (tracker.peer().pull() == null && isCurrent()) {
+    List<AnnouncedNetwork> announced = tracker.announced();
+    Set<String> kept = isPartner() ? guards.beforePull(tracker, choice.networks()) : Set.of();
+    if (tracker.peer().pull() == null && isCurrent() && kept.equals(keptBefore)) {
       return;
     }
     PassCursor cursor = checkpoint.current(commits.now(), Long.MAX_VALUE);
@@ -180,7 +194,7 @@ public final class PeerPull implements AutoCloseable {
     long connects = tracker.connects();
     try (var stream =
         new PullStream<>(
-            vertx, client, FederationServiceGrpcClient.Give, request(cursor, storesEdits))) {
+            vertx, client, FederationServiceGrpcClient.Give, request(cursor, storesEdits, kept))) {
       for (GivenRows sent = stream.next(); sent != null; sent = stream.next()) {
         GivenRows part = isPartner() ? LinkMessages.toLocal(tracker, sent) : sent;
         if (part == null) {
@@ -209,10 +223,13 @@ public final class PeerPull implements AutoCloseable {
     if (!cursor.isBetweenRounds()) {
       checkpoint.advance(cursor.ended(), true);
     }
+    guards.afterPull(announced, kept);
     deletionsAfter = failed ? 0 : cursor.round();
     editsAfter = storesEdits ? cursor.round() : 0;
     mirrored = new Copied(cursor.round(), choice, "", DaysPart.covering(gaps));
     connectsBefore = connects;
+    announcedBefore = announced;
+    keptBefore = kept;
   }
 
   /** Applies a deletion or adds its days to the gaps; false if it is to be tried again. */
@@ -232,14 +249,20 @@ public final class PeerPull implements AutoCloseable {
     }
   }
 
-  /** The peer's rows that are known to be mirrored here, or null. Callable from any thread. */
+  /**
+   * The peer's rows that are known to be mirrored here, or null. A partner can show more without a
+   * commit, so a new announcement needs a new round. Callable from any thread.
+   */
   public @Nullable Copied mirrored() {
-    return !commits.leads() || connectsBefore != tracker.connects() || identity.hasChanged(true)
+    return !commits.leads()
+            || connectsBefore != tracker.connects()
+            || identity.hasChanged(true)
+            || (isPartner() && !announcedBefore.equals(tracker.announced()))
         ? null
         : mirrored;
   }
 
-  private GiveRequest request(PassCursor cursor, boolean storesEdits) {
+  private GiveRequest request(PassCursor cursor, boolean storesEdits, Set<String> kept) {
     var request =
         GiveRequest.newBuilder()
             .setCluster(cluster)
@@ -255,7 +278,13 @@ public final class PeerPull implements AutoCloseable {
             .addAllNetworks(toRemote(choice.networks()))
             .setFirstDay(choice.firstDay())
             .setLastDay(choice.lastDay())
-            .addAllGiven(toRemote(policies.replicatedNetworks(tracker.cluster())));
+            .addAllGiven(toRemote(policies.replicatedNetworks(tracker.cluster())))
+            .addAllKeepsUnread(toRemote(kept));
+    if (isPartner() && !cursor.isBegun()) {
+      var empty = new TreeSet<>(choice.networks());
+      commits.now().days().values().forEach(day -> empty.removeAll(day.present()));
+      request.addAllWithoutRows(toRemote(empty));
+    }
     return (storesEdits ? request.setEditsAfter(editsAfter) : request).build();
   }
 
@@ -309,7 +338,8 @@ public final class PeerPull implements AutoCloseable {
     if (message.hasEdits()) {
       List<Edit> received =
           PeerEditCodec.read(message.getEdits().getEditsList(), tracker.cluster());
-      if (!edits.take(tracker.cluster(), received, PassedCodec.sharing(message))) {
+      if (!guards.storing(
+          received, () -> edits.take(tracker.cluster(), received, PassedCodec.sharing(message)))) {
         throw ApiException.unavailable(EditExchange.tooOld(cluster));
       }
       return;

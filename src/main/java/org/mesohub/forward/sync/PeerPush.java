@@ -3,6 +3,7 @@ package org.mesohub.forward.sync;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -13,10 +14,12 @@ import org.mesohub.forward.LocalCommits;
 import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.forward.peer.SingleResponseCalls;
 import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.DisclosedVersions;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.PassCursor.ChoiceId;
+import org.mesohub.station.Disclosures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -79,14 +82,19 @@ public final class PeerPush implements AutoCloseable {
   private final @Nullable DeletionPush deletions;
   private final EditPush edits;
   private final Supplier<Choice> choice;
+  private final SentCopies copies;
   private volatile Session session;
   private final ReplicationLoop loop;
   private final SentAheadTracker sentAhead = new SentAheadTracker();
   private final AtomicLong rows = new AtomicLong();
   private final AtomicLong newRows = new AtomicLong();
 
-  /** A replication filter and its checkpoint. Replication restarts when the filter changes. */
-  private record Session(Choice choice, ReplicationCheckpoint checkpoint) {}
+  /** What is replicated, and its checkpoint. Replication restarts when that changes. */
+  private record Session(Choice choice, Disclosures disclosed, ReplicationCheckpoint checkpoint) {
+    PassCursor start() {
+      return PassCursor.start(ChoiceId.of(choice, disclosed));
+    }
+  }
 
   /** How far a peer's digest may lag behind its acknowledgements. */
   private static final long DIGEST_LAG_NANOS = 2_000_000_000L;
@@ -108,6 +116,7 @@ public final class PeerPush implements AutoCloseable {
       @Nullable DeletionPush deletions,
       EditPush edits,
       Supplier<Choice> choice,
+      SentCopies copies,
       long pollMillis) {
     this.commits = commits;
     this.cluster = cluster;
@@ -117,14 +126,26 @@ public final class PeerPush implements AutoCloseable {
     this.deletions = deletions;
     this.edits = edits;
     this.choice = choice;
+    this.copies = copies;
     this.session = newSession(choice.get());
     this.loop = new ReplicationLoop(tracker.cluster(), "push", pollMillis, this::round);
   }
 
   private Session newSession(Choice current) {
+    Disclosures disclosed = disclosed(current);
     return new Session(
         current,
-        new ReplicationCheckpoint(commits, "push/" + tracker.cluster(), ChoiceId.of(current)));
+        disclosed,
+        new ReplicationCheckpoint(
+            commits, "push/" + tracker.cluster(), ChoiceId.of(current, disclosed)));
+  }
+
+  private Disclosures disclosed(Choice filter) {
+    return copies.terms(tracker.cluster(), filter, Set.of());
+  }
+
+  private boolean isOutdated(Choice filter) {
+    return !filter.equals(session.choice) || !disclosed(filter).equals(session.disclosed);
   }
 
   public void start() {
@@ -166,7 +187,7 @@ public final class PeerPush implements AutoCloseable {
       return;
     }
     Choice filter = choice.get();
-    if (!filter.equals(session.choice)) {
+    if (isOutdated(filter)) {
       session = newSession(filter);
       resetCursors();
     }
@@ -191,11 +212,12 @@ public final class PeerPush implements AutoCloseable {
     if (deletions != null) {
       deletions.push(state, filter);
     }
-    edits.push(state, filter);
+    DisclosedVersions disclosed = copies.sending(tracker.cluster(), session.disclosed);
+    edits.push(state, filter, session.disclosed);
     if (edits.needsRestart(filter)) {
       LOG.info(
           "peer {}: pushing everything again, for the rows that were withheld", tracker.cluster());
-      cursor = PassCursor.start(ChoiceId.of(filter));
+      cursor = session.start();
       checkpoint.advance(cursor, true);
       edits.restarted();
     }
@@ -212,8 +234,12 @@ public final class PeerPush implements AutoCloseable {
     Future<Receipt> sent = null;
     try (var round =
         new ReplicationRoundReader(
-            commits, filter, cluster, tracker.cluster(), cursor, sentAhead)) {
+            commits, filter, disclosed, cluster, tracker.cluster(), cursor, sentAhead)) {
       for (GivenPart part = round.next(); part != null; part = round.next()) {
+        if (isOutdated(filter)) {
+          awaitAck(sent);
+          return;
+        }
         AnswerBatch batch = part.rows();
         if (batch != null) { // read while the previous batch is in flight
           AnswerBatch permitted = edits.permitted(batch);
@@ -276,7 +302,7 @@ public final class PeerPush implements AutoCloseable {
     LOG.warn(
         "peer {} may have lost commits since the last push: pushing everything again",
         tracker.cluster());
-    PassCursor start = PassCursor.start(ChoiceId.of(session.choice));
+    PassCursor start = session.start();
     session.checkpoint.advance(start, true);
     target.reset();
     resetCursors();

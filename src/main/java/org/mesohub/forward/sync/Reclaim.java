@@ -2,6 +2,7 @@ package org.mesohub.forward.sync;
 
 import io.vertx.core.Vertx;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -28,6 +29,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.LinkServiceGrpcClient;
+import org.mesohub.proto.v1.NetworkDisclosure;
 import org.mesohub.proto.v1.PassedRows;
 import org.mesohub.proto.v1.ReclaimPart;
 import org.mesohub.proto.v1.ReclaimRequest;
@@ -219,6 +221,14 @@ public final class Reclaim {
               .formatted(partner, names));
     }
     var notices = new ArrayList<>(Notice.notes(String.join("\n", lines)));
+    var partial = new HashMap<String, NetworkDisclosure>();
+    first.getPartialList().forEach(had -> partial.put(had.getNetwork(), had));
+    networks.forEach(
+        (sent, network) -> {
+          if (!first.getWholeList().contains(sent)) {
+            notices.add(Notice.warning(PrivateParts.lacked(network, partial.get(sent))));
+          }
+        });
     List<String> unrecorded = unrecorded();
     if (!unrecorded.isEmpty()) {
       notices.add(

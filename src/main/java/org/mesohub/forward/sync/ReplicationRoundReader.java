@@ -15,6 +15,7 @@ import org.mesohub.forward.LocalCommits;
 import org.mesohub.observation.Day;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.CommittedRows;
+import org.mesohub.query.DisclosedVersions;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.store.StoreException;
@@ -36,6 +37,7 @@ final class ReplicationRoundReader implements AutoCloseable {
 
   private final LocalCommits commits;
   private final Choice choice;
+  private final DisclosedVersions disclosed;
   private final PassCursor position;
   private final SentAheadTracker sentAhead;
   private final CommittedRows.Span span;
@@ -52,12 +54,14 @@ final class ReplicationRoundReader implements AutoCloseable {
   ReplicationRoundReader(
       LocalCommits commits,
       Choice choice,
+      DisclosedVersions disclosed,
       String from,
       String to,
       PassCursor position,
       SentAheadTracker sentAhead) {
     this.commits = commits;
     this.choice = choice;
+    this.disclosed = disclosed;
     this.position = position;
     this.sentAhead = sentAhead;
     this.span = new CommittedRows.Span(position.commit(), position.round(), choice::has, from, to);
@@ -121,7 +125,7 @@ final class ReplicationRoundReader implements AutoCloseable {
     if (reader == null) {
       LocalCommits.Kept state = commits.keep();
       pinned = state;
-      reader = new CommittedRows(commits.engine(), state.state(), day.day, day.span);
+      reader = new CommittedRows(commits.engine(), state.state(), day.day, day.span, disclosed);
       current = reader;
     }
     return reader.next();

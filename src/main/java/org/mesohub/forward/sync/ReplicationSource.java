@@ -9,6 +9,7 @@ import org.mesohub.api.FederationApi.Given;
 import org.mesohub.api.FederationApi.GivenPart;
 import org.mesohub.forward.LocalCommits;
 import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.DisclosedVersions;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
 import org.mesohub.routing.PassCursor;
@@ -20,12 +21,16 @@ public final class ReplicationSource implements Given {
   private static final long IDLE_NANOS_MAX = 10_000_000_000L;
 
   /**
-   * How a puller learns of rules and renames.
+   * What a puller gets of the rows, and how it learns of rules and renames.
    *
    * @param gaps the days that edits affect, for a puller that cannot store edits
    * @param withheld filters the rows for such a puller; null if it stores edits
    */
-  public record Curation(List<Edit> edits, List<DaysPart> gaps, @Nullable WithheldRows withheld) {}
+  public record Curation(
+      List<Edit> edits,
+      List<DaysPart> gaps,
+      @Nullable WithheldRows withheld,
+      DisclosedVersions disclosed) {}
 
   private final Curation curation;
   private final boolean withholds;
@@ -59,7 +64,10 @@ public final class ReplicationSource implements Given {
     PassCursor active = lost || !cursor.isBetweenRounds() ? cursor : cursor.begin(lastCommit);
     this.round = lost ? lastCommit : active.round();
     this.rows =
-        lost ? null : new ReplicationRoundReader(commits, choice, cluster, to, active, sentAhead);
+        lost
+            ? null
+            : new ReplicationRoundReader(
+                commits, choice, curation.disclosed, cluster, to, active, sentAhead);
   }
 
   @Override

@@ -21,15 +21,18 @@ import org.mesohub.grpc.ReclaimParts;
 import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
+import org.mesohub.proto.internal.v1.CopyGuard;
 import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.proto.v1.PassedRows;
 import org.mesohub.proto.v1.ReclaimPart;
 import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.DisclosedVersions;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.PassCursor.ChoiceId;
 import org.mesohub.routing.Sharing;
 import org.mesohub.settings.ArchivedCopy;
+import org.mesohub.settings.GuardedCopies;
 import org.mesohub.settings.Partner;
 import org.mesohub.station.Edit;
 
@@ -75,10 +78,17 @@ public final class ReturnedCopies implements ReclaimParts {
       chosen.values().removeAll(outdated);
     }
     var first = ReclaimPart.newBuilder();
+    Map<String, CopyGuard> guards = GuardedCopies.in(state.registers());
     for (ArchivedCopy copy : all) {
       if (copy.equals(chosen.get(copy.network()))) {
         first.addCopies(copy.bareName());
         names.put(copy.name(), copy.network());
+        CopyGuard guard = guards.get(copy.name());
+        if (guard == null || guard.getWhole()) {
+          first.addWhole(copy.network());
+        } else {
+          first.addPartial(guard.getShown().toBuilder().setNetwork(copy.network()));
+        }
       } else if (requested.isEmpty() || chosen.containsKey(copy.network())) {
         first.addOtherCopies(copy.bareName());
       }
@@ -98,7 +108,7 @@ public final class ReturnedCopies implements ReclaimParts {
             PassCursor.start(ChoiceId.of(choice)),
             state.commit(),
             new SentAheadTracker(),
-            new ReplicationSource.Curation(List.of(), List.of(), null));
+            new ReplicationSource.Curation(List.of(), List.of(), null, DisclosedVersions.WHOLE));
   }
 
   /** Whether a copy's network was renamed since, and has a later copy under its new name. */

@@ -175,7 +175,7 @@ final class PeerScope {
           .addAllReceived(
               AnnouncementCodec.write(received.getOrDefault(name, List.of())).getSharesList());
     }
-    status.addAllNotices(federation.remarks());
+    status.addAllNotices(federation.remarks()).addAllPrivateCopies(federation.privateCopies());
     for (String name : principals.peerTokenHolders(Right.READ)) {
       status.addNotices(
           "the token of %s also has the right read, which neither shares nor policies limit: replace it by one with only the right peer"

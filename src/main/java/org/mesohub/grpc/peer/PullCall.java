@@ -7,12 +7,15 @@ import io.vertx.core.buffer.Buffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Given;
 import org.mesohub.api.FederationApi.GivenPart;
+import org.mesohub.api.FederationApi.PulledCopy;
 import org.mesohub.grpc.PassedCodec;
 import org.mesohub.grpc.PeerEditCodec;
 import org.mesohub.grpc.VersionCodec;
@@ -24,12 +27,15 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.GiveRequest;
 import org.mesohub.proto.v1.GivenRows;
 import org.mesohub.query.AnswerBatch;
+import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Choice;
 import org.mesohub.routing.DaysPart;
+import org.mesohub.routing.Grant;
 import org.mesohub.routing.PassCursor;
 import org.mesohub.routing.PassCursor.ChoiceId;
 import org.mesohub.routing.Sharing;
 import org.mesohub.segment.Tombstone;
+import org.mesohub.station.Disclosures;
 
 /**
  * Serves {@code Give} of {@code mesohub.v1.FederationService}: streams the rows that another
@@ -60,10 +66,15 @@ final class PullCall {
     PeerScope.requireCopy(call, federation, request.getCluster(), choice.networks());
     var cursor = new PassCursor(after, round, request.getNextDay(), 0, UNNAMED);
     String caller = call.principal().authenticatedName();
-    Future<Given> pulled =
-        request.hasEditsAfter()
-            ? federation.give(request.getCluster(), cursor, choice, caller, request.getEditsAfter())
-            : federation.give(request.getCluster(), cursor, choice, caller);
+    var copy =
+        new PulledCopy(
+            request.hasEditsAfter()
+                ? OptionalLong.of(request.getEditsAfter())
+                : OptionalLong.empty(),
+            Set.copyOf(request.getKeepsUnreadList()),
+            Set.copyOf(request.getWithoutRowsList()));
+    endOnOtherTerms(call, federation, request.getCluster(), copy.keptUnread());
+    Future<Given> pulled = federation.give(request.getCluster(), cursor, choice, caller, copy);
     pulled.onComplete(
         changes -> {
           call.cleanup(changes::close);
@@ -72,6 +83,21 @@ final class PullCall {
               .onComplete(first -> write(call, federation, request, changes, first), call::fail);
         },
         call::fail);
+  }
+
+  /** Fails the call once the puller's copy is to get other parts of its networks. */
+  private static void endOnOtherTerms(
+      Call call, FederationApi federation, String puller, Set<String> keptUnread) {
+    AccessRules shares = federation.shares();
+    Set<String> networks = shares.granted(puller, Grant.COPY);
+    Disclosures before = shares.copiedTo(puller, networks, keptUnread);
+    call.recheck(
+        () -> {
+          if (!before.equals(federation.shares().copiedTo(puller, networks, keptUnread))) {
+            throw ApiException.unavailable(
+                federation.cluster() + " has changed what it shows of a network: pull again");
+          }
+        });
   }
 
   private static List<Buffer> beforeRows(

@@ -1,6 +1,7 @@
 package org.mesohub.ingest.station;
 
-import java.util.HashSet;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,6 +18,7 @@ import org.mesohub.quality.Overlaps;
 import org.mesohub.retrieval.DescribedStations;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.station.Change;
+import org.mesohub.station.Completion;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
 import org.mesohub.station.Stamp;
@@ -43,7 +45,8 @@ public record EditCopies(EditWriter writer) {
   }
 
   /**
-   * Commits those edits of other clusters that are new here, with their stamps.
+   * Commits those edits of other clusters that are new here or complete a known one, with their
+   * stamps.
    *
    * @param from the cluster that sent them
    * @return false if a member of this cluster cannot store edits
@@ -58,19 +61,20 @@ public record EditCopies(EditWriter writer) {
     DescribedStations described = writer.described(state);
     Set<String> batches =
         edits.stream().map(edit -> edit.stamp().batch()).collect(Collectors.toSet());
-    var known = new HashSet<String>();
+    var known = new HashMap<String, Edit>();
     described.ledger().all().stream()
         .filter(edit -> batches.contains(edit.stamp().batch()))
-        .forEach(
-            edit ->
-                known.addAll(
-                    List.of(
-                        edit.id() + Ledger.partnerNetwork(edit),
-                        edit.revision() + Ledger.partnerNetwork(edit))));
-    List<Edit> added =
-        edits.stream()
-            .filter(edit -> known.add(edit.revision() + Ledger.partnerNetwork(edit)))
-            .toList();
+        .forEach(edit -> known.put(edit.id() + Ledger.partnerNetwork(edit), edit));
+    var added = new ArrayList<Edit>();
+    for (Edit edit : edits) {
+      String id = edit.id() + Ledger.partnerNetwork(edit);
+      Edit before = known.get(id);
+      Edit completed = before == null ? edit : Completion.of(before, edit);
+      if (!completed.equals(before)) {
+        known.put(id, completed);
+        added.add(edit);
+      }
+    }
     if (added.isEmpty()) {
       return true;
     }

@@ -1,0 +1,135 @@
+package org.mesohub.query;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.HashMap;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import org.mesohub.Internal;
+import org.mesohub.catalog.Journal;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.segment.Batches;
+import org.mesohub.segment.ShownCells;
+import org.mesohub.segment.VersionBatch;
+import org.mesohub.segment.VersionRank;
+import org.mesohub.station.Disclosures;
+
+/**
+ * Removes from row versions the cells that another cluster's copy must not get. A withheld value
+ * may have been stored under another variable at first, so a row that has one also loses its
+ * superseded values.
+ *
+ * @param onMoved receives the network and the variable of a withheld value that the copy has got
+ *     under its former variable
+ */
+@Internal(shared = true)
+public record DisclosedVersions(Disclosures disclosures, BiConsumer<String, String> onMoved) {
+  public static final DisclosedVersions WHOLE =
+      new DisclosedVersions(Disclosures.WHOLE, (network, variable) -> {});
+
+  /**
+   * @param versions every key complete
+   * @param after the copy has the versions up to this commit
+   */
+  VersionBatch of(VersionBatch versions, long after, VersionRank rank, Journal journal) {
+    if (disclosures.isWhole()) {
+      return versions;
+    }
+    ObservationBatch rows = versions.rows();
+    var withheld = new ArrayList<BitSet>();
+    rows.columns().forEach(cells -> withheld.add(withheld(rows, cells)));
+    if (withheld.stream().allMatch(BitSet::isEmpty)) {
+      return versions;
+    }
+    if (after > 0) {
+      reportMoves(versions, withheld, after, journal);
+    }
+
+    int[] key = keys(rows);
+    var sensitive = new BitSet();
+    withheld.forEach(cells -> cells.stream().forEach(row -> sensitive.set(key[row])));
+    var shown = new ShownCells(versions, rank);
+    var absent = new HashMap<Column, IntPredicate>();
+    for (int i = 0; i < withheld.size(); i++) {
+      int column = i;
+      ColumnVector cells = rows.columns().get(i);
+      absent.put(
+          cells.column(),
+          row ->
+              withheld.get(column).get(row)
+                  || (sensitive.get(key[row])
+                      && cells.isPresent(row)
+                      && shown.version(column, key[row]) != row));
+    }
+    return new VersionBatch(
+        Batches.withoutCells(rows, column -> absent.getOrDefault(column, row -> true)),
+        versions.origins(),
+        versions.origin());
+  }
+
+  /** The rows in which a column has a cell that is withheld. */
+  private BitSet withheld(ObservationBatch rows, ColumnVector cells) {
+    var shows = new HashMap<String, Boolean>();
+    var isShown = new boolean[rows.stations().size()];
+    for (int i = 0; i < isShown.length; i++) {
+      isShown[i] =
+          shows.computeIfAbsent(
+              rows.stations().get(i).network(),
+              network -> disclosures.shows(network, cells.column().variable()));
+    }
+    var withheld = new BitSet();
+    for (int row = 0; row < rows.rows(); row++) {
+      if (!isShown[rows.station()[row]] && cells.states()[row] != CellState.ABSENT) {
+        withheld.set(row);
+      }
+    }
+    return withheld;
+  }
+
+  /** For each version, the position of its key among the keys. */
+  private static int[] keys(ObservationBatch rows) {
+    var key = new int[rows.rows()];
+    for (int row = 1; row < key.length; row++) {
+      boolean repeats =
+          rows.station()[row] == rows.station()[row - 1]
+              && rows.timeMicros()[row] == rows.timeMicros()[row - 1];
+      key[row] = key[row - 1] + (repeats ? 0 : 1);
+    }
+    return key;
+  }
+
+  /** Finds the new corrections that replace a shown cell by a withheld value. */
+  private void reportMoves(
+      VersionBatch versions, List<BitSet> withheld, long after, Journal journal) {
+    var corrections = new BitSet();
+    for (int i = 0; i < versions.origins().size(); i++) {
+      long commit = versions.origins().get(i).commit();
+      CommitRecord record = commit > after ? journal.get(commit) : null;
+      corrections.set(i, record != null && record.getKind() == CommitRecord.Kind.REPLACE);
+    }
+    ObservationBatch rows = versions.rows();
+    List<ColumnVector> columns = rows.columns();
+    for (int row = 0; row < rows.rows(); row++) {
+      int version = row;
+      if (corrections.get(versions.origin()[row])
+          && IntStream.range(0, columns.size())
+              .anyMatch(
+                  i ->
+                      columns.get(i).states()[version] != CellState.ABSENT
+                          && !withheld.get(i).get(version))) {
+        IntStream.range(0, columns.size())
+            .filter(i -> withheld.get(i).get(version) && columns.get(i).isPresent(version))
+            .forEach(
+                i ->
+                    onMoved.accept(
+                        rows.stationAt(version).network(), columns.get(i).column().variable()));
+      }
+    }
+  }
+}
