@@ -177,10 +177,11 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures) {
 
   private boolean hasMarkedSensor(StationInfo station) {
     Disclosure disclosure = disclosures.of(station.key().network());
-    return station.variables().stream()
-        .filter(variable -> !disclosure.shows(variable))
-        .map(Sensitivity::of)
-        .anyMatch(kind -> kind == Sensitivity.INDOOR || kind == Sensitivity.PRIVATE);
+    return disclosure.guard() == Disclosure.Guard.PRESENT_ONLY
+        || station.variables().stream()
+            .filter(variable -> !disclosure.shows(variable))
+            .map(Sensitivity::of)
+            .anyMatch(kind -> kind == Sensitivity.INDOOR || kind == Sensitivity.PRIVATE);
   }
 
   /** Fails as HISTORY_EXPIRED, on which an export continues at the latest commit. */

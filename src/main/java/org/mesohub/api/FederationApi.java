@@ -256,6 +256,12 @@ public interface FederationApi {
       return List.of();
     }
 
+    /** The networks of which the copy must show only present values; grows with the rows. */
+    @Internal(shared = true)
+    default Set<String> presentOnly() {
+      return Set.of();
+    }
+
     /** Returns the next part, encoded on a worker thread; null at the end. One call at a time. */
     <T> Future<@Nullable T> next(Function<GivenPart, T> encode);
 

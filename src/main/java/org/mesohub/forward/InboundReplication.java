@@ -141,14 +141,17 @@ record InboundReplication(
     boolean valid =
         policies.isCursorValid(to, cursor, allowed, terms)
             && !withheld.areDue(allowed, editsAfter.isPresent());
+    Supplier<Set<String>> presentOnly =
+        () -> copies.presentOnly(to).stream().filter(allowed::has).collect(Collectors.toSet());
     var curation =
         editsAfter.isPresent()
             ? new Curation(
                 valid ? edits.outgoing(to, allowed, terms, editsAfter.getAsLong()) : List.of(),
                 List.of(),
                 null,
-                disclosed)
-            : new Curation(List.of(), edits.gaps(allowed), withheld, disclosed);
+                disclosed,
+                presentOnly)
+            : new Curation(List.of(), edits.gaps(allowed), withheld, disclosed, presentOnly);
     // A round below its cursor makes the caller start over.
     return new ReplicationSource(
         commits,

@@ -15,6 +15,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.access.DisclosedNode;
 import org.mesohub.analysis.Owners;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
@@ -53,6 +54,7 @@ import org.mesohub.service.PeerCredentials;
 import org.mesohub.service.PeerRegistry;
 import org.mesohub.service.PeerShares;
 import org.mesohub.service.SettingsCalls;
+import org.mesohub.settings.GuardedCopies;
 import org.mesohub.settings.Names;
 import org.mesohub.settings.Partner;
 import org.mesohub.settings.PeerTable;
@@ -160,7 +162,7 @@ final class FederationModule {
                 () -> ApiErrors.translated(catalogue.linearizable()),
                 clockMicros),
             clockMicros,
-            local,
+            new DisclosedNode(local, new GuardedCopies(() -> catalogue.state().registers())),
             commits,
             commits.workers());
     verticle.setDigestTimeout(environment.timeouts().digest());

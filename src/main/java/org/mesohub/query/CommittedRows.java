@@ -105,14 +105,12 @@ public final class CommittedRows implements AutoCloseable {
   private @Nullable AnswerBatch wanted(VersionBatch batch) {
     List<Origin> origins = batch.origins();
     var wantedOrigin = new boolean[origins.size()];
-    var named = new ArrayList<Origin>(origins.size());
     for (int i = 0; i < wantedOrigin.length; i++) {
       Origin origin = origins.get(i);
-      String cluster = origin.cluster().isEmpty() ? span.from : origin.cluster();
       wantedOrigin[i] =
-          origin.commit() > span.after && origin.commit() <= span.upTo && !cluster.equals(span.to);
-      named.add(
-          origin.stamped(Origin.OWN, cluster, origin.originCommit(), origin.originTimeMicros()));
+          origin.commit() > span.after
+              && origin.commit() <= span.upTo
+              && !cluster(origin).equals(span.to);
     }
     ObservationBatch rows = batch.rows();
     List<StationKey> stations = rows.stations();
@@ -130,11 +128,23 @@ public final class CommittedRows implements AutoCloseable {
     if (count == 0) {
       return null;
     }
+    VersionBatch disclosed = disclose.apply(batch);
+    List<Origin> named =
+        disclosed.origins().stream()
+            .map(
+                one ->
+                    one.stamped(
+                        Origin.OWN, cluster(one), one.originCommit(), one.originTimeMicros()))
+            .toList();
     // A chunk also names the stations and columns of networks that the receiver must not see.
-    var all = new AnswerBatch(disclose.apply(batch).rows(), null, named, batch.origin());
+    var all = new AnswerBatch(disclosed.rows(), null, named, batch.origin());
     AnswerBatch some = ResultBatches.gather(all, Arrays.copyOf(picks, count));
     return new AnswerBatch(Batches.withoutEmptyColumns(some.rows()), null, named, some.origin())
         .compact();
+  }
+
+  private String cluster(Origin origin) {
+    return origin.cluster().isEmpty() ? span.from : origin.cluster();
   }
 
   @Override

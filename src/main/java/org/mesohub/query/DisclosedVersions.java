@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
-import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.mesohub.Internal;
@@ -12,9 +12,12 @@ import org.mesohub.catalog.Journal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.FieldMeaning;
+import org.mesohub.observation.Meanings;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.segment.Batches;
+import org.mesohub.segment.Origin;
 import org.mesohub.segment.ShownCells;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionRank;
@@ -25,13 +28,16 @@ import org.mesohub.station.Disclosures;
  * may have been stored under another variable at first, so a row that has one also loses its
  * superseded values.
  *
- * @param onMoved receives the network and the variable of a withheld value that the copy has got
- *     under its former variable
+ * @param onMove learns of each withheld value that a correction has moved out of a shown column
  */
 @Internal(shared = true)
-public record DisclosedVersions(Disclosures disclosures, BiConsumer<String, String> onMoved) {
+public record DisclosedVersions(Disclosures disclosures, Consumer<Move> onMove) {
+  /** The new variable of a value, and the commit of its correction. */
+  @Internal(shared = true)
+  public record Move(String network, String variable, long commit) {}
+
   public static final DisclosedVersions WHOLE =
-      new DisclosedVersions(Disclosures.WHOLE, (network, variable) -> {});
+      new DisclosedVersions(Disclosures.WHOLE, move -> {});
 
   /**
    * @param versions every key complete
@@ -47,9 +53,7 @@ public record DisclosedVersions(Disclosures disclosures, BiConsumer<String, Stri
     if (withheld.stream().allMatch(BitSet::isEmpty)) {
       return versions;
     }
-    if (after > 0) {
-      reportMoves(versions, withheld, after, journal);
-    }
+    reportMoves(versions, withheld, after, journal);
 
     int[] key = keys(rows);
     var sensitive = new BitSet();
@@ -67,10 +71,33 @@ public record DisclosedVersions(Disclosures disclosures, BiConsumer<String, Stri
                       && cells.isPresent(row)
                       && shown.version(column, key[row]) != row));
     }
-    return new VersionBatch(
-        Batches.withoutCells(rows, column -> absent.getOrDefault(column, row -> true)),
-        versions.origins(),
-        versions.origin());
+    return withoutOtherHeadings(
+        new VersionBatch(
+            Batches.withoutCells(rows, column -> absent.getOrDefault(column, row -> true)),
+            versions.origins(),
+            versions.origin()));
+  }
+
+  /** Leaves each origin only the headings of the columns in which it has a value. */
+  private static VersionBatch withoutOtherHeadings(VersionBatch versions) {
+    var filled = new HashMap<Column, BitSet>();
+    for (ColumnVector cells : versions.rows().columns()) {
+      var origins = new BitSet();
+      IntStream.range(0, versions.rows().rows())
+          .filter(cells::isPresent)
+          .forEach(row -> origins.set(versions.origin()[row]));
+      filled.put(cells.column(), origins);
+    }
+    var origins = new ArrayList<Origin>();
+    for (Origin origin : versions.origins()) {
+      int position = origins.size();
+      List<FieldMeaning> fields =
+          origin.meanings().fields().stream()
+              .filter(field -> filled.getOrDefault(field.column(), new BitSet()).get(position))
+              .toList();
+      origins.add(origin.meanings().areKnown() ? origin.with(Meanings.of(fields)) : origin);
+    }
+    return new VersionBatch(versions.rows(), origins, versions.origin());
   }
 
   /** The rows in which a column has a cell that is withheld. */
@@ -127,8 +154,11 @@ public record DisclosedVersions(Disclosures disclosures, BiConsumer<String, Stri
             .filter(i -> withheld.get(i).get(version) && columns.get(i).isPresent(version))
             .forEach(
                 i ->
-                    onMoved.accept(
-                        rows.stationAt(version).network(), columns.get(i).column().variable()));
+                    onMove.accept(
+                        new Move(
+                            rows.stationAt(version).network(),
+                            columns.get(i).column().variable(),
+                            versions.originAt(version).commit())));
       }
     }
   }

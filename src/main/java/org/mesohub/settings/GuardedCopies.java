@@ -45,7 +45,8 @@ public final class GuardedCopies implements Supplier<Disclosures> {
 
   private static Disclosure disclosure(CopyGuard guard) {
     return StoredDisclosures.read(
-        guard.getShown().toBuilder().addAllAttributes(guard.getOwnAttributesList()).build());
+            guard.getShown().toBuilder().addAllAttributes(guard.getOwnAttributesList()).build())
+        .as(guard.getPresentOnly() ? Disclosure.Guard.PRESENT_ONLY : Disclosure.Guard.COPY);
   }
 
   /** The guards by the names of their copies. */

@@ -29,7 +29,18 @@ public record Disclosure(
     boolean indoor,
     Set<String> shown,
     Set<String> withheld,
-    Set<String> attributes) {
+    Set<String> attributes,
+    Guard guard) {
+  /** Whether it guards this cluster's copy of a partner's network against its own readers. */
+  @Internal(shared = true)
+  public enum Guard {
+    NONE,
+    /** The edits that this cluster has made are its own, and stay whole. */
+    COPY,
+    /** Also, superseded values may be private, although the copy has no such variable. */
+    PRESENT_ONLY
+  }
+
   public static final Disclosure WHOLE = new Disclosure(true, true, Set.of(), Set.of(), Set.of());
 
   /** Of an owner who has chosen nothing. */
@@ -45,8 +56,21 @@ public record Disclosure(
     attributes = Collections.unmodifiableSortedSet(new TreeSet<>(attributes));
   }
 
+  public Disclosure(
+      boolean isWhole,
+      boolean indoor,
+      Set<String> shown,
+      Set<String> withheld,
+      Set<String> attributes) {
+    this(isWhole, indoor, shown, withheld, attributes, Guard.NONE);
+  }
+
   public Disclosure withIndoor(boolean isShown) {
-    return new Disclosure(isWhole, isShown, shown, withheld, attributes);
+    return new Disclosure(isWhole, isShown, shown, withheld, attributes, guard);
+  }
+
+  public Disclosure as(Guard other) {
+    return new Disclosure(isWhole, indoor, shown, withheld, attributes, other);
   }
 
   /**
@@ -113,7 +137,7 @@ public record Disclosure(
 
   /** What it shows of an edit, which keeps its id; empty for nothing. */
   public Optional<Edit> edit(Edit edit) {
-    if (isWhole) {
+    if (isWhole || (guard != Guard.NONE && edit.stamp().cluster().isEmpty())) {
       return Optional.of(edit);
     }
     Stamp own = edit.stamp();

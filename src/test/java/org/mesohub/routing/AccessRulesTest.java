@@ -11,6 +11,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.station.Disclosure;
 import org.mesohub.station.Disclosures;
 
 class AccessRulesTest {
@@ -60,6 +61,19 @@ class AccessRulesTest {
   @Test
   void a_hub_grants_no_more_than_the_owner_and_no_copy() {
     assertThat(rules(false).grants("farm", NETWORKS)).containsEntry("f@lab", Set.of(FORWARD));
+  }
+
+  @Test
+  void another_owners_choices_are_passed_on_and_indoor_sensors_need_both() {
+    var owner =
+        new Disclosure(false, false, Set.of("gate", "indoor_humidity"), Set.of(), Set.of("mast"));
+    Disclosure passed = Disclosure.DEFAULT.passingOn(owner);
+    assertThat(passed)
+        .isEqualTo(new Disclosure(false, false, Set.of("gate"), Set.of(), Set.of("mast")));
+    Disclosure chosen = Disclosure.DEFAULT.withIndoor(true);
+    assertThat(chosen.passingOn(owner)).isEqualTo(owner);
+    assertThat(chosen.passingOn(chosen).indoor()).isTrue();
+    assertThat(Disclosure.DEFAULT.passingOn(chosen).indoor()).isFalse();
   }
 
   @Test

@@ -47,7 +47,7 @@ public final class LinkMessages {
       FormerName name network
       GiveRequest networks given? keeps_unread? without_rows?
       GivenNetworks networks?
-      GivenRows rows policies deletion
+      GivenRows rows policies deletion present_only
       InsidePeriod station
       LicensedNetworks networks
       NetworkDisclosure network

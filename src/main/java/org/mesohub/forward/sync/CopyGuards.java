@@ -84,6 +84,14 @@ public final class CopyGuards {
     }
   }
 
+  /** Lets readers get only the present values of a guarded copy. */
+  synchronized void hideSuperseded(String owner, String network) {
+    Map<String, CopyGuard> guards = guards();
+    if (guards.containsKey(network) && QualifiedName.owner(network).equals(owner)) {
+      change(guards, network, guard -> guard.setPresentOnly(true));
+    }
+  }
+
   /** Stores copied edits, once the names of their attributes no longer count as this cluster's. */
   synchronized boolean storing(List<Edit> copied, BooleanSupplier store) {
     Map<String, SortedSet<String>> names = attributes(copied);

@@ -211,6 +211,7 @@ public final class PeerPull implements AutoCloseable {
           case POLICIES -> storePolicies(part.getPolicies());
           case DELETION ->
               failed |= !delete(VersionCodec.read(part.getDeletion(), tracker.cluster()), gaps);
+          case PRESENT_ONLY -> guards.hideSuperseded(tracker.cluster(), part.getPresentOnly());
           case ROWS -> store(part.getRows());
           case DAY -> {
             cursor = cursor.passed(part.getDay(), 0);

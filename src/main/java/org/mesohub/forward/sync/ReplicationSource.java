@@ -3,7 +3,9 @@ package org.mesohub.forward.sync;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.FederationApi.Given;
 import org.mesohub.api.FederationApi.GivenPart;
@@ -30,7 +32,8 @@ public final class ReplicationSource implements Given {
       List<Edit> edits,
       List<DaysPart> gaps,
       @Nullable WithheldRows withheld,
-      DisclosedVersions disclosed) {}
+      DisclosedVersions disclosed,
+      Supplier<Set<String>> presentOnly) {}
 
   private final Curation curation;
   private final boolean withholds;
@@ -78,6 +81,11 @@ public final class ReplicationSource implements Given {
   @Override
   public List<DaysPart> gaps() {
     return curation.gaps;
+  }
+
+  @Override
+  public Set<String> presentOnly() {
+    return curation.presentOnly.get();
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -108,7 +109,8 @@ public final class ReturnedCopies implements ReclaimParts {
             PassCursor.start(ChoiceId.of(choice)),
             state.commit(),
             new SentAheadTracker(),
-            new ReplicationSource.Curation(List.of(), List.of(), null, DisclosedVersions.WHOLE));
+            new ReplicationSource.Curation(
+                List.of(), List.of(), null, DisclosedVersions.WHOLE, Set::of));
   }
 
   /** Whether a copy's network was renamed since, and has a later copy under its new name. */

@@ -23,6 +23,7 @@ import org.mesohub.forward.peer.SharingPolicies;
 import org.mesohub.proto.internal.v1.SentCopy;
 import org.mesohub.proto.v1.NetworkDisclosure;
 import org.mesohub.query.DisclosedVersions;
+import org.mesohub.query.DisclosedVersions.Move;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Choice;
@@ -69,17 +70,41 @@ public final class SentCopies {
         .forEach(
             (network, disclosure) -> {
               if (!network.equals(NetworkAccess.NO_NETWORK)) {
-                change(peer, network, copy -> add(copy, disclosure));
+                change(peer, network, copy -> add(begun(copy), disclosure));
               }
             });
-    var moved = new HashSet<List<String>>();
+    var known = new HashSet<Move>();
     return new DisclosedVersions(
         terms,
-        (network, variable) -> {
-          if (terms.byNetwork().containsKey(network) && moved.add(List.of(network, variable))) {
-            change(peer, network, copy -> PrivateParts.addVariables(copy, List.of(variable)));
+        move -> {
+          if (terms.byNetwork().containsKey(move.network()) && known.add(move)) {
+            change(peer, move.network(), copy -> add(copy, move));
           }
         });
+  }
+
+  private SentCopy.Builder begun(SentCopy.Builder copy) {
+    boolean isNew = !copy.getWhole() && copy.getTermsCount() == 0;
+    return isNew ? copy.setFirstCommit(commits.now().commit()) : copy;
+  }
+
+  private static void add(SentCopy.Builder copy, Move move) {
+    if (move.commit() > copy.getFirstCommit()) {
+      PrivateParts.addVariables(copy.setMoved(true), List.of(move.variable()));
+    }
+  }
+
+  /** The networks whose copies at a partner have private values among their superseded ones. */
+  public Set<String> presentOnly(String partner) {
+    var networks = new HashSet<String>();
+    of(partner)
+        .forEach(
+            (name, copy) -> {
+              if (copy.getMoved()) {
+                networks.add(current(name));
+              }
+            });
+    return networks;
   }
 
   private static void add(SentCopy.Builder copy, Disclosure disclosure) {
@@ -121,7 +146,7 @@ public final class SentCopies {
   public void emptied(String partner, Set<String> networks) {
     for (String name : of(partner).keySet()) {
       if (networks.contains(current(name))) {
-        change(partner, name, SentCopy.Builder::clearVariables);
+        change(partner, name, copy -> copy.clearVariables().setFirstCommit(commits.now().commit()));
       }
     }
   }

@@ -110,11 +110,13 @@ final class PullCall {
                 .pull(request.getCluster(), choice, after, request.getAcceptsDeletions()));
     changes.gaps().forEach(days -> deletions.add(gap(days)));
     Sharing sharing = federation.policies().toldTo(request.getCluster());
-    return Stream.concat(
+    return Stream.of(
+            presentOnly(changes),
             deletions.stream()
                 .map(deletion -> GivenRows.newBuilder().setDeletion(VersionCodec.write(deletion))),
             PeerEditCodec.messages(federation.cluster(), changes.edits(), sharing).stream()
                 .map(edits -> GivenRows.newBuilder().setRows(edits)))
+        .flatMap(parts -> parts)
         .map(PullCall::buffer)
         .toList();
   }
@@ -148,7 +150,7 @@ final class PullCall {
         () ->
             ready.isEmpty()
                 ? changes
-                    .next(part -> messages(federation.cluster(), sharing, part))
+                    .next(part -> messages(federation.cluster(), sharing, changes, part))
                     .map(
                         messages -> {
                           if (messages != null) {
@@ -159,10 +161,19 @@ final class PullCall {
                 : Future.succeededFuture(ready.poll()));
   }
 
-  private static List<Buffer> messages(String cluster, Sharing sharing, GivenPart part) {
+  private static Stream<GivenRows.Builder> presentOnly(Given changes) {
+    return changes.presentOnly().stream()
+        .map(network -> GivenRows.newBuilder().setPresentOnly(network));
+  }
+
+  private static List<Buffer> messages(
+      String cluster, Sharing sharing, Given changes, GivenPart part) {
     AnswerBatch rows = part.rows();
     return rows == null
-        ? List.of(buffer(GivenRows.newBuilder().setDay(part.epochDay())))
+        ? Stream.concat(
+                presentOnly(changes), Stream.of(GivenRows.newBuilder().setDay(part.epochDay())))
+            .map(PullCall::buffer)
+            .toList()
         : PassedCodec.messages(cluster, rows, sharing).stream()
             .map(message -> buffer(GivenRows.newBuilder().setRows(message)))
             .toList();

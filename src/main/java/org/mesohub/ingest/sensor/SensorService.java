@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -35,6 +36,7 @@ import org.mesohub.proto.v1.SetSensorsResponse;
 import org.mesohub.query.StoredVersions;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.retrieval.StoredColumns;
+import org.mesohub.settings.GuardedCopies;
 import org.mesohub.settings.RecordedTable;
 import org.mesohub.settings.RememberedAnswers;
 import org.mesohub.settings.SensorStore;
@@ -48,6 +50,7 @@ public final class SensorService implements Sensors {
   private final StoredColumns columns;
   private final ValueCorrector corrector;
   private final EditWriter writer;
+  private final GuardedCopies copies;
   private final NetworkRules networks;
   private final Supplier<String> putIds;
   private final BooleanSupplier storesMeanings;
@@ -67,6 +70,7 @@ public final class SensorService implements Sensors {
     this.columns = columns;
     this.corrector = corrector;
     this.writer = corrector.writer();
+    this.copies = new GuardedCopies(() -> corrector.writer().catalogue().state().registers());
     this.networks = networks;
     this.putIds = putIds;
     this.storesMeanings = storesMeanings;
@@ -120,8 +124,10 @@ public final class SensorService implements Sensors {
           "this cluster has no values of station '%.64s'; see 'mesohub stations', or ask the partner that owns it"
               .formatted(station));
     }
-    return new SensorList(
-        store, homes.get(0), store.current(homes.get(0)).apply(station), values.of(homes.get(0)));
+    String home = homes.get(0);
+    var shown = new TreeMap<>(values.of(home));
+    shown.keySet().removeIf(column -> !copies.get().shows(home, column.variable()));
+    return new SensorList(store, home, store.current(home).apply(station), shown);
   }
 
   @Override
