@@ -3,6 +3,7 @@ package org.mesohub.node.federation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -207,6 +208,28 @@ class OverflowIT {
   }
 
   /** Three full members. */
+  @Test
+  void no_private_column_overflows_to_a_partner() throws Exception {
+    try (var all =
+        new Organisations(
+            folder,
+            usual ->
+                new NodeFixture(with(usual.federation().peers().isEmpty() ? ROOMY : FULL, usual)))) {
+      int port = all.start("roomy").port();
+      all.start(
+          "full",
+          "peers: [{cluster: roomy, endpoints: ['127.0.0.1:%d'], overflow: true}]".formatted(port));
+      all.run("full", "peer separate roomy --joint soil --allow copy,private");
+      Path file = folder.resolve("pit.csv");
+      String put = "put --no-retry --network soil --station PIT " + file;
+      Files.writeString(file, "time,air_temperature[Cel],gate\n2024-01-01T00:00Z,4.5,77\n");
+      assertThat(all.refused("full", put)).contains("gate of network soil is withheld");
+      all.run("full", "access show soil gate");
+      all.run("full", put);
+      assertThat(all.run("roomy", "get -f csv")).contains(",77");
+    }
+  }
+
   private void startTrio() throws Exception {
     List<Member> members = NodeFixture.three();
     var federation =
