@@ -75,7 +75,7 @@ public record LocalCommitsAdapter(
   @Override
   @Internal(shared = true)
   public boolean guardsCopies() {
-    return featureLevel.getAsInt() >= Snapshots.WITH_MEANINGS;
+    return featureLevel.getAsInt() >= Snapshots.WITH_PUBLIC_EDITS;
   }
 
   @Override

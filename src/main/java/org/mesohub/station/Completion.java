@@ -26,7 +26,8 @@ public final class Completion {
         change(formed.change(), copy.change()),
         lacksReason ? copy.reason() : known.reason(),
         known.stamp(),
-        known.index());
+        known.index(),
+        known.isPublic() || copy.isPublic());
   }
 
   private static Change change(Change known, Change copy) {

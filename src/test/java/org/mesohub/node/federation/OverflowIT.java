@@ -221,7 +221,7 @@ class OverflowIT {
           "peers: [{cluster: roomy, endpoints: ['127.0.0.1:%d'], overflow: true}]".formatted(port));
       all.run("full", "peer separate roomy --joint soil --allow copy,private");
       Path file = folder.resolve("pit.csv");
-      String put = "put --no-retry --network soil --station PIT " + file;
+      String put = "put --retries 0 --network soil --station PIT " + file;
       Files.writeString(file, "time,air_temperature[Cel],gate\n2024-01-01T00:00Z,4.5,77\n");
       assertThat(all.refused("full", put)).contains("gate of network soil is withheld");
       all.run("full", "access show soil gate");

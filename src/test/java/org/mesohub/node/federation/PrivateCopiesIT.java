@@ -52,6 +52,7 @@ class PrivateCopiesIT {
         "lab", "put --network soil --station PIT --column Kennel=air_temperature[Cel]#1 " + file);
     all.run("lab", "station set soil/PIT --name Deep --attribute phone=555-0100");
     all.run("lab", "station note soil/PIT Dogbite");
+    all.run("lab", "station note soil/PIT Mown --public --on 2020-01-01");
     all.run(
         "lab",
         "adjust -s PIT -v air_temperature@#0 --from 2000 --to 2001 --reason Ladder --offset 1Cel");
@@ -104,7 +105,7 @@ class PrivateCopiesIT {
 
     all.run("lab", "access show soil gate attribute:phone");
     await("hub", COPY, "77.41");
-    await("hub", "station show soil@lab/PIT", "555-0100");
+    await("hub", "station show soil@lab/PIT", "555-0100", "Mown");
 
     all.run("lab", "access withhold soil gate");
     await("lab", "status", "copy of soil at hub holds private parts (gate)", "delete the copy");
