@@ -40,6 +40,13 @@ public record Journal(TreePMap<Long, ByteString> records, long bytes) {
     return record == null ? null : parse(record);
   }
 
+  /** Whether a commit is known to have replaced values, as the correction of a sensor does. */
+  @Internal(shared = true)
+  public boolean isReplacement(long commit) {
+    CommitRecord record = get(commit);
+    return record != null && record.getKind() == CommitRecord.Kind.REPLACE;
+  }
+
   /** The newest record at or before a commit; null for none. */
   public @Nullable CommitRecord atOrBefore(long commit) {
     Map.Entry<Long, ByteString> entry = records.floorEntry(commit);

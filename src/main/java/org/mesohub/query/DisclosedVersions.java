@@ -15,7 +15,6 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.Meanings;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.ShownCells;
@@ -137,8 +136,7 @@ public record DisclosedVersions(Disclosures disclosures, Consumer<Move> onMove) 
     var corrections = new BitSet();
     for (int i = 0; i < versions.origins().size(); i++) {
       long commit = versions.origins().get(i).commit();
-      CommitRecord record = commit > after ? journal.get(commit) : null;
-      corrections.set(i, record != null && record.getKind() == CommitRecord.Kind.REPLACE);
+      corrections.set(i, commit > after && journal.isReplacement(commit));
     }
     ObservationBatch rows = versions.rows();
     List<ColumnVector> columns = rows.columns();

@@ -187,10 +187,11 @@ public final class SentCopies {
       String network = current(name);
       List<String> variables =
           local
-              .stations(Selection.ALL.withNetworks(Set.of(network)))
+              .readableStations(Selection.ALL.withNetworks(Set.of(network)))
               .toCompletionStage()
               .toCompletableFuture()
               .join()
+              .stations()
               .stream()
               .flatMap(station -> station.variables().stream())
               .distinct()

@@ -100,12 +100,16 @@ class PrivateCopiesIT {
     all.start("lab");
     plant();
     markIndoor();
-    copy("copy");
+    copy("copy,forward");
     assertThat(all.run("lab", "status")).doesNotContain("private parts");
 
     all.run("lab", "access show soil gate attribute:phone");
     await("hub", COPY, "77.41");
     await("hub", "station show soil@lab/PIT", "555-0100", "Mown");
+
+    all.start("farm");
+    all.run("farm", "peer join " + all.run("hub", "peer invite farm --share soil@lab").strip());
+    await("farm", "get -f csv", "77.41");
 
     all.run("lab", "access withhold soil gate");
     await("lab", "status", "copy of soil at hub holds private parts (gate)", "delete the copy");
