@@ -1,4 +1,5 @@
 package org.mesohub.access;
+import java.util.stream.IntStream;
 
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -42,7 +43,7 @@ final class DisclosedResult extends ForwardingResult {
 
   private final Disclosures disclosures;
   private final Set<String> blank;
-  private final List<Column> all;
+  private final boolean hasVersions; private final List<Column> all;
   private final Set<Column> kept;
   private final AnswerHeader header;
   private final Map<Disclosure, Withheld> byDisclosure = new ConcurrentHashMap<>();
@@ -79,10 +80,10 @@ final class DisclosedResult extends ForwardingResult {
   /**
    * @param headed the variables whose columns stay in the header
    * @param blank the networks of which no value is returned
-   */
+ * @param hasVersions whether it is the result of a {@link VersionRead}
+ */
   DisclosedResult(
-      AnswerStream result, Disclosures disclosures, Predicate<String> headed, Set<String> blank) {
-    super(result);
+      AnswerStream result, Disclosures disclosures, Predicate<String> headed, Set<String> blank, boolean hasVersions) { super(result); this.hasVersions = hasVersions;
     this.disclosures = disclosures;
     this.blank = blank;
     this.all = result.header().columns();
@@ -122,7 +123,34 @@ final class DisclosedResult extends ForwardingResult {
 
   @Override
   public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-    return delegate.next(batch -> encode.apply(filter(batch)));
+    return delegate.next(batch -> encode.apply(filter(hasVersions ? withoutSuperseded(batch) : batch)));
+  }
+
+  /**
+   * Removes the cells that a later version from the same cluster replaces, which no merge needs. A
+   * correction may have moved their values to a withheld column.
+   */
+  private static AnswerBatch withoutSuperseded(AnswerBatch batch) {
+    ObservationBatch rows = batch.rows();
+    int[] origin = batch.origin();
+    if (origin == null || IntStream.range(1, rows.rows()).noneMatch(row -> isSameKey(rows, row - 1, row))) {
+      return batch;
+    }
+    IntFunction<String> cluster = row -> batch.origins().get(origin[row]).cluster();
+    var columns = new ArrayList<ColumnVector>();
+    for (ColumnVector cells : rows.columns()) {
+      IntPredicate isReplaced =
+          row ->
+              IntStream.range(row + 1, rows.rows())
+                  .takeWhile(later -> isSameKey(rows, row, later))
+                  .anyMatch(later -> cells.states()[later] != CellState.ABSENT && cluster.apply(later).equals(cluster.apply(row)));
+      columns.add(without(cells, where(rows, row -> cells.isPresent(row) && row + 1 < rows.rows() && isSameKey(rows, row, row + 1) && isReplaced.test(row))));
+    }
+    return new AnswerBatch(rows.withColumns(columns), batch.flags(), batch.origins(), origin, batch.sources());
+  }
+
+  private static boolean isSameKey(ObservationBatch rows, int one, int other) {
+    return rows.station()[one] == rows.station()[other] && rows.timeMicros()[one] == rows.timeMicros()[other];
   }
 
   private AnswerBatch filter(AnswerBatch batch) {
