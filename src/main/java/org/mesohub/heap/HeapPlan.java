@@ -33,7 +33,12 @@ public enum HeapPlan {
       8,
       "buffers of concurrent readers",
       "Beyond it, puts get 429. Their station tables may take twice as much, and a lone put more."),
-  MESSAGES(Kind.POOLED, 1, 8, "partly received messages", "Beyond it, calls get 429."),
+  MESSAGES(
+      Kind.POOLED,
+      1,
+      8,
+      "messages of requests",
+      "Partly received or parsed. Beyond it, calls get 429."),
   RESPONSE_ROWS(
       Kind.POOLED,
       1,

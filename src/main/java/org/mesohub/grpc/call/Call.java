@@ -3,6 +3,7 @@ package org.mesohub.grpc.call;
 import static org.mesohub.grpc.wire.GrpcDeframer.PREFIX_BYTES;
 
 import com.google.protobuf.MessageLite;
+import com.google.protobuf.Parser;
 import io.vertx.core.Handler;
 import io.vertx.core.MultiMap;
 import io.vertx.core.Vertx;
@@ -29,6 +30,7 @@ import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.StatusText;
 import org.mesohub.grpc.Statuses;
+import org.mesohub.grpc.wire.MessageBytes;
 import org.mesohub.grpc.wire.Messages;
 import org.mesohub.http.Outflow;
 import org.mesohub.http.StallWatch;
@@ -68,6 +70,7 @@ public final class Call {
   private final GrpcServerRequest<Buffer, Buffer> request;
   private final GrpcServerResponse<Buffer, Buffer> response;
   private final SendBudget.Account account;
+  private final HeldMessages messages;
   private final Outflow outflow;
   private final GrpcMetrics metrics;
   private final String method;
@@ -115,6 +118,8 @@ public final class Call {
     this.caller = caller;
     this.audit = audit;
     this.account = transport.openAccount(caller.name());
+    this.messages = transport.openMessages(caller.name());
+    cleanups.add(messages::close);
     // Bypasses the gRPC response, which would copy every message.
     this.outflow = new Outflow(transport.response(), account);
     this.stalls =
@@ -172,6 +177,16 @@ public final class Call {
     } finally {
       CURRENT_REQUEST.remove();
     }
+  }
+
+  /** Parses a message of the request, and charges its objects until the call ends. Thread-safe. */
+  public <T> T parse(Parser<T> parser, MessageBytes bytes) {
+    return Messages.parse(parser, bytes, messages::holdParsed);
+  }
+
+  /** Charges the bytes of a message until the call ends. */
+  void keep(long bytes) {
+    messages.keep(bytes);
   }
 
   void pauseTransport() {

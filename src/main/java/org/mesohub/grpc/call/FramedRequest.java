@@ -59,6 +59,11 @@ public final class FramedRequest extends HttpServerRequestWrapper {
     return guard.sendBudget().open(name, String.valueOf(path()), connection());
   }
 
+  /** Opens the account of a call's complete messages, in the budget of the partial ones. */
+  HeldMessages openMessages(String name) {
+    return new HeldMessages(guard.unfinished(), name);
+  }
+
   /** Acquires a call slot. Fails as OVERLOADED if none is available. */
   void acquireSlot(String name) {
     guard.enter(name);

@@ -9,6 +9,7 @@ import io.vertx.grpc.server.StatusException;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import org.jspecify.annotations.Nullable;
@@ -66,25 +67,33 @@ public final class Inbound {
    * Reads the single message of a unary request; any other number fails the call. It is delivered
    * at the end of the request, when it is known to be complete and the only one.
    */
-  static void one(Call call, java.util.function.Consumer<byte[]> consumer) {
-    var only = new AtomicReference<@Nullable GrpcMessage>();
+  static void one(Call call, Consumer<MessageBytes> consumer) {
+    var only = new AtomicReference<@Nullable MessageBytes>();
     call.request()
         .messageHandler(
             message -> {
-              if (!only.compareAndSet(null, message)) {
+              if (only.get() != null) {
                 call.refuse("this method takes one message, but received a second");
+              } else {
+                guarded(call, () -> only.set(kept(call, message)));
               }
             });
     call.request()
         .endHandler(
             end -> {
-              GrpcMessage message = only.get();
+              MessageBytes message = only.getAndSet(null);
               if (message == null) {
                 call.refuse("this method takes one message, but received none");
               } else {
-                guarded(call, () -> consumer.accept(bytes(message).copy()));
+                guarded(call, () -> consumer.accept(message));
               }
             });
+  }
+
+  private static MessageBytes kept(Call call, GrpcMessage message) {
+    MessageBytes bytes = bytes(message).compact();
+    call.keep(bytes.length());
+    return bytes;
   }
 
   /** Runs an action; an exception fails the call. */

@@ -26,7 +26,6 @@ import org.mesohub.api.Caller;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.Principal;
-import org.mesohub.grpc.wire.Messages;
 
 /**
  * Builds a gRPC service from methods that work on serialized messages. The generated server code is
@@ -79,7 +78,7 @@ public final class RawServiceBuilder {
             Inbound.one(
                 call,
                 bytes -> {
-                  T message = Messages.parse(parser, bytes);
+                  T message = call.parse(parser, bytes);
                   call.audit().requested(message);
                   handler.accept(call, message);
                 }));

@@ -15,7 +15,6 @@ import org.mesohub.concurrent.Futures;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.wire.MessageBytes;
-import org.mesohub.grpc.wire.Messages;
 import org.mesohub.proto.contract.MetaData;
 import org.mesohub.proto.contract.PutRequest;
 import org.mesohub.proto.contract.Request;
@@ -63,7 +62,7 @@ final class LegacyPut {
 
   private Future<Void> message(MessageBytes bytes) {
     try {
-      Request request = Messages.parse(Request.parser(), bytes);
+      Request request = call.parse(Request.parser(), bytes);
       if (!request.hasPutRequest()) {
         throw invalid("putHandler: a message has no putRequest payload; nothing was stored");
       }

@@ -20,7 +20,6 @@ import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.wire.MessageBytes;
-import org.mesohub.grpc.wire.Messages;
 import org.mesohub.proto.v1.BackupBegin;
 import org.mesohub.proto.v1.BackupChunk;
 import org.mesohub.proto.v1.BackupIds;
@@ -81,7 +80,7 @@ final class BackupCall {
 
   private Future<Void> message(MessageBytes bytes) {
     lastReceivedNanos = System.nanoTime();
-    BackupRequest request = Messages.parse(BackupRequest.parser(), bytes);
+    BackupRequest request = call.parse(BackupRequest.parser(), bytes);
     return switch (request.getPartCase()) {
       case BEGIN -> begin(request.getBegin());
       case WANT -> enqueue(request.getWant());

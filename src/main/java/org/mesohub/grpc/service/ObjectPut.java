@@ -9,7 +9,6 @@ import org.mesohub.api.ObjectApi;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.wire.MessageBytes;
-import org.mesohub.grpc.wire.Messages;
 import org.mesohub.proto.v1.PutObjectCommit;
 import org.mesohub.proto.v1.PutObjectHeader;
 import org.mesohub.proto.v1.PutObjectRequest;
@@ -38,7 +37,7 @@ final class ObjectPut {
     if (data != null) {
       return data(data);
     }
-    PutObjectRequest request = Messages.parse(PutObjectRequest.parser(), bytes);
+    PutObjectRequest request = call.parse(PutObjectRequest.parser(), bytes);
     return switch (request.getPartCase()) {
       case HEADER -> header(request.getHeader());
       case DATA -> data(MessageBytes.of(request.getData().toByteArray()));

@@ -17,7 +17,6 @@ import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.wire.ColumnCodec;
 import org.mesohub.grpc.wire.MessageBytes;
-import org.mesohub.grpc.wire.Messages;
 import org.mesohub.grpc.wire.PutSlices;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
@@ -84,7 +83,7 @@ final class ObservationPut {
               .compose(admitted -> call.vertx().executeBlocking(() -> first(bytes), false))
               .compose(first -> put(open, first));
     }
-    return part(Messages.parse(PutRequest.parser(), bytes));
+    return part(call.parse(PutRequest.parser(), bytes));
   }
 
   private Future<Void> part(PutRequest request) {
@@ -167,7 +166,7 @@ final class ObservationPut {
     if (batch != null) {
       return new PutSlices(batch, columns);
     }
-    PutRequest request = Messages.parse(PutRequest.parser(), message);
+    PutRequest request = call.parse(PutRequest.parser(), message);
     if (!request.hasBatch()) {
       throw invalid("a message must contain a header, data or a batch; received several in one");
     }

@@ -18,7 +18,6 @@ import org.mesohub.grpc.StatusText;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.wire.MessageBytes;
-import org.mesohub.grpc.wire.Messages;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.proto.v1.PutHeader;
@@ -96,7 +95,7 @@ final class PutFilesCall {
     if (data != null) {
       return data(data);
     }
-    PutRequest request = Messages.parse(PutRequest.parser(), bytes);
+    PutRequest request = call.parse(PutRequest.parser(), bytes);
     return switch (request.getPartCase()) {
       case HEADER -> header(request.getHeader());
       case DATA -> data(MessageBytes.of(request.getData().toByteArray()));

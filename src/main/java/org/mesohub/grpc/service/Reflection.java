@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.call.ServiceContext;
-import org.mesohub.grpc.wire.Messages;
 
 /**
  * Server reflection under its names of v1 and v1alpha, whose messages are the same on the wire;
@@ -111,7 +110,7 @@ public final class Reflection {
     Inbound.feed(
         call,
         bytes -> {
-          call.write(respond(Messages.parse(ServerReflectionRequest.parser(), bytes)));
+          call.write(respond(call.parse(ServerReflectionRequest.parser(), bytes)));
           return Future.succeededFuture();
         },
         call::end);

@@ -10,7 +10,6 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.wire.MessageBytes;
-import org.mesohub.grpc.wire.Messages;
 import org.mesohub.proto.v1.BackupChunk;
 import org.mesohub.proto.v1.RestoreChunks;
 import org.mesohub.proto.v1.RestoreRequest;
@@ -39,7 +38,7 @@ final class RestoreCall {
   }
 
   private Future<Void> message(MessageBytes bytes) {
-    RestoreRequest request = Messages.parse(RestoreRequest.parser(), bytes);
+    RestoreRequest request = call.parse(RestoreRequest.parser(), bytes);
     if (begun == request.hasHeader()) {
       throw invalid("a restore must begin with exactly one header");
     }

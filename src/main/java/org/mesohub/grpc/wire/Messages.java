@@ -6,6 +6,9 @@ import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.Parser;
 import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
+import java.util.function.LongConsumer;
+import org.mesohub.api.ApiException;
+import org.mesohub.heap.HeapPool;
 
 /** The limits of messages, and parsing without copies. */
 public final class Messages {
@@ -29,13 +32,27 @@ public final class Messages {
     return parse(parser, MessageBytes.of(bytes));
   }
 
+  /** Parses a message that is dropped at once, so that the heap needs room only now. */
+  public static <T> T parse(Parser<T> parser, MessageBytes bytes) {
+    return parse(parser, bytes, Messages::makeRoom);
+  }
+
+  private static void makeRoom(long bytes) {
+    if (bytes > HeapPool.SMALL_BYTES && !HeapPool.PROCESS.makeRoom(bytes)) {
+      throw ApiException.overloaded(
+          "the memory for parsing a large message is held by other requests; try again later");
+    }
+  }
+
   /**
    * Parses without copying bytes fields: they share {@code bytes}, which must not be modified.
    * Refuses a message whose objects would take too much memory, before it makes any.
+   *
+   * @param reserve is given the heap of the objects beforehand, and throws if there is no room
    */
-  public static <T> T parse(Parser<T> parser, MessageBytes bytes) {
+  public static <T> T parse(Parser<T> parser, MessageBytes bytes, LongConsumer reserve) {
     try {
-      ParsedSize.admit(parser, bytes);
+      reserve.accept(ParsedSize.of(parser, bytes));
       CodedInputStream in =
           UnsafeByteOperations.unsafeWrap(bytes.array(), bytes.from(), bytes.length())
               .newCodedInput();

@@ -11,7 +11,6 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
-import org.mesohub.heap.HeapPool;
 
 /**
  * Estimates from its bytes how much heap a message takes once it is parsed. Two bytes can make an
@@ -19,9 +18,6 @@ import org.mesohub.heap.HeapPool;
  */
 final class ParsedSize {
   private static final long BYTES_MAX = 32L << 20;
-
-  /** A message of this length stays below the limit, whatever it contains. */
-  private static final int UNCHECKED_BYTES = 64 << 10;
 
   /** As in the generated parsers. */
   private static final int DEPTH_MAX = 100;
@@ -39,18 +35,12 @@ final class ParsedSize {
     this.in = CodedInputStream.newInstance(message.array(), message.from(), message.length());
   }
 
-  /** Makes room for the parsed message, or refuses it. */
-  static void admit(Parser<?> parser, MessageBytes message) throws IOException {
-    if (message.length() <= UNCHECKED_BYTES) {
-      return;
-    }
+  /** The bytes of the parsed message. Fails as TOO_LARGE beyond the limit of any message. */
+  static long of(Parser<?> parser, MessageBytes message) throws IOException {
     var size = new ParsedSize(message);
     var empty = (Message) parser.parsePartialFrom(ByteString.EMPTY);
     size.fields(empty.getDescriptorForType(), 0);
-    if (size.bytes > HeapPool.SMALL_BYTES && !HeapPool.PROCESS.makeRoom(size.bytes)) {
-      throw ApiException.overloaded(
-          "the memory for parsing a large message is held by other requests; try again later");
-    }
+    return size.bytes;
   }
 
   /**
