@@ -11,6 +11,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
+import org.mesohub.quality.check.CheckSuite;
 import org.mesohub.quality.check.Observations;
 import org.mesohub.quality.check.Observations.DailyTotal;
 import org.mesohub.query.Query;
@@ -24,7 +25,7 @@ import org.mesohub.statistics.Subject;
 @Internal(shared = true)
 public record CheckReads(Source source, Query options) implements Observations {
   /** The heap per hourly value of a variable, in a check of all variables. */
-  public static final long HEAP_BYTES_PER_HOUR = 40;
+  public static final long HEAP_BYTES_PER_HOUR = CheckSuite.HOUR_BYTES;
 
   /** Runs them. Calls block. */
   @Internal(shared = true)

@@ -98,6 +98,7 @@ final class CheckRun {
       source.around = source.reads.bestEffort(ReadCode.NO_NEIGHBOURS, needed);
     }
     List<StationInfo> all = isNamed ? list(source.around, Selection.ALL).items() : named;
+    source.memory.holdStations(all.size(), named.size());
     Stream.concat(all.stream(), named.stream())
         .forEach(one -> source.stations.putIfAbsent(one.key(), one));
     // A box selects rows by their positions, and a listing only by the current one.
@@ -175,7 +176,7 @@ final class CheckRun {
             request.brief() ? BRIEF_DAYS : Long.MAX_VALUE);
     Set<String> variables = CheckQuery.variables(query.variables());
     while (true) {
-      var outcomes = new CheckOutcomes(source::holdOutcomes);
+      var outcomes = new CheckOutcomes(source.memory::holdOutcomes);
       List<CheckedSite> sites =
           source.stations.values().stream()
               .filter(one -> !source.failed.containsKey(one.key()))

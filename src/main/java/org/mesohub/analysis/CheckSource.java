@@ -14,23 +14,22 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.mesohub.api.AnswerStream;
-import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.concurrent.Futures;
-import org.mesohub.heap.HeapPool;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerSources;
-import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.query.Unadjustable;
 import org.mesohub.query.VariableNames;
 import org.mesohub.read.ReadContext;
+import org.mesohub.statistics.StatisticsOption;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Workspace;
@@ -43,6 +42,7 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
   /** For more stations than this, a read names none, unless it must avoid one that has failed. */
   private static final int NAMED_MAX = 2_000;
 
+  final CheckMemory memory = new CheckMemory();
   final ReadContext reads;
   final Map<StationKey, StationInfo> stations = new TreeMap<>();
   final Map<StationKey, RuntimeException> failed = new TreeMap<>();
@@ -61,8 +61,6 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
   private final Supplier<Workspace> workspaces;
   private final long nowMicros;
   private final CompletableFuture<?> done;
-  private final HeapPool.Reservation series = HeapPool.PROCESS.reservation();
-  private final HeapPool.Reservation outcomes = HeapPool.PROCESS.reservation();
 
   CheckSource(
       Context context,
@@ -74,7 +72,7 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
     this.workspaces = workspaces;
     this.nowMicros = nowMicros;
     this.done = done;
-    done.thenRun(outcomes::close);
+    done.thenRun(memory::close);
     this.reads = reads;
     this.around = reads;
   }
@@ -134,8 +132,22 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
 
   @Override
   public void aggregate(StatisticsOptions options, Consumer<StatisticsRow> rows) {
+    Selection all = options.selection;
+    List<StationSelector> named = all.stations();
+    if (named.isEmpty() || !canName(named)) {
+      aggregate(options, all.withStations(List.of()), rows);
+      return;
+    }
+    // Statistics hold a state for each station that they read.
+    for (int from = 0; from < named.size(); from += NAMED_MAX) {
+      var some = named.subList(from, Math.min(named.size(), from + NAMED_MAX));
+      aggregate(options, all.withStations(some), rows);
+    }
+  }
 
-    options.selection = forPeers(options.selection);
+  private void aggregate(StatisticsOptions all, Selection part, Consumer<StatisticsRow> rows) {
+    StatisticsOptions options = StatisticsOption.copy(all);
+    options.selection = part;
     StatisticsQuery query = await(() -> StatisticsQuery.of(around, options, nowMicros));
     Function<PreparedRead, StatisticsResult> compute =
         read ->
@@ -155,37 +167,24 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
     return result;
   }
 
-  /** A request to a peer cannot name any number of stations, or a network with a slash. */
+  /** A request to a peer cannot name any number of stations. */
   private Selection forPeers(Selection rows) {
-    boolean canName =
-        (rows.stations().size() <= NAMED_MAX || !failed.isEmpty())
-            && rows.stations().stream().noneMatch(one -> one.network().contains("/"));
-    return canName ? rows : rows.withStations(List.of());
+    boolean areFew = rows.stations().size() <= NAMED_MAX || !failed.isEmpty();
+    return areFew && canName(rows.stations()) ? rows : rows.withStations(List.of());
+  }
+
+  /** A request to a peer cannot name a network with a slash. */
+  private static boolean canName(List<StationSelector> stations) {
+    return stations.stream().noneMatch(one -> one.network().contains("/"));
   }
 
   @Override
   public void holdSeries(long bytes) {
-    hold(series, bytes);
-  }
-
-  /** Charges the outcomes until the client has read them. */
-  void holdOutcomes(long bytes) {
-    hold(outcomes, bytes);
-  }
-
-  private static void hold(HeapPool.Reservation memory, long bytes) {
-    if (bytes > HeapPool.PROCESS.requestBytesMax()) {
-      throw InvalidQueryException.tooLarge(
-          HeapPool.PROCESS.exceededBy("this check", CheckQuery.TOO_LARGE));
-    }
-    if (!memory.growTo(bytes)) {
-      throw ApiException.overloaded(
-          "other requests hold the memory that this check needs; try again later");
-    }
+    memory.holdSeries(bytes);
   }
 
   @Override
   public void close() {
-    series.close();
+    memory.endWork();
   }
 }

@@ -3,6 +3,7 @@ package org.mesohub.analysis;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -67,9 +68,9 @@ public final class WorkbookQuery {
       throw Owners.declined("the owners lack a named station or network");
     }
     var daily = new Question.Statistics(reads.daily(), question.nowMicros());
-    return open(
-        reads.book(gathered),
-        new GatheredStatistics(vertx, daily, gathered, context.notices(), spaces));
+    var input = new GatheredStatistics(vertx, daily, gathered, context.notices(), spaces);
+    closed.thenRun(input::close);
+    return open(reads.book(gathered), input, input.next(rows -> rows));
   }
 
   private Future<Supplier<Future<byte[]>>> read(Question.Workbook question) {
@@ -77,11 +78,18 @@ public final class WorkbookQuery {
     return context
         .stations(question.selection())
         .map(listed -> known(listed, context.canonical(question.selection())))
-        .compose(listed -> reads.describe(listed, new StationResults()))
-        .compose(
+        .compose(listed -> statistics(question.nowMicros()).compose(input -> read(listed, input)));
+  }
+
+  /** The statistics come first: they may be too large, and the checks take much longer. */
+  private Future<Supplier<Future<byte[]>>> read(List<StationInfo> listed, StatisticsResult input) {
+    Future<List<StatisticsRow>> first = input.next(rows -> rows);
+    return first
+        .compose(aggregated -> reads.describe(listed, new StationResults()))
+        .map(
             described -> {
               context.notices().addAll(described.notices);
-              return read(reads.book(described), question.nowMicros());
+              return open(reads.book(described), input, first);
             });
   }
 
@@ -107,7 +115,7 @@ public final class WorkbookQuery {
     return unknown;
   }
 
-  private Future<Supplier<Future<byte[]>>> read(DailyWorkbook book, long nowMicros) {
+  private Future<StatisticsResult> statistics(long nowMicros) {
     return StatisticsQuery.of(context, reads.daily(), nowMicros)
         .compose(
             query ->
@@ -116,15 +124,23 @@ public final class WorkbookQuery {
                     .map(
                         read -> {
                           closed.thenRun(read::close);
-                          return open(book, query.open(vertx, read, spaces));
+                          StatisticsResult input = query.open(vertx, read, spaces);
+                          closed.thenRun(input::close);
+                          return input;
                         }));
   }
 
-  private Supplier<Future<byte[]>> open(DailyWorkbook book, StatisticsResult input) {
+  private Supplier<Future<byte[]>> open(
+      DailyWorkbook book, StatisticsResult input, Future<List<StatisticsRow>> first) {
     var indices =
         new StagedRows(vertx, (workers, bytes) -> reads.request.stage(List.of()), spaces.get());
-    closed.thenRun(input::close).thenRun(indices::close);
-    StagedRows.Source source = take -> input.next(take.compose(book::noteTraces));
+    closed.thenRun(indices::close);
+    var pending = new ArrayDeque<>(List.of(first));
+    StagedRows.Source source =
+        take ->
+            (pending.isEmpty() ? input.next(rows -> rows) : pending.remove())
+                .compose(
+                    rows -> vertx.executeBlocking(() -> take.apply(book.noteTraces(rows)), false));
     return () ->
         indices
             .next(source, rows -> rows)

@@ -21,6 +21,9 @@ import org.mesohub.station.Ledger;
  */
 @Internal(shared = true)
 public final class CheckSuite {
+  /** The heap per hourly value of a variable, in a check of all variables. */
+  public static final long HOUR_BYTES = 40;
+
   /** Receives the outcomes, in no particular order. */
   @Internal(shared = true)
   public interface Outcomes {

@@ -21,6 +21,9 @@ import org.mesohub.observation.TimeRange;
 final class CheckedSeries {
   static final long HOUR = 3_600_000_000L;
 
+  /** The heap of a series with its checks, apart from its {@link HourArrays}. */
+  static final long BYTES = 1_000;
+
   /** A series is compared by the hour once two of its reports are at most this far apart. */
   private static final long GAP_MAX = 6 * HOUR;
 
@@ -78,6 +81,7 @@ final class CheckedSeries {
       long endMicros,
       Collection<CheckedSeries> siblings,
       HourArrays arrays) {
+    arrays.charge(BYTES);
     this.arrays = arrays;
     this.siblings = siblings;
     showers = Showers.of(quantity);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -31,10 +32,18 @@ final class EquipmentChecks {
   /** Stations whose records end within one such step share a read. */
   private static final long END_STEP_MICROS = 30 * Day.MICROS;
 
+  /** The heap of a sensor's watch, with its key and its entry in a map. */
+  private static final long WATCH_BYTES = 240;
+
   private final Map<StationKey, Map<Target, SensorWatch>> sensors = new HashMap<>();
   private final Map<StationKey, Map<Column, BatteryWatch>> batteries = new HashMap<>();
 
-  private EquipmentChecks() {}
+  private final Observations observations;
+  private long watched;
+
+  private EquipmentChecks(Observations observations) {
+    this.observations = observations;
+  }
 
   /**
    * @param variables those to report; all that have checks stand for every column
@@ -45,7 +54,7 @@ final class EquipmentChecks {
       Set<String> variables,
       TimeRange range,
       CheckSuite.Outcomes outcomes) {
-    var checks = new EquipmentChecks();
+    var checks = new EquipmentChecks(observations);
     // A station that has moved is checked once, with its last site.
     Map<StationKey, CheckedSite> sites =
         plan.checked().stream()
@@ -74,7 +83,13 @@ final class EquipmentChecks {
         .forEach(outcomes::found);
   }
 
-  private void add(ObservationBatch batch) {
+  private void add(ObservationBatch read) {
+    // A batch has the columns of all stations, and telling their kinds apart is slow.
+    ObservationBatch batch =
+        read.withColumns(
+            read.columns().stream()
+                .filter(one -> IntStream.range(0, read.rows()).anyMatch(one::isPresent))
+                .toList());
     List<ColumnVector> columns =
         batch.columns().stream().filter(one -> one.column().kind() != ValueKind.TEXT).toList();
     var targets = columns.stream().map(one -> SensorWatch.sensorOf(one.column())).toList();
@@ -94,7 +109,7 @@ final class EquipmentChecks {
           Column column = columns.get(at).column();
           double value = columns.get(at).doubleAt(row);
           if (watches[at] == null) {
-            watches[at] = own.computeIfAbsent(targets.get(at), absent -> new SensorWatch(column));
+            watches[at] = own.computeIfAbsent(targets.get(at), absent -> watch(column));
           }
           watches[at].add(time, value);
           if (column.variable().equals("wind_speed") && Units.convertible(column.unit(), "m/s")) {
@@ -117,6 +132,11 @@ final class EquipmentChecks {
         }
       }
     }
+  }
+
+  private SensorWatch watch(Column column) {
+    observations.hold(WATCH_BYTES * ++watched);
+    return new SensorWatch(column);
   }
 
   private Stream<Finding> findings(CheckedSite site) {

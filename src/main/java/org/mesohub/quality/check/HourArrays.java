@@ -27,9 +27,14 @@ final class HourArrays {
 
   /** Returns a longer copy, which replaces the array. */
   float[] grow(float[] old, int hours) {
-    bytes += heapBytes(hours) - heapBytes(old.length);
-    hold.accept(bytes);
+    charge(heapBytes(hours) - heapBytes(old.length));
     return Arrays.copyOf(old, hours);
+  }
+
+  /** Charges what lives as long as the arrays. */
+  void charge(long more) {
+    bytes += more;
+    hold.accept(bytes);
   }
 
   private static long heapBytes(int hours) {

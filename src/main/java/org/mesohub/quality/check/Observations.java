@@ -38,7 +38,7 @@ public interface Observations {
   @Internal(shared = true)
   record DoubtfulSteps(double millimetres, long firstMicros, long lastMicros) {}
 
-  /** Charges the heap of the series that are made of the rows; throws if it is too much. */
+  /** Charges the heap of what one step makes of the rows; throws if it is too much. */
   default void hold(long bytes) {}
 
   /** Reads rows of any station, in time order for each. */

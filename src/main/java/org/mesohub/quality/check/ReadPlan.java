@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 
@@ -37,6 +38,9 @@ record ReadPlan(
   /** The values that a group may hold of each variable. */
   static final long GROUP_HOURS_MAX = 16_000_000;
 
+  /** What a series takes beside its hours, in the unit of {@link #GROUP_HOURS_MAX}. */
+  private static final int SERIES_HOURS = (int) (CheckedSeries.BYTES / CheckSuite.HOUR_BYTES);
+
   /**
    * @param range within the records of the selected sites
    */
@@ -46,7 +50,7 @@ record ReadPlan(
       Set<String> variables,
       TimeRange range,
       CheckSuite.Budget budget) {
-    Map<CheckedSite, Set<CheckedSite>> neighbours = neighbours(all, selected, variables, range);
+    Map<CheckedSite, List<CheckedSite>> neighbours = neighbours(all, selected, variables, range);
     Set<CheckedSite> everyNeeded = new HashSet<>();
     selected.forEach(site -> everyNeeded.addAll(needed(site, neighbours)));
     // Analysing an hour costs about as much as reading two rows.
@@ -83,7 +87,9 @@ record ReadPlan(
       hours += 3 * hours(site, range);
       for (CheckedSite other : needed(site, neighbours)) {
         if (needed.add(other)) {
-          hours += hours(other, context) + (other.hasGauge() ? gaugeDays : 0);
+          long series = other.variables().stream().filter(variables::contains).count();
+          hours += SERIES_HOURS * series + hours(other, context);
+          hours += other.hasGauge() ? gaugeDays : 0;
         }
       }
     }
@@ -108,17 +114,17 @@ record ReadPlan(
   }
 
   private static Set<CheckedSite> needed(
-      CheckedSite site, Map<CheckedSite, Set<CheckedSite>> neighbours) {
+      CheckedSite site, Map<CheckedSite, List<CheckedSite>> neighbours) {
     var needed = new LinkedHashSet<>(List.of(site));
-    for (CheckedSite near : neighbours.getOrDefault(site, Set.of())) {
+    for (CheckedSite near : neighbours.getOrDefault(site, List.of())) {
       needed.add(near);
-      needed.addAll(neighbours.getOrDefault(near, Set.of()));
+      needed.addAll(neighbours.getOrDefault(near, List.of()));
     }
     return needed;
   }
 
   /** The candidates, for any variable, of the selected sites and of their own candidates. */
-  private static Map<CheckedSite, Set<CheckedSite>> neighbours(
+  private static Map<CheckedSite, List<CheckedSite>> neighbours(
       List<CheckedSite> all, List<CheckedSite> selected, Set<String> variables, TimeRange range) {
     List<CheckedSite> active =
         all.stream()
@@ -140,7 +146,7 @@ record ReadPlan(
         holders.add(own.stream().filter(site -> site.rowsPerDay() >= 2).toList());
       }
     }
-    var neighbours = new HashMap<CheckedSite, Set<CheckedSite>>();
+    var neighbours = new HashMap<CheckedSite, List<CheckedSite>>();
     for (List<CheckedSite> sites : holders) {
       var index = new NearestSites<>(sites.stream(), site -> site);
       var pending = new HashSet<>(sites);
@@ -151,7 +157,10 @@ record ReadPlan(
           if (pending.remove(site)) {
             List<CheckedSite> near =
                 index.near(site, Background.NEIGHBOURS_MAX, Background.RADIUS_KM);
-            neighbours.computeIfAbsent(site, absent -> new LinkedHashSet<>()).addAll(near);
+            neighbours.merge(
+                site,
+                near,
+                (known, more) -> Stream.concat(known.stream(), more.stream()).distinct().toList());
             next.addAll(near);
           }
         }

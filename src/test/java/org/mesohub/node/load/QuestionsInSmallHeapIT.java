@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -105,6 +106,28 @@ class QuestionsInSmallHeapIT {
     ask(OTHERS);
   }
 
+  @Test
+  @Tag("slow")
+  void six_hours_of_50000_stations() throws Exception {
+    var random = new Random(8);
+    for (int station = 0; station < 50_000; station += 10_000) {
+      var list = new StringBuilder("network,station,latitude,longitude\n");
+      var rows = new StringBuilder(HEADER.replace("latitude,longitude,elevation,", "") + "3600s\n");
+      for (int i = station; i < station + 10_000; i++) {
+        String key = (i < 45_000 ? "many,M" : "few,F") + i + ",";
+        list.append(
+            key + (30 + random.nextInt(20_000) / 1e3) + "," + random.nextInt(40_000) / 1e3 + "\n");
+        for (int hour = 0; hour < 6; hour++) {
+          rows.append(key + LAST.plus(Duration.ofHours(hour)) + ",10," + (50 + hour) + ",,,0\n");
+        }
+      }
+      put(list.toString());
+      put(rows.toString());
+    }
+    ask(WITH_CHECKS);
+    ask(List.of("/check.csv?network=few", "/workbook.xlsx?network=few&from=2025&to=2026"));
+  }
+
   private void putTwoMornings() throws Exception {
     for (int station = 0; station < 60; station++) {
       put(station, 12, row -> (row < 6 ? FIRST : LAST).plus(Duration.ofHours(row % 6)));
@@ -133,6 +156,10 @@ class QuestionsInSmallHeapIT {
                         + ","
                         + (row % 50 == 0 ? 0.2 : 0))
             .collect(joining("\n", HEADER + seconds + "s\n", "\n"));
+    put(text);
+  }
+
+  private void put(String text) throws Exception {
     HttpResponse<String> stored =
         client.send(
             request("/observations").POST(HttpRequest.BodyPublishers.ofString(text)).build(),

@@ -32,4 +32,31 @@ class ReadPlanTest {
         .map(all::indexOf)
         .containsExactlyInAnyOrder(1, 2, 3, 4, 5, 8, 9, 10, 11, 12);
   }
+
+  @Test
+  void manyShortRecordsMakeSeveralGroups() {
+    var hour = new TimeRange(0, Day.MICROS / 24);
+    List<CheckedSite> all =
+        IntStream.range(0, 2_000)
+            .mapToObj(
+                i ->
+                    new CheckedSite(
+                        new StationKey("n", "" + i),
+                        TimeRange.ALL,
+                        hour,
+                        0,
+                        i / 20.0,
+                        0,
+                        VARIABLES,
+                        24))
+            .toList();
+
+    List<ReadPlan> plans =
+        ReadPlan.of(all, all, VARIABLES, hour, new CheckSuite.Budget(10_000, 30));
+
+    // The budget is 400 kB, and a series takes 1 kB.
+    assertThat(plans).allSatisfy(plan -> assertThat(plan.needed()).hasSizeLessThan(400));
+    assertThat(plans.stream().flatMap(plan -> plan.checked().stream()))
+        .containsExactlyInAnyOrderElementsOf(all);
+  }
 }

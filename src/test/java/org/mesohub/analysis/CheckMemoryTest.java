@@ -1,0 +1,39 @@
+package org.mesohub.analysis;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.mesohub.heap.HeapPool;
+import org.mesohub.query.InvalidQueryException;
+
+class CheckMemoryTest {
+  private final CheckMemory memory = new CheckMemory();
+
+  @AfterEach
+  void release() {
+    memory.endWork();
+    memory.close();
+  }
+
+  @Test
+  void tooManyStationsAreRefusedBeforeAnyIsChecked() {
+    assertTooLarge(() -> memory.holdStations(Integer.MAX_VALUE, 1));
+  }
+
+  @Test
+  void partsThatFitOnlySinglyAreTooLarge() {
+    long part = HeapPool.PROCESS.requestBytesMax() * 6 / 10;
+    memory.holdSeries(part);
+
+    assertTooLarge(() -> memory.holdOutcomes(part));
+  }
+
+  private static void assertTooLarge(Runnable action) {
+    assertThatThrownBy(action::run)
+        .isInstanceOfSatisfying(
+            InvalidQueryException.class, e -> assertThat(e.isTooLarge()).isTrue())
+        .hasMessageContainingAll("select fewer days or stations", "raise -Xmx");
+  }
+}
