@@ -2,7 +2,6 @@ package org.mesohub.grpc;
 
 import com.google.protobuf.Message;
 import java.time.ZoneId;
-import java.util.List;
 import java.util.Set;
 import org.mesohub.Internal;
 import org.mesohub.analysis.CheckQuery;
@@ -10,9 +9,7 @@ import org.mesohub.analysis.Owners;
 import org.mesohub.analysis.Question;
 import org.mesohub.api.ApiException;
 import org.mesohub.grpc.wire.RequestCodec;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeExpression;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.overview.OverviewRequest;
 import org.mesohub.proto.v1.CheckRequest;
 import org.mesohub.proto.v1.LatestRequest;
@@ -23,7 +20,6 @@ import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.WorkbookRequest;
 import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
-import org.mesohub.query.Selection;
 import org.mesohub.report.ReportRequest;
 import org.mesohub.statistics.StatisticsOptions;
 
@@ -91,10 +87,12 @@ public final class QuestionCodec {
 
   public static Question.Workbook read(WorkbookRequest message, long nowMicros) {
     var options = new StatisticsOptions();
-    var stations = message.getStationsList().stream().map(StationSelector::parse).toList();
     options.selection =
-        new Selection(
-            TimeRange.ALL, stations, Set.copyOf(message.getNetworksList()), null, List.of());
+        RequestCodec.selection(
+            org.mesohub.proto.v1.Selection.newBuilder()
+                .addAllStations(message.getStationsList())
+                .addAllNetworks(message.getNetworksList())
+                .build());
     options.from = message.getLocalFrom();
     options.to = message.getLocalTo();
     options.units = message.getUnits();

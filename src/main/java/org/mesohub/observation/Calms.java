@@ -28,6 +28,9 @@ public final class Calms {
    */
   @Internal(shared = true)
   public static List<Column> speedsOf(Column direction, Collection<Column> columns) {
+    if (!SPEEDS.containsKey(direction.variable())) {
+      return List.of();
+    }
     return columns.stream()
         .filter(
             other ->
@@ -45,7 +48,6 @@ public final class Calms {
   @Internal(shared = true)
   public static List<Column> speedsOfAll(Collection<Column> some, Collection<Column> columns) {
     return some.stream()
-        .filter(column -> SPEEDS.containsKey(column.variable()))
         .flatMap(direction -> speedsOf(direction, columns).stream())
         .distinct()
         .toList();

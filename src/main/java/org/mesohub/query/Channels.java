@@ -3,6 +3,7 @@ package org.mesohub.query;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -257,11 +258,12 @@ public final class Channels {
     if (cells instanceof ColumnVector.Floats floats) {
       return padded(decimals(floats, rows), rows);
     }
-    if (!(cells instanceof ColumnVector.Decimals decimals)) {
+    if (!(cells instanceof ColumnVector.Decimals decimals) || EmptyVectors.isSharedAbsent(cells)) {
       return cells;
     }
-    byte[] states = decimals.states().clone();
-    long[] unscaled = decimals.unscaled().clone();
+    // The arrays may be shared, and much longer than the batch.
+    byte[] states = Arrays.copyOf(decimals.states(), rows);
+    long[] unscaled = Arrays.copyOf(decimals.unscaled(), rows);
     for (int row = 0; row < rows; row++) {
       if (states[row] >= 0
           && states[row] < PRECISE_SCALE

@@ -4,6 +4,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.BufferedReader;
+import java.io.InputStreamReader;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class WideTablesIT {
   @Test
-  void rowsThatAreWrittenInPiecesAreCompleteAndInOrder(@TempDir Path data) {
+  void rowsThatAreWrittenInPiecesAreCompleteAndInOrder(@TempDir Path data) throws Exception {
     String headings = IntStream.range(0, 1_000).mapToObj(i -> ",x" + i + "[m]").collect(joining());
     String wide = "station,time" + headings + "\nW,2023-06-01T00:00Z" + ",1".repeat(1_000) + "\n";
     // The last day fits into one piece, and must not overtake the others.
@@ -36,6 +38,17 @@ class WideTablesIT {
 
         assertThat(names).hasSizeGreaterThan(1_000);
         assertThat(lines.stream().skip(2).map(line -> line.split(",", time + 2)[time]))
+            .containsExactlyElementsOf(times);
+      }
+      String url = "/events?&station=%22A%22&.since=0";
+      try (var events =
+          new BufferedReader(new InputStreamReader(new HttpProbe(node.port()).open(url), UTF_8))) {
+        assertThat(
+                events
+                    .lines()
+                    .takeWhile(line -> !line.equals("event: commit"))
+                    .filter(line -> line.startsWith("data: "))
+                    .map(line -> line.substring(line.indexOf("2024-")).substring(0, 20)))
             .containsExactlyElementsOf(times);
       }
     }

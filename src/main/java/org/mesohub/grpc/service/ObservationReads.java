@@ -58,6 +58,9 @@ public final class ObservationReads {
   /** Most stations of one message. */
   static final int STATIONS_MAX = 1_000;
 
+  /** A message ends after so many bytes, since a station may have thousands of variables. */
+  private static final int STATIONS_BYTES_MAX = 1 << 20;
+
   /** Estimated heap of a station in a list. */
   private static final long STATION_BYTES = 200;
 
@@ -200,8 +203,13 @@ public final class ObservationReads {
 
   static Buffer nextStations(Iterator<NodeApi.StationInfo> remaining) {
     var response = StationsResponse.newBuilder();
-    while (remaining.hasNext() && response.getStationsCount() < STATIONS_MAX) {
-      response.addStations(ResponseCodec.station(remaining.next()));
+    long bytes = 0;
+    while (remaining.hasNext()
+        && response.getStationsCount() < STATIONS_MAX
+        && bytes < STATIONS_BYTES_MAX) {
+      var station = ResponseCodec.station(remaining.next());
+      bytes += station.getSerializedSize();
+      response.addStations(station);
     }
     return Buffer.buffer(response.build().toByteArray());
   }

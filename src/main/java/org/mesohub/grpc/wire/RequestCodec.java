@@ -52,6 +52,7 @@ public final class RequestCodec {
 
   static final int VARIABLES_MAX = 1_000;
 
+  private static final int SEARCH_BYTES_MAX = 1_024;
   private static final int SOURCE_BYTES_MAX = 256;
   private static final int CLIENT_BYTES_MAX = 64;
 
@@ -131,6 +132,10 @@ public final class RequestCodec {
   public static StationSearch search(StationsRequest request) {
     count("states", request.getStatesCount(), LIST_MAX);
     count("countries", request.getCountriesCount(), LIST_MAX);
+    // Every station is compared with these texts.
+    bytes("name", request.getName(), SEARCH_BYTES_MAX);
+    request.getStatesList().forEach(state -> bytes("states", state, SEARCH_BYTES_MAX));
+    request.getCountriesList().forEach(country -> bytes("countries", country, SEARCH_BYTES_MAX));
     List<String> variables = new ArrayList<>();
     for (String name : variables(request.getVariablesList())) {
       variables.add(

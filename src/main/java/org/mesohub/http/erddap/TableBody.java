@@ -16,10 +16,10 @@ import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.RowMemory;
+import org.mesohub.http.body.RowPieces;
 import org.mesohub.observation.Column;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerSources;
-import org.mesohub.query.BatchConsumer;
 import org.mesohub.web.erddap.ErrorText;
 import org.mesohub.web.erddap.TableAnswer;
 
@@ -37,11 +37,7 @@ public final class TableBody implements BodySource {
   private final Map<String, String> trailers = new LinkedHashMap<>();
   private @Nullable TableAnswer table;
   private @Nullable AnswerStream result;
-  private @Nullable Wide wide;
-
-  /** Set for good by the first wide batch, which later ones must not overtake. */
-  private boolean defers;
-
+  private @Nullable RowPieces pieces;
   private boolean inputEnded;
   private boolean ended;
   private boolean closed;
@@ -69,33 +65,22 @@ public final class TableBody implements BodySource {
       return Future.succeededFuture(null);
     }
     TableAnswer begun = table;
-    if (current == null || begun == null) {
+    RowPieces rows = pieces;
+    if (current == null || begun == null || rows == null) {
       return open();
     }
     if (inputEnded) {
       return vertx.executeBlocking(() -> finish(begun, current), false);
     }
-    Wide rest = wide;
-    if (rest != null) {
-      return vertx.executeBlocking(() -> nextPiece(begun, rest), false);
-    }
-    return current.next(new RowEncoder(begun)).map(this::take);
-  }
-
-  private Buffer take(@Nullable Part part) {
-    inputEnded = part == null;
-    wide = part instanceof Wide rows ? rows : null;
-    return part instanceof Encoded encoded ? encoded.bytes() : Buffer.buffer();
+    return rows.next()
+        .map(
+            bytes -> {
+              inputEnded = bytes == null;
+              return bytes == null ? Buffer.buffer() : bytes;
+            });
   }
 
   /** Runs on a worker. */
-  private Buffer nextPiece(TableAnswer target, Wide rest) {
-    int rows = rest.batch().rows().rows();
-    int to = Math.min(rows, rest.from() + rest.pieceRows());
-    wide = to < rows ? new Wide(rest.batch(), to, rest.pieceRows()) : null;
-    return write(target, rest.batch().part(rest.from(), to));
-  }
-
   private Buffer write(TableAnswer target, AnswerBatch piece) {
     target.add(piece, text);
     account(target);
@@ -110,39 +95,13 @@ public final class TableBody implements BodySource {
                 opened.close();
               }
               result = opened;
-              table = tables.apply(opened.header().columns());
-              table.begin(opened.header().columns());
+              TableAnswer target = tables.apply(opened.header().columns());
+              table = target;
+              target.begin(opened.header().columns());
+              pieces =
+                  new RowPieces(vertx, opened, target::pieceRows, piece -> write(target, piece));
               return Buffer.buffer();
             });
-  }
-
-  /** What becomes of a batch while the read runs ahead. */
-  private sealed interface Part {}
-
-  private record Encoded(Buffer bytes) implements Part {}
-
-  /** A batch whose rows from {@code from} on are written in pieces, at the client's pace. */
-  private record Wide(AnswerBatch batch, int from, int pieceRows) implements Part {}
-
-  /** Runs on a worker. */
-  private final class RowEncoder implements BatchConsumer<Part> {
-    private final TableAnswer target;
-
-    RowEncoder(TableAnswer target) {
-      this.target = target;
-    }
-
-    @Override
-    public Part apply(AnswerBatch batch) {
-      int pieceRows = target.pieceRows(batch.rows());
-      defers |= batch.rows().rows() > pieceRows;
-      return defers ? new Wide(batch, 0, pieceRows) : new Encoded(write(target, batch));
-    }
-
-    @Override
-    public boolean isEmpty(Part part) {
-      return part instanceof Encoded encoded && encoded.bytes().length() == 0;
-    }
   }
 
   /** Runs on a worker. */

@@ -1,6 +1,7 @@
 package org.mesohub.http.events;
 
 import io.vertx.core.Future;
+import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.Exchange;
+import org.mesohub.http.body.RowPieces;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Query;
 import org.mesohub.read.ReadContext;
@@ -23,6 +25,7 @@ final class EventStreamBody implements BodySource {
 
   private static final String PREAMBLE = "retry: 2000\n\n";
 
+  private final Vertx vertx;
   private final NewRounds rounds;
   private final NewRows rows;
   private final ReadContext context;
@@ -33,6 +36,7 @@ final class EventStreamBody implements BodySource {
   private boolean begun;
   private boolean closed;
   private @Nullable Round round;
+  private @Nullable RowPieces pieces;
 
   /** The version of the station records whose positions the rows take. */
   private @Nullable Object records;
@@ -48,6 +52,7 @@ final class EventStreamBody implements BodySource {
       long since,
       Supplier<Future<Places>> currentPlaces,
       Runnable onClose) {
+    this.vertx = exchange.vertx();
     this.rounds = exchange.local().follow(exchange.vertx(), query, since);
     this.rows = rows;
     this.context = exchange.local();
@@ -61,10 +66,10 @@ final class EventStreamBody implements BodySource {
       begun = true;
       return Future.succeededFuture(Buffer.buffer(PREAMBLE));
     }
-    Round current = round;
+    RowPieces current = pieces;
     return current == null
         ? rounds.next().compose(this::withCurrentPlaces).map(this::begin)
-        : current.rows().next(this::encode).map(bytes -> bytes == null ? endRound() : sent(bytes));
+        : current.next().map(bytes -> bytes == null ? endRound() : sent(bytes));
   }
 
   /** A station may have moved since the stream began. */
@@ -104,17 +109,15 @@ final class EventStreamBody implements BodySource {
     } else {
       round = found;
       rows.begin(found.rows().header().columns());
+      pieces = new RowPieces(vertx, found.rows(), rows::pieceRows, piece -> encode(found, piece));
     }
     return Buffer.buffer();
   }
 
   /** Runs on a worker. */
-  private Buffer encode(AnswerBatch batch) {
+  private Buffer encode(Round of, AnswerBatch piece) {
     text.clear();
-    Round current = round;
-    if (current != null) {
-      rows.rows(batch, current.after(), current.upTo(), text);
-    }
+    rows.rows(piece, of.after(), of.upTo(), text);
     return Buffer.buffer(text.size()).appendBytes(text.array(), 0, text.size());
   }
 
@@ -123,6 +126,7 @@ final class EventStreamBody implements BodySource {
     Round current = round;
     if (current != null) {
       round = null;
+      pieces = null;
       rounds.told(current);
       NewRows.complete(current.upTo(), text);
     }

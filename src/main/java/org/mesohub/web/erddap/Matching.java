@@ -17,6 +17,7 @@ import org.mesohub.web.table.Credit;
 import org.mesohub.web.table.RowReader;
 import org.mesohub.web.table.Rows;
 import org.mesohub.web.table.TableColumn;
+import org.mesohub.web.table.TableWriter;
 
 /** Reads the rows of a request out of an answer: those that match, with the columns wanted. */
 final class Matching {
@@ -31,6 +32,10 @@ final class Matching {
   private final Places places;
   private final List<CalmFilter> calms;
   private final ScanHint.@Nullable Sums sums;
+
+  /** Whether no filter or function makes cells for the numbers that a batch lacks. */
+  private final boolean keepsGaps;
+
   private @Nullable RowReader reader;
   private List<RowReader> speeds = List.of();
   private boolean summed;
@@ -40,6 +45,7 @@ final class Matching {
     this.needed = request.needed();
     List<Constraint> rest = request.rest();
     this.filters = rest.stream().map(constraint -> constraint.filter(budget)).toList();
+    this.keepsGaps = filters.isEmpty() && request.functions().isEmpty();
     this.calms = CalmFilter.of(request);
     this.places = request.places();
     this.sums = ScanHints.partialSums(request);
@@ -63,13 +69,14 @@ final class Matching {
   }
 
   /**
-   * The cells that {@link #of} may allocate for a row of a batch, or that a writer makes of it.
-   *
-   * @param isSparse whether numbers that the batch lacks cost nothing afterwards
+   * How many rows of a batch to take at once, so that what {@link #of} and a writer make of them
+   * stays small.
    */
-  long rowCells(ObservationBatch batch, boolean isSparse) {
+  int pieceRows(ObservationBatch batch, TableWriter writer) {
     long cells = needed.size();
-    if (isSparse && filters.isEmpty()) {
+    if (writer.repeatsNames()) {
+      cells += needed.stream().mapToLong(one -> one.name().length()).sum() / CELL_CHARS;
+    } else if (writer.isSparse() && keepsGaps) {
       long texts = needed.stream().filter(one -> one.type() == TableColumn.Type.TEXT).count();
       cells = Math.min(cells, texts + batch.columns().size());
     }
@@ -79,7 +86,7 @@ final class Matching {
             Stream.of(texts.dictionary()).mapToInt(String::length).max().orElse(0) / CELL_CHARS;
       }
     }
-    return cells;
+    return Rows.pieceRows(cells);
   }
 
   /** A cell of marks, with the names of this table's columns. */

@@ -4,6 +4,7 @@ import java.util.List;
 import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Query;
@@ -52,6 +53,12 @@ public final class NewRows {
   /** An answer begins, with the columns of its header. */
   public void begin(List<Column> columns) {
     matching.begin(columns);
+  }
+
+  /** As {@link TableAnswer#pieceRows}. */
+  @Internal(shared = true)
+  public int pieceRows(ObservationBatch batch) {
+    return matching.pieceRows(batch, writer);
   }
 
   /** Appends those rows of a batch that came after a commit and up to another. */

@@ -39,7 +39,6 @@ public final class TableAnswer {
   private final TableCredits credits;
 
   private final Set<String> names;
-  private final boolean isSparse;
 
   /** Position of {@link Quality#ADJUSTED} in the result; -1 without it. */
   private int marks = -1;
@@ -73,7 +72,6 @@ public final class TableAnswer {
       int call = i;
       functions.add(new SpillingFunction(() -> request.functions().get(call), space, cellsEach));
     }
-    this.isSparse = writer.isSparse() && functions.isEmpty();
     this.credits = new TableCredits(request, functions.size(), writer);
   }
 
@@ -93,7 +91,7 @@ public final class TableAnswer {
    */
   @Internal(shared = true)
   public int pieceRows(ObservationBatch batch) {
-    return Rows.pieceRows(matching.rowCells(batch, isSparse));
+    return matching.pieceRows(batch, writer);
   }
 
   /** Takes rows, and writes them unless functions hold them back. */

@@ -44,6 +44,9 @@ public final class MesonetAnswer {
   /** Cells charged for the result and the text of one period of a summary. */
   private static final long PERIOD_CELLS = 24;
 
+  /** What the arrays of a station's sensor take before they have rows. */
+  private static final long ARRAY_CELLS = 2;
+
   private final MesonetRequest request;
   private final Map<StationKey, Found> sites = new LinkedHashMap<>();
 
@@ -164,7 +167,8 @@ public final class MesonetAnswer {
   }
 
   /**
-   * Takes rows from an index on, until about {@code bytesMax} have been appended.
+   * Takes rows from an index on, until about {@code bytesMax} have been appended, or as many cells
+   * are newly held.
    *
    * @return the first row that was not taken
    */
@@ -185,9 +189,10 @@ public final class MesonetAnswer {
     long periods = product instanceof Product.Summary summary ? summary.periods() : 0;
     int requested = sensors.size() - extra.sensors().size();
     int start = out.size();
+    long cellsBefore = cells;
     int stationEnd = from;
     int row = from;
-    while (row < batch.rows() && out.size() - start < bytesMax) {
+    while (row < batch.rows() && Math.max(out.size() - start, cells - cellsBefore) < bytesMax) {
       if (row == stationEnd) {
         stationEnd = RunBounds.end(batch.station(), row, batch.rows());
       }
@@ -251,6 +256,7 @@ public final class MesonetAnswer {
         flush(out);
       }
       series = new StationColumns(sensors);
+      cells += ARRAY_CELLS * sensors.size();
       held.put(key, series);
       if (!sites.containsKey(key) && positions != null) {
         // A station that no list describes is where its first row says.

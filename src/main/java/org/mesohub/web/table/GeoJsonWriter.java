@@ -3,6 +3,7 @@ package org.mesohub.web.table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 import org.mesohub.query.InvalidQueryException;
@@ -38,6 +39,12 @@ public final class GeoJsonWriter implements TableWriter {
   @Override
   public String mediaType() {
     return "application/json;charset=UTF-8";
+  }
+
+  @Internal(shared = true)
+  @Override
+  public boolean repeatsNames() {
+    return true;
   }
 
   @Override

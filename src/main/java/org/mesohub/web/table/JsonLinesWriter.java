@@ -3,17 +3,20 @@ package org.mesohub.web.table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 
 /** A row a line: as an array, with or without a line of names before, or as an object. */
 public final class JsonLinesWriter implements TableWriter {
   private final List<TableColumn> columns;
+  private final boolean objects;
   private final boolean heading;
   private final JsonRowTemplate lines;
 
   public JsonLinesWriter(List<TableColumn> columns, boolean objects, boolean heading) {
     this.columns = columns;
+    this.objects = objects;
     this.heading = heading;
     var before = new ArrayList<String>();
     for (int i = 0; i < columns.size(); i++) {
@@ -27,6 +30,12 @@ public final class JsonLinesWriter implements TableWriter {
   @Override
   public String mediaType() {
     return "application/x-jsonlines;charset=UTF-8";
+  }
+
+  @Internal(shared = true)
+  @Override
+  public boolean repeatsNames() {
+    return objects;
   }
 
   @Override

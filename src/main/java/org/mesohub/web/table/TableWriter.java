@@ -30,6 +30,12 @@ public interface TableWriter {
     return false;
   }
 
+  /** Whether every row has the names of the columns. */
+  @Internal(shared = true)
+  default boolean repeatsNames() {
+    return false;
+  }
+
   /** Appends {@linkplain #fitting fitting} rows. */
   void rows(Rows rows, ByteBuilder out);
 

@@ -31,6 +31,17 @@ class WideRowsTest {
   }
 
   @Test
+  void aPieceOfEventsIsSmallThoughEachRepeatsLongNames() {
+    List<Column> stored =
+        IntStream.range(0, 4_000)
+            .mapToObj(i -> Column.decimal("x".repeat(60) + i, 0, "m"))
+            .toList();
+    var events = new NewRows(TableRequest.parse(DATASET, TableColumns.of(stored), "", 0));
+
+    assertThat(events.pieceRows(rows(BATCH_ROWS)) * 4_000 * 64).isBetween(1, 8 << 20);
+  }
+
+  @Test
   void narrowRowsAreNotCut() {
     assertThat(table(FileType.csv, 13).pieceRows(rows(BATCH_ROWS)))
         .isGreaterThanOrEqualTo(BATCH_ROWS);
