@@ -35,6 +35,16 @@ final class CheckMemory {
     holdOutcomes(SELECTED_BYTES * selected);
   }
 
+  /**
+   * How much a group of stations should take: half of the room that is left, since the outcomes
+   * grow too. Much smaller groups would read the same neighbours again and again.
+   */
+  long groupBytes() {
+    long left = HeapPool.PROCESS.requestBytesMax() - stationBytes - outcomeBytes - READS_BYTES;
+    long most = HeapPlan.CHECKS.bytes();
+    return Math.max(most / 4, Math.min(most, left / 2));
+  }
+
   /** Charges the series of a group of stations. */
   void holdSeries(long bytes) {
     if (bytes > seriesBytes) {

@@ -18,7 +18,6 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Refusal;
 import org.mesohub.api.StationEdits;
-import org.mesohub.heap.HeapPlan;
 import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -172,7 +171,7 @@ final class CheckRun {
   private CheckOutcomes check(Set<StationKey> selected, List<Edit> flags) {
     var budget =
         new CheckSuite.Budget(
-            HeapPlan.CHECKS.bytes() / CheckReads.HEAP_BYTES_PER_HOUR,
+            source.memory.groupBytes() / CheckReads.HEAP_BYTES_PER_HOUR,
             request.brief() ? BRIEF_DAYS : Long.MAX_VALUE);
     Set<String> variables = CheckQuery.variables(query.variables());
     while (true) {

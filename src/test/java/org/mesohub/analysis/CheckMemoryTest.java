@@ -30,6 +30,16 @@ class CheckMemoryTest {
     assertTooLarge(() -> memory.holdOutcomes(part));
   }
 
+  @Test
+  void groupsShrinkToTheRoomThatIsLeft() {
+    long alone = memory.groupBytes();
+
+    memory.holdOutcomes(HeapPool.PROCESS.requestBytesMax() - 2 * alone);
+
+    assertThat(memory.groupBytes()).isLessThan(alone);
+    memory.holdSeries(memory.groupBytes());
+  }
+
   private static void assertTooLarge(Runnable action) {
     assertThatThrownBy(action::run)
         .isInstanceOfSatisfying(

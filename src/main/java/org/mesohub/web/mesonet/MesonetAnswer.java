@@ -44,9 +44,6 @@ public final class MesonetAnswer {
   /** Cells charged for the result and the text of one period of a summary. */
   private static final long PERIOD_CELLS = 24;
 
-  /** What the arrays of a station's sensor take before they have rows. */
-  private static final long ARRAY_CELLS = 2;
-
   private final MesonetRequest request;
   private final Map<StationKey, Found> sites = new LinkedHashMap<>();
 
@@ -256,7 +253,6 @@ public final class MesonetAnswer {
         flush(out);
       }
       series = new StationColumns(sensors);
-      cells += ARRAY_CELLS * sensors.size();
       held.put(key, series);
       if (!sites.containsKey(key) && positions != null) {
         // A station that no list describes is where its first row says.

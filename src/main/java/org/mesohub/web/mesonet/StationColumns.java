@@ -43,6 +43,9 @@ final class StationColumns {
 
   private static final int ROWS_FIRST = 2;
 
+  /** The arrays of a sensor take as much as so many cells, even for one row. */
+  private static final int CHARGED_ROWS_MIN = 3;
+
   /** Decimal places of computed values, as in statistics. */
   private static final int SCALE = 6;
 
@@ -364,6 +367,10 @@ final class StationColumns {
     }
   }
 
+  private static int chargedRows(int rows) {
+    return rows == 0 ? 0 : Math.max(CHARGED_ROWS_MIN, rows);
+  }
+
   /**
    * Adds rows of a batch that has the columns of the sensors.
    *
@@ -371,7 +378,7 @@ final class StationColumns {
    */
   long add(ObservationBatch batch, int from, int to, IntFunction<List<Source>> rowSources) {
     int count = to - from;
-    long held = (1L + states.length) * count;
+    long held = (1L + states.length) * (chargedRows(rows + count) - chargedRows(rows));
     if (rows + count > time.length) {
       grow(Math.max(rows + count, 2 * rows));
     }

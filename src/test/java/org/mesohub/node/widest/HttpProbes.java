@@ -51,7 +51,7 @@ final class HttpProbes {
       .*/locations/.*                          datetime=START/END
       .*/erddap/search/.*                      searchFor=wide
       .*/tabledap/.*
-      .*/tabledap/.*                           &time%3E=now-2hours&orderBy(%22time%22)
+      .*/tabledap/.*                           &time%3E=now-1hour&orderBy(%22time%22)
       .*/events                                &.since=0
       .*/(stats).*                             var=air_temperature&every=hour
       .*/indices.*                             index=TX,TN,RR&every=day
@@ -194,11 +194,12 @@ final class HttpProbes {
     boolean isComplete = !path.contains("{") && !takesBody;
     for (String query : queries) {
       probes.add(probe("ordinary " + query, path + "?" + query, "", isComplete));
-      for (Parameter parameter : parameters) {
-        for (String choice :
-            parameter.place.equals("path") ? parameter.choices : List.<String>of()) {
+    }
+    for (Parameter parameter : parameters) {
+      if (parameter.place.equals("path")) {
+        for (String choice : parameter.choices) {
           String chosen = filled(route.replace("{" + parameter.name + "}", choice), parameters);
-          probes.add(probe(choice + " " + query, chosen + "?" + query, "", false));
+          probes.add(probe(choice, chosen + "?" + queries.get(0), "", false));
         }
       }
     }

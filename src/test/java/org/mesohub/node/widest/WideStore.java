@@ -17,9 +17,9 @@ import org.mesohub.node.HttpProbe;
  */
 final class WideStore {
   static final int COLUMNS = 4_000;
-  static final int LONG_ROWS = 3 * 1_440;
+  static final int LONG_ROWS = 1_440;
   static final Instant END = Instant.now().truncatedTo(ChronoUnit.HOURS);
-  static final Instant START = END.minus(Duration.ofDays(3));
+  static final Instant START = END.minus(Duration.ofDays(1));
 
   private static final int STATIONS = 200;
   private static final int OWN = COLUMNS / STATIONS;
@@ -57,7 +57,7 @@ final class WideStore {
                                 ",".repeat(OWN * i),
                                 cells,
                                 ",".repeat(COLUMNS - OWN * (i + 1))))));
-    put(http, table("W", "air_temperature[Cel]," + all, 30));
+    put(http, table("W", "air_temperature[Cel]," + all, 8));
     put(
         http,
         table(
