@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 import org.mesohub.node.HttpProbe;
 
 /**
- * The network {@code wide}, with 4,000 columns: stations T0 to T199 have 20 of them each, W has
+ * The network {@code wide}, with 4,000 columns: stations T0 to T39 have 100 of them each, W has
  * all, and A has many rows with none of them.
  */
 final class WideStore {
@@ -21,7 +21,7 @@ final class WideStore {
   static final Instant END = Instant.now().truncatedTo(ChronoUnit.HOURS);
   static final Instant START = END.minus(Duration.ofDays(1));
 
-  private static final int STATIONS = 200;
+  private static final int STATIONS = 40;
   private static final int OWN = COLUMNS / STATIONS;
 
   private WideStore() {}

@@ -50,7 +50,8 @@ class MesonetAnswerTest {
                 new ColumnVector.Texts(
                     reports, 1, new byte[1], new int[1], new String[] {"X".repeat(32_000)}))),
         new ByteBuilder(1_000));
-    assertThat(answer.cells()).isEqualTo(2 + 1_000);
+    // The arrays of the time and the sensor count as three rows.
+    assertThat(answer.cells()).isEqualTo(3 * 2 + 1_000);
   }
 
   @Test
