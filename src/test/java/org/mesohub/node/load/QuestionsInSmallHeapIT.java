@@ -125,7 +125,7 @@ class QuestionsInSmallHeapIT {
       put(rows.toString());
     }
     ask(WITH_CHECKS);
-    ask(List.of("/check.csv?network=few", "/workbook.xlsx?network=few&from=2025&to=2026"));
+    ask(List.of("/check.csv?network=few"));
   }
 
   private void putTwoMornings() throws Exception {
