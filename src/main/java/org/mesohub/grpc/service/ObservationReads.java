@@ -110,11 +110,11 @@ public final class ObservationReads {
     context.notices().addAll(RequestCodec.notices(request.getSelection()));
     Answerer answerer = contexts.answerer(context);
     var rows = new Question.Rows(question.query(), question.derive());
-    respond(
-        call,
-        answerer.latest(question).map(context::shared),
-        QueryResponseEncoder.kind(request.getArrow(), false, context.notices()),
-        request.hasExplain() ? new Explanation(answerer, rows, request.getExplain()) : null);
+    // It may refuse the request, so it precedes the read, which pins a snapshot.
+    Explanation why =
+        request.hasExplain() ? new Explanation(answerer, rows, request.getExplain()) : null;
+    Form.Kind form = QueryResponseEncoder.kind(request.getArrow(), false, context.notices());
+    respond(call, answerer.latest(question).map(context::shared), form, why);
   }
 
   void follow(Call call, FollowRequest request) {
