@@ -183,10 +183,11 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
 
   private boolean hasMarkedSensor(StationInfo station) {
     Disclosure disclosure = disclosures.of(station.key().network());
-    return station.variables().stream()
-        .filter(variable -> !disclosure.shows(variable))
-        .map(Sensitivity::of)
-        .anyMatch(kind -> kind == Sensitivity.INDOOR || kind == Sensitivity.PRIVATE);
+    return disclosure.guard() == Disclosure.Guard.PRESENT_ONLY
+        || station.variables().stream()
+            .filter(variable -> !disclosure.shows(variable))
+            .map(Sensitivity::of)
+            .anyMatch(kind -> kind == Sensitivity.INDOOR || kind == Sensitivity.PRIVATE);
   }
 
   /** Fails as HISTORY_EXPIRED, on which an export continues at the latest commit. */
@@ -246,7 +247,7 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
     return headed(plan.query)
         .compose(
             headed ->
-                read.get().map(all -> new DisclosedResult(all, disclosures, headed, plan.blank)));
+                read.get().map(all -> new DisclosedResult(all, disclosures, headed, plan.blank, plan.query.versions() != null)));
   }
 
   /**

@@ -17,7 +17,6 @@ import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Refusal;
-import org.mesohub.heap.HeapPlan;
 import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -97,6 +96,7 @@ final class CheckRun {
       source.around = source.reads.bestEffort(ReadCode.NO_NEIGHBOURS, needed);
     }
     List<StationInfo> all = isNamed ? list(source.around, Selection.ALL).items() : named;
+    source.memory.holdStations(all.size(), named.size());
     Stream.concat(all.stream(), named.stream())
         .forEach(one -> source.stations.putIfAbsent(one.key(), one));
     // A box selects rows by their positions, and a listing only by the current one.
@@ -162,11 +162,11 @@ final class CheckRun {
   private CheckOutcomes check(Set<StationKey> selected, List<Edit> flags) {
     var budget =
         new CheckSuite.Budget(
-            HeapPlan.CHECKS.bytes() / CheckReads.HEAP_BYTES_PER_HOUR,
+            source.memory.groupBytes() / CheckReads.HEAP_BYTES_PER_HOUR,
             request.brief() ? BRIEF_DAYS : Long.MAX_VALUE);
     Set<String> variables = CheckQuery.variables(query.variables());
     while (true) {
-      var outcomes = new CheckOutcomes(source::holdOutcomes);
+      var outcomes = new CheckOutcomes(source.memory::holdOutcomes);
       List<CheckedSite> sites =
           source.stations.values().stream()
               .filter(one -> !source.failed.containsKey(one.key()))

@@ -73,6 +73,12 @@ public record LocalCommitsAdapter(
   }
 
   @Override
+  @Internal(shared = true)
+  public boolean guardsCopies() {
+    return featureLevel.getAsInt() >= Snapshots.WITH_PUBLIC_EDITS;
+  }
+
+  @Override
   public boolean leads() {
     return leading.getAsBoolean();
   }

@@ -58,6 +58,9 @@ public final class ObservationReads {
   /** Most stations of one message. */
   static final int STATIONS_MAX = 1_000;
 
+  /** A message ends after so many bytes, since a station may have thousands of variables. */
+  private static final int STATIONS_BYTES_MAX = 1 << 20;
+
   /** Estimated heap of a station in a list. */
   private static final long STATION_BYTES = 200;
 
@@ -110,11 +113,11 @@ public final class ObservationReads {
     context.notices().addAll(RequestCodec.notices(request.getSelection()));
     Answerer answerer = contexts.answerer(context);
     var rows = new Question.Rows(question.query(), question.derive());
-    respond(
-        call,
-        answerer.latest(question).map(context::shared),
-        QueryResponseEncoder.kind(request.getArrow(), false, context.notices()),
-        request.hasExplain() ? new Explanation(answerer, rows, request.getExplain()) : null);
+    // It may refuse the request, so it precedes the read, which pins a snapshot.
+    Explanation why =
+        request.hasExplain() ? new Explanation(answerer, rows, request.getExplain()) : null;
+    Form.Kind form = QueryResponseEncoder.kind(request.getArrow(), false, context.notices());
+    respond(call, answerer.latest(question).map(context::shared), form, why);
   }
 
   void follow(Call call, FollowRequest request) {
@@ -203,8 +206,13 @@ public final class ObservationReads {
 
   static Buffer nextStations(Iterator<NodeApi.StationInfo> remaining) {
     var response = StationsResponse.newBuilder();
-    while (remaining.hasNext() && response.getStationsCount() < STATIONS_MAX) {
-      response.addStations(ResponseCodec.station(remaining.next()));
+    long bytes = 0;
+    while (remaining.hasNext()
+        && response.getStationsCount() < STATIONS_MAX
+        && bytes < STATIONS_BYTES_MAX) {
+      var station = ResponseCodec.station(remaining.next());
+      bytes += station.getSerializedSize();
+      response.addStations(station);
     }
     return Buffer.buffer(response.build().toByteArray());
   }

@@ -164,7 +164,8 @@ public final class MesonetAnswer {
   }
 
   /**
-   * Takes rows from an index on, until about {@code bytesMax} have been appended.
+   * Takes rows from an index on, until about {@code bytesMax} have been appended, or as many cells
+   * are newly held.
    *
    * @return the first row that was not taken
    */
@@ -185,9 +186,10 @@ public final class MesonetAnswer {
     long periods = product instanceof Product.Summary summary ? summary.periods() : 0;
     int requested = sensors.size() - extra.sensors().size();
     int start = out.size();
+    long cellsBefore = cells;
     int stationEnd = from;
     int row = from;
-    while (row < batch.rows() && out.size() - start < bytesMax) {
+    while (row < batch.rows() && Math.max(out.size() - start, cells - cellsBefore) < bytesMax) {
       if (row == stationEnd) {
         stationEnd = RunBounds.end(batch.station(), row, batch.rows());
       }
