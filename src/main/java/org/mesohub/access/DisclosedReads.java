@@ -247,7 +247,15 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
     return headed(plan.query)
         .compose(
             headed ->
-                read.get().map(all -> new DisclosedResult(all, disclosures, headed, plan.blank, plan.query.versions() != null)));
+                read.get()
+                    .map(
+                        all ->
+                            new DisclosedResult(
+                                all,
+                                disclosures,
+                                headed,
+                                plan.blank,
+                                plan.query.versions() != null)));
   }
 
   /**

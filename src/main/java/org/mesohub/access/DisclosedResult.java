@@ -1,5 +1,4 @@
 package org.mesohub.access;
-import java.util.stream.IntStream;
 
 import io.vertx.core.Future;
 import java.util.ArrayList;
@@ -17,6 +16,7 @@ import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
@@ -43,7 +43,8 @@ final class DisclosedResult extends ForwardingResult {
 
   private final Disclosures disclosures;
   private final Set<String> blank;
-  private final boolean hasVersions; private final List<Column> all;
+  private final boolean hasVersions;
+  private final List<Column> all;
   private final Set<Column> kept;
   private final AnswerHeader header;
   private final Map<Disclosure, Withheld> byDisclosure = new ConcurrentHashMap<>();
@@ -80,10 +81,16 @@ final class DisclosedResult extends ForwardingResult {
   /**
    * @param headed the variables whose columns stay in the header
    * @param blank the networks of which no value is returned
- * @param hasVersions whether it is the result of a {@link VersionRead}
- */
+   * @param hasVersions whether it is the result of a {@link VersionRead}
+   */
   DisclosedResult(
-      AnswerStream result, Disclosures disclosures, Predicate<String> headed, Set<String> blank, boolean hasVersions) { super(result); this.hasVersions = hasVersions;
+      AnswerStream result,
+      Disclosures disclosures,
+      Predicate<String> headed,
+      Set<String> blank,
+      boolean hasVersions) {
+    super(result);
+    this.hasVersions = hasVersions;
     this.disclosures = disclosures;
     this.blank = blank;
     this.all = result.header().columns();
@@ -123,7 +130,8 @@ final class DisclosedResult extends ForwardingResult {
 
   @Override
   public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-    return delegate.next(batch -> encode.apply(filter(hasVersions ? withoutSuperseded(batch) : batch)));
+    return delegate.next(
+        batch -> encode.apply(filter(hasVersions ? withoutSuperseded(batch) : batch)));
   }
 
   /**
@@ -133,7 +141,8 @@ final class DisclosedResult extends ForwardingResult {
   private static AnswerBatch withoutSuperseded(AnswerBatch batch) {
     ObservationBatch rows = batch.rows();
     int[] origin = batch.origin();
-    if (origin == null || IntStream.range(1, rows.rows()).noneMatch(row -> isSameKey(rows, row - 1, row))) {
+    if (origin == null
+        || IntStream.range(1, rows.rows()).noneMatch(row -> isSameKey(rows, row - 1, row))) {
       return batch;
     }
     IntFunction<String> cluster = row -> batch.origins().get(origin[row]).cluster();
@@ -143,14 +152,28 @@ final class DisclosedResult extends ForwardingResult {
           row ->
               IntStream.range(row + 1, rows.rows())
                   .takeWhile(later -> isSameKey(rows, row, later))
-                  .anyMatch(later -> cells.states()[later] != CellState.ABSENT && cluster.apply(later).equals(cluster.apply(row)));
-      columns.add(without(cells, where(rows, row -> cells.isPresent(row) && row + 1 < rows.rows() && isSameKey(rows, row, row + 1) && isReplaced.test(row))));
+                  .anyMatch(
+                      later ->
+                          cells.states()[later] != CellState.ABSENT
+                              && cluster.apply(later).equals(cluster.apply(row)));
+      columns.add(
+          without(
+              cells,
+              where(
+                  rows,
+                  row ->
+                      cells.isPresent(row)
+                          && row + 1 < rows.rows()
+                          && isSameKey(rows, row, row + 1)
+                          && isReplaced.test(row))));
     }
-    return new AnswerBatch(rows.withColumns(columns), batch.flags(), batch.origins(), origin, batch.sources());
+    return new AnswerBatch(
+        rows.withColumns(columns), batch.flags(), batch.origins(), origin, batch.sources());
   }
 
   private static boolean isSameKey(ObservationBatch rows, int one, int other) {
-    return rows.station()[one] == rows.station()[other] && rows.timeMicros()[one] == rows.timeMicros()[other];
+    return rows.station()[one] == rows.station()[other]
+        && rows.timeMicros()[one] == rows.timeMicros()[other];
   }
 
   private AnswerBatch filter(AnswerBatch batch) {

@@ -1,9 +1,8 @@
 package org.mesohub.access;
-import org.mesohub.api.AnnouncedNetwork;
-import java.util.HashSet;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +15,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.Damage;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NetworkScope;

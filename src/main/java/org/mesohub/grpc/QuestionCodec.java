@@ -2,7 +2,6 @@ package org.mesohub.grpc;
 
 import com.google.protobuf.Message;
 import java.time.ZoneId;
-import java.util.Set;
 import org.mesohub.Internal;
 import org.mesohub.analysis.CheckQuery;
 import org.mesohub.analysis.Owners;

@@ -24,7 +24,8 @@ import org.mesohub.station.Disclosures;
 
 /**
  * Removes from row versions the cells that another cluster's copy must not get. A withheld value
- * may have been stored under another variable at first, so a row that has got one in a later version also loses its superseded values. Other rows keep them, for a revert.
+ * may have been stored under another variable at first, so a row that has got one in a later
+ * version also loses its superseded values. Other rows keep them, for a revert.
  *
  * @param onMove learns of each withheld value that a correction has moved out of a shown column
  */
@@ -55,7 +56,11 @@ public record DisclosedVersions(Disclosures disclosures, Consumer<Move> onMove) 
 
     int[] key = keys(rows);
     var sensitive = new BitSet();
-    withheld.forEach(cells -> cells.stream().filter(row -> row > 0 && key[row - 1] == key[row]).forEach(row -> sensitive.set(key[row])));
+    withheld.forEach(
+        cells ->
+            cells.stream()
+                .filter(row -> row > 0 && key[row - 1] == key[row])
+                .forEach(row -> sensitive.set(key[row])));
     var shown = new ShownCells(versions, rank);
     var absent = new HashMap<Column, IntPredicate>();
     for (int i = 0; i < withheld.size(); i++) {

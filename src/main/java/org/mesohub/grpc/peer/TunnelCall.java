@@ -17,7 +17,6 @@ import org.mesohub.grpc.LinkKeepalive;
 import org.mesohub.grpc.TunnelSocket;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
-import org.mesohub.grpc.wire.Messages;
 import org.mesohub.proto.v1.LinkHello;
 import org.mesohub.proto.v1.LinkMessage;
 import org.mesohub.routing.Traffic;
@@ -67,7 +66,7 @@ public final class TunnelCall implements LinkEnd {
         call,
         bytes -> {
           byte[] data =
-              own.receive(Messages.parse(LinkMessage.parser(), bytes)).getData().toByteArray();
+              own.receive(call.parse(LinkMessage.parser(), bytes)).getData().toByteArray();
           return local.compose(open -> open.write(Buffer.buffer(data)));
         },
         call::end);
@@ -89,7 +88,7 @@ public final class TunnelCall implements LinkEnd {
     Inbound.feed(
         call,
         bytes -> {
-          LinkMessage message = own.receive(Messages.parse(LinkMessage.parser(), bytes));
+          LinkMessage message = own.receive(call.parse(LinkMessage.parser(), bytes));
           LinkEnd open = other.get();
           if (open == null) {
             other.set(open(call, message.getHello(), federation, own));

@@ -301,8 +301,7 @@ class LastingPartnersIT {
     all.run("hub", "access publish roofs --stop" + ops);
     all.run("hub", "token revoke idaho" + ops);
     assertThat(all.run("hub", "access resume" + ops))
-        .isEqualTo(
-            "resumed:\n  public networks: uni\n  shares with lab: uni\n");
+        .isEqualTo("resumed:\n  public networks: uni\n  shares with lab: uni\n");
     assertThat(all.run("hub", GET)).contains("ROOF").doesNotContain("TOP");
 
     String invitation = invitation("hub", "lab --replace" + ops);
