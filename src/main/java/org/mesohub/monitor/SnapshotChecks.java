@@ -43,9 +43,11 @@ record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros) {
    * @param all the possible neighbours; those of clusters that are down must not be among them
    */
   Map<StationKey, Checked> run(List<Status> checked, Collection<Listing> all) {
-    long rows = all.stream().mapToLong(Listing::rows).sum();
-    return HeapPool.PROCESS.run(
-        HeapPlan.CHECKS, CheckReads.HEAP_BYTES_PER_HOUR * rows, () -> check(checked, all));
+    long bytes =
+        all.stream()
+            .mapToLong(one -> CheckSuite.heapBytes(one.variables().size(), one.rows()))
+            .sum();
+    return HeapPool.PROCESS.run(HeapPlan.CHECKS, bytes, () -> check(checked, all));
   }
 
   private Map<StationKey, Checked> check(List<Status> checked, Collection<Listing> all) {

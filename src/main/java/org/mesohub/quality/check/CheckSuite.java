@@ -24,6 +24,11 @@ public final class CheckSuite {
   /** The heap per hourly value of a variable, in a check of all variables. */
   public static final long HOUR_BYTES = 40;
 
+  /** An estimate of the heap that checking a station takes. */
+  public static long heapBytes(int variables, long rows) {
+    return CheckedSeries.BYTES * variables + HOUR_BYTES * rows;
+  }
+
   /** Receives the outcomes, in no particular order. */
   @Internal(shared = true)
   public interface Outcomes {

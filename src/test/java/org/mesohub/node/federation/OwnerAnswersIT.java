@@ -165,9 +165,13 @@ class OwnerAnswersIT {
 
   private static void edit(String at) {
     String period = " --from %s --to %s".formatted(MONTH.atDay(3), MONTH.atDay(5));
-    all.run(at, "flag -s demo/VALD -v air_temperature --as bad --public --reason unplugged" + period);
-    all.run(at, "flag -s demo/PENA -v air_temperature --as suspect --public --reason shade" + period);
-    all.run(at, "adjust -s demo/ARRO -v air_temperature --offset 0.5C --public --reason drift" + period);
+    all.run(
+        at, "flag -s demo/VALD -v air_temperature --as bad --public --reason unplugged" + period);
+    all.run(
+        at, "flag -s demo/PENA -v air_temperature --as suspect --public --reason shade" + period);
+    all.run(
+        at,
+        "adjust -s demo/ARRO -v air_temperature --offset 0.5C --public --reason drift" + period);
     all.run(at, "station rename demo/CAST OLD");
     all.run(at, "station rename demo/OLD NEW");
   }
@@ -509,7 +513,8 @@ class OwnerAnswersIT {
     assertThat(body("reader", url)).contains("MAST").isEqualTo(body("owner", url));
     all.run(
         "owner",
-        "flag -s town/MAST -v air_temperature --as bad --public --reason frozen --from " + MONTH.atDay(5));
+        "flag -s town/MAST -v air_temperature --as bad --public --reason frozen --from "
+            + MONTH.atDay(5));
     assertThat(body("reader", url)).doesNotContain("MAST").isEqualTo(body("owner", url));
   }
 
