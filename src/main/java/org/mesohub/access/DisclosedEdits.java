@@ -43,14 +43,17 @@ record DisclosedEdits(StationEdits edits, Disclosures disclosures) implements St
                 all.stream()
                     .flatMap(
                         one ->
-                            disclosed(one.edit())
+                            disclosed(listed(one))
                                 .map(edit -> new Entry(edit, one.withdrawnBy(), one.warning())))
                     .toList());
   }
 
-  @Override
-  public Future<List<Edit>> flags(long asOfCommit, Predicate<String> networks) {
-    return edits.flags(asOfCommit, networks).map(disclosures::edits);
+  /** The text of a withdrawn edit is no longer public. */
+  private Edit listed(Entry entry) {
+    Edit edit = entry.edit();
+    return entry.withdrawnBy().isEmpty() || disclosures.of(edit.station().network()).isWhole()
+        ? edit
+        : edit.marked(false);
   }
 
   private Stream<Edit> disclosed(Edit edit) {

@@ -187,7 +187,7 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
         || station.variables().stream()
             .filter(variable -> !disclosure.shows(variable))
             .map(Sensitivity::of)
-            .anyMatch(kind -> kind == Sensitivity.INDOOR || kind == Sensitivity.PRIVATE);
+            .anyMatch(Sensitivity::isMark);
   }
 
   /** Fails as HISTORY_EXPIRED, on which an export continues at the latest commit. */

@@ -10,10 +10,9 @@ import org.mesohub.api.StationEdits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
 
-/** The edits of a token's networks. Anonymous readers see only histories. */
+/** Lists the edits of the networks that a caller sees, and changes those of its token. */
 record ScopedEdits(StationEdits edits, NetworkView view) implements StationEdits {
   @Override
   public Future<Outcome> edit(Request request) {
@@ -24,14 +23,7 @@ record ScopedEdits(StationEdits edits, NetworkView view) implements StationEdits
 
   @Override
   public Future<List<Entry>> list(Filter filter) {
-    return view.scope().publicOnly()
-        ? forbidden()
-        : edits.list(filter.withNetworks(view.scope()::permits));
-  }
-
-  @Override
-  public Future<List<Edit>> flags(long asOfCommit, Predicate<String> networks) {
-    return edits.flags(asOfCommit, networks.and(view::shows));
+    return edits.list(filter.withNetworks(filter.networks().and(view::shows)));
   }
 
   @Override

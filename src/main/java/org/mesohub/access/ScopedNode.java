@@ -59,7 +59,7 @@ public final class ScopedNode implements NodeApi {
   private final NodeApi node;
   private final Shared shared;
   private final @Nullable NetworkScope scope;
-  private final boolean federated;
+  private final Reach reach;
 
   /**
    * @param federation the source of sharing policies and of the networks of peers
@@ -69,14 +69,14 @@ public final class ScopedNode implements NodeApi {
         node,
         new Shared(node, federation, new KnownNetworks(federation), new VisibleDays()),
         null,
-        false);
+        Reach.LOCAL);
   }
 
-  private ScopedNode(NodeApi node, Shared shared, @Nullable NetworkScope scope, boolean federated) {
+  private ScopedNode(NodeApi node, Shared shared, @Nullable NetworkScope scope, Reach reach) {
     this.node = node;
     this.shared = shared;
     this.scope = scope;
-    this.federated = federated;
+    this.reach = reach;
   }
 
   private NetworkScope scope() {
@@ -90,8 +90,12 @@ public final class ScopedNode implements NodeApi {
     return NetworkView.of(scope(), shared.federation);
   }
 
+  private boolean isFederated() {
+    return reach.scope() != Scope.LOCAL;
+  }
+
   private NodeApi over(NodeApi other) {
-    return new ScopedNode(other, shared, scope, federated);
+    return new ScopedNode(other, shared, scope, reach);
   }
 
   @Override
@@ -107,16 +111,13 @@ public final class ScopedNode implements NodeApi {
         scope == null ? new DisclosedNode(called, disclosures, first::previews) : called,
         shared,
         first,
-        federated);
+        reach);
   }
 
   @Override
   public NodeApi reaching(Reach reach) {
     return new ScopedNode(
-        node.reaching(scope().publicOnly() ? reach.anonymously() : reach),
-        shared,
-        scope,
-        reach.scope() != Scope.LOCAL);
+        node.reaching(scope().publicOnly() ? reach.anonymously() : reach), shared, scope, reach);
   }
 
   @Override
@@ -186,7 +187,7 @@ public final class ScopedNode implements NodeApi {
   private <T> Future<T> read(Query query, Function<Query, Future<T>> open, Consumer<T> close) {
     NetworkView before = view();
     return narrow(
-            before, query.selection(), federated && !query.history() && query.asOfCommit() == 0)
+            before, query.selection(), isFederated() && !query.history() && query.asOfCommit() == 0)
         // Only a selection that lists its networks is sure to get no columns of others.
         .map(rows -> before.showsAll() ? rows : before.select(rows, rows.namedNetworks()))
         .map(selection -> query.of(selection, query.limit()).hinting(query.hint()))
@@ -206,7 +207,7 @@ public final class ScopedNode implements NodeApi {
     return view.showsAll() && view.disclosures().isWhole()
         ? Future.succeededFuture()
         : VisibleVariables.require(
-            node::query, query, () -> narrow(view, Selection.ALL, federated));
+            node::query, query, () -> narrow(view, Selection.ALL, isFederated()));
   }
 
   @Override
@@ -407,7 +408,12 @@ public final class ScopedNode implements NodeApi {
 
   @Override
   public ObjectApi objects() {
-    return new ScopedObjects(node.objects(), view());
+    NetworkScope visitor = scope().visitor().get();
+    return visitor == null || visitor.isPublishedOnly()
+        ? new ScopedObjects(node.objects(), view())
+        : new ScopedObjects(
+            node.reaching(reach.anonymously()).objects(),
+            NetworkView.of(visitor, shared.federation));
   }
 
   @Override

@@ -9,8 +9,8 @@ import org.mesohub.routing.Sharing;
 import org.mesohub.segment.ChunkId;
 
 /**
- * Objects belong to no network. A token that is limited to networks has no access to them;
- * anonymous readers see those that sharing policies leave public, and no source file, which has all
+ * Objects belong to no network. A token that is limited to networks gets only what a visitor does.
+ * Anonymous readers see those that sharing policies leave public, and no source file, which has all
  * columns.
  */
 record ScopedObjects(ObjectApi objects, NetworkView view) implements ObjectApi {

@@ -10,7 +10,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.access.NetworkView;
 import org.mesohub.api.ApiException;
@@ -54,7 +53,7 @@ final class ReportQuery implements ReportAnswer {
       ReportRequest request,
       ReportStation site,
       NetworkDescription network,
-      boolean listsRules,
+      String view,
       ReportFindings findings) {}
 
   private ReportQuery(ReadContext context, Subject subject, StatisticsQuery daily) {
@@ -87,11 +86,11 @@ final class ReportQuery implements ReportAnswer {
     ZoneId zone =
         StationZones.of(options.zone, site.key(), site.timeline().at(site.rows().toMicros() - 1));
     Selection checked = site.selection().withRange(request.range(zone));
-    boolean listsRules = !view.scope().publicOnly() && view.scope().permits(site.key().network());
+
     // Only the end of a record within reach of the period decides whether an event is ongoing.
     long end = Math.min(site.rows().toMicros(), checked.range().toMicros() + 3 * Day.MICROS);
-    return ReportFindings.of(context, checked, view.key() + listsRules + end, workspaces)
-        .map(findings -> new Subject(request, site, network, listsRules, findings))
+    return ReportFindings.of(context, checked, view.key() + " " + end, workspaces)
+        .map(findings -> new Subject(request, site, network, view.key(), findings))
         .compose(
             subject ->
                 StatisticsQuery.of(context, options, request.nowMicros())
@@ -179,11 +178,7 @@ final class ReportQuery implements ReportAnswer {
       return rows.addAll(page);
     }
 
-    /** Null for a reader without a token for the network. */
-    private Future<@Nullable List<Edit>> rules() {
-      if (!subject.listsRules) {
-        return Future.succeededFuture();
-      }
+    private Future<List<Edit>> rules() {
       var kinds = Set.of("flag", "adjust");
       return context
           .edits(
@@ -191,7 +186,7 @@ final class ReportQuery implements ReportAnswer {
           .map(entries -> entries.stream().map(StationEdits.Entry::edit).toList());
     }
 
-    private Report report(@Nullable List<Edit> rules, StationKey shown) {
+    private Report report(List<Edit> rules, StationKey shown) {
       readPeers = statistics.peers();
       Notices notices = context.notices();
       // That notice is about the whole record, and the report names the doubtful days of its

@@ -69,15 +69,6 @@ public interface StationEdits {
   Future<List<Entry>> list(Filter filter);
 
   /**
-   * The flags in force, for the checks. Whoever may read a network gets its flags, even without the
-   * right to {@link #list} them.
-   */
-  default Future<List<Edit>> flags(long asOfCommit, Predicate<String> networks) {
-    return list(new Filter(Selection.ALL, Set.of("flag"), false, asOfCommit, networks))
-        .map(all -> all.stream().map(Entry::edit).toList());
-  }
-
-  /**
    * A hash of the flags, adjustments and renames that decide how the rows of a range are read;
    * empty without any. Unlike the other methods it is open to every reader.
    *

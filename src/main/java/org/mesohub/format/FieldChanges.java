@@ -69,6 +69,12 @@ public record FieldChanges(List<Change> changes, UnaryOperator<String> current) 
           || (sensor.isName() && heading.contains("*") && Glob.matches(heading, name));
     }
 
+    /** Whether a mapping that names a column by this pattern has read its heading. */
+    public boolean fits(String pattern) {
+      return Glob.alternatives(pattern).stream()
+          .anyMatch(one -> Glob.matches(one, sensor.heading()));
+    }
+
     public boolean isOfColumn() {
       Column former = sensor.former();
       return former != null && ColumnText.label(former).equals(sensor.heading());

@@ -625,11 +625,6 @@ record FederatedNode(
       }
 
       @Override
-      public Future<List<Edit>> flags(long asOfCommit, Predicate<String> networks) {
-        return localEdits.flags(asOfCommit, networks);
-      }
-
-      @Override
       public Future<SortedMap<StationKey, RecordHistory>> histories(Filter filter) {
         return resolved(filter.selection()).map(filter::selecting).compose(localEdits::histories);
       }

@@ -82,6 +82,10 @@ public interface LocalCommits {
     throw ApiException.unavailable("this store does not apply deletions of other clusters");
   }
 
+  /** Adds to the weather variables that a network withholds outside the organisation; blocks. */
+  @Internal(shared = true)
+  default void withhold(String network, List<String> variables) {}
+
   /** Whether every member is known to hide the private parts of copies from its readers. */
   @Internal(shared = true)
   default boolean guardsCopies() {

@@ -35,6 +35,11 @@ public enum Sensitivity {
     return LoggedStatistic.extremeNamed(measured).isPresent() ? WEATHER : UNKNOWN;
   }
 
+  /** Whether a sensor record can give it to a sensor whose values are already stored. */
+  public boolean isMark() {
+    return this == INDOOR || this == PRIVATE;
+  }
+
   /** A variable without its {@link #PRIVATE_PREFIX}. */
   public static String unmarked(String variable) {
     boolean isMarked = variable.startsWith(PRIVATE_PREFIX) && !variable.equals(PRIVATE_PREFIX);

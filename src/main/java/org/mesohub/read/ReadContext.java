@@ -450,9 +450,11 @@ public final class ReadContext {
     return read(node -> node.edits().list(filter));
   }
 
-  /** See {@link StationEdits#flags}. */
+  /** The flags in force at a commit; 0 for the latest. */
   public Future<List<Edit>> flags(long asOfCommit) {
-    return read(node -> node.edits().flags(asOfCommit, any -> true));
+    return edits(
+            new StationEdits.Filter(Selection.ALL, Set.of("flag"), false, asOfCommit, any -> true))
+        .map(all -> all.stream().map(StationEdits.Entry::edit).toList());
   }
 
   public Future<SortedMap<StationKey, RecordHistory>> histories(StationEdits.Filter filter) {

@@ -38,7 +38,7 @@ public record Report(
   /**
    * What is known about the rows that were read.
    *
-   * @param rules the station's flags and adjustments; null if the reader may not list them
+   * @param rules the station's flags and adjustments
    * @param removedValues by checks and flags
    * @param missingClusters those without a complete response
    * @param notices of the statistics
@@ -48,7 +48,7 @@ public record Report(
   public record Provenance(
       ReportStation site,
       NetworkDescription network,
-      @Nullable List<Edit> rules,
+      List<Edit> rules,
       List<AnswerSources.Source> sources,
       long removedValues,
       List<String> missingClusters,

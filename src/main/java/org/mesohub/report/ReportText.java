@@ -298,18 +298,16 @@ final class ReportText {
   private String quality() {
     List<Edit> rules = provenance.rules();
     long removed = provenance.removedValues();
-    long others = rules == null ? 0 : relevant(rules).filter(not(this::isInPeriod)).count();
+    long others = relevant(rules).filter(not(this::isInPeriod)).count();
     boolean hasRemoteRows = provenance.sources().stream().anyMatch(one -> !one.cluster().isEmpty());
     return joined(
         " ",
         removed == 0
             ? ""
             : "Values of the whole record left out by checks and flags: " + removed + ".",
-        rules == null
-            ? "Flags and adjustments apply, but only readers with a token may list them."
-            : rules().isEmpty() && !hasRemoteRows
-                ? "No flags or adjustments in this " + unitOfTime + "."
-                : "",
+        rules().isEmpty() && !hasRemoteRows
+            ? "No flags or adjustments in this " + unitOfTime + "."
+            : "",
         others == 0 ? "" : "Flags and adjustments at other times: " + others + ".",
         hasRemoteRows ? "Flags and adjustments that only other clusters hold are not listed." : "",
         whole.basis().contains("adjusted") ? "Some values are adjusted." : "");
@@ -329,10 +327,7 @@ final class ReportText {
   }
 
   private List<Note> rules() {
-    List<Edit> rules =
-        relevant(Objects.requireNonNullElse(provenance.rules(), List.of()))
-            .filter(this::isInPeriod)
-            .toList();
+    List<Edit> rules = relevant(provenance.rules()).filter(this::isInPeriod).toList();
     var notes =
         new ArrayList<>(rules.stream().limit(RULES_MAX).map(edit -> rule(edit, rules)).toList());
     if (rules.size() > RULES_MAX) {

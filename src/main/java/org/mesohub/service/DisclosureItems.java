@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.Sensitivity;
+import org.mesohub.quality.Target;
 import org.mesohub.query.VariableNames;
 import org.mesohub.station.Disclosure;
 
@@ -49,7 +50,13 @@ record DisclosureItems(NetworkContents contents, Function<String, List<String>> 
         Sensitivity kind = Sensitivity.of(id);
         requireChoice(id, kind, shows);
         if (kind == Sensitivity.WEATHER) {
-          set(withheld, id, !shows);
+          // The same instrument reports its extremes.
+          Stream.concat(
+                  Stream.of(id),
+                  new Target(id, null, Target.ANY, Target.ANY)
+                      .variables().stream()
+                          .filter(one -> Sensitivity.of(one) == Sensitivity.WEATHER))
+              .forEach(one -> set(withheld, one, !shows));
           continue;
         }
         if (kind == Sensitivity.INDOOR && indoor && !shows) {

@@ -6,6 +6,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
@@ -15,6 +16,7 @@ import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.Registers;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
@@ -29,6 +31,9 @@ import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.retrieval.Pins;
 import org.mesohub.segment.Tombstone;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.settings.Settings;
+import org.mesohub.settings.StoredDisclosures;
+import org.mesohub.station.Disclosure;
 import org.mesohub.station.Edit;
 
 /**
@@ -76,6 +81,22 @@ public record LocalCommitsAdapter(
   @Internal(shared = true)
   public boolean guardsCopies() {
     return featureLevel.getAsInt() >= Snapshots.WITH_PUBLIC_EDITS;
+  }
+
+  @Override
+  @Internal(shared = true)
+  public void withhold(String network, List<String> variables) {
+    Registers registers = catalogue.state().registers();
+    Disclosure present =
+        StoredDisclosures.of(registers, NameRegisters.former(registers)).of(network);
+    var more =
+        new Disclosure(
+            false, present.indoor(), present.shown(), Set.copyOf(variables), present.attributes());
+    new Settings(catalogue, featureLevel)
+        .update(
+            StoredDisclosures.KIND,
+            network,
+            stored -> StoredDisclosures.write(network, present.and(more)));
   }
 
   @Override

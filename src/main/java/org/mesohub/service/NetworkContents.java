@@ -38,7 +38,7 @@ record NetworkContents(
   private static final long TIMEOUT_MS = 30_000;
 
   /** A text counts further names. */
-  private static final int NAMES_MAX = 40;
+  private static final int NAMES_MAX = 300;
 
   /** Includes what peers have, if the node reaches any. Blocks. */
   static NetworkContents of(NodeApi node, String network) {

@@ -123,9 +123,12 @@ public record Disclosure(
     };
   }
 
-  /** A logger's extreme is also read as the dictionary's. */
+  /**
+   * A logger's extreme is also read as the dictionary's, and the text of a report has all values.
+   */
   private boolean isWithheld(String variable) {
-    return withheld.contains(variable)
+    return variable.equals("raw_report")
+        || withheld.contains(variable)
         || LoggedStatistic.extremeNamed(variable).filter(withheld::contains).isPresent();
   }
 

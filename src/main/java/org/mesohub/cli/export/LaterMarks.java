@@ -61,8 +61,7 @@ final class LaterMarks {
   }
 
   private static boolean isMarked(Column column) {
-    Sensitivity kind = Sensitivity.of(column.variable());
-    return kind == Sensitivity.INDOOR || kind == Sensitivity.PRIVATE;
+    return Sensitivity.of(column.variable()).isMark();
   }
 
   /** A stored variable of the weather may be exported under a plain name. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
@@ -27,6 +28,7 @@ import org.mesohub.observation.Meanings;
 import org.mesohub.observation.NetworkAliases;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.Sensitivity;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.LinkServiceGrpcClient;
 import org.mesohub.proto.v1.NetworkDisclosure;
@@ -60,6 +62,9 @@ public final class Reclaim {
   /** By station, the meanings that curators have given to its reclaimed values. */
   private final Map<StationKey, Set<FieldMeaning>> curated = new TreeMap<>();
 
+  /** By network, the weather variables that the reclaim has withheld. */
+  private final Map<String, Set<String>> withheld = new TreeMap<>();
+
   private long rows;
   private long newRows;
   private long edits;
@@ -84,6 +89,13 @@ public final class Reclaim {
       ReclaimPart first =
           Objects.requireNonNullElse(stream.next(), ReclaimPart.getDefaultInstance());
       first.getCopiesList().forEach(copy -> accept(copy, requested));
+      first.getPartialList().stream()
+          .filter(had -> networks.containsKey(had.getNetwork()))
+          .forEach(
+              had ->
+                  withhold(
+                      Objects.requireNonNull(networks.get(had.getNetwork())),
+                      had.getWithheldList()));
       for (ReclaimPart part = stream.next(); part != null; part = stream.next()) {
         if (part.getRows().hasEdits()) {
           storeEdits(part.getRows());
@@ -91,6 +103,7 @@ public final class Reclaim {
           storeRows(PassedCodec.read(part.getRows()));
         }
       }
+      withholdUnrecordedMarks();
       return describe(first);
     } catch (PeerFailure e) {
       String text = "cannot reclaim from " + partner + ": " + e.withoutDenial();
@@ -99,6 +112,30 @@ public final class Reclaim {
           : ApiException.unavailable(
               text + "; what has arrived stays stored, and the command can be repeated");
     }
+  }
+
+  /** Keeps some weather variables of a network from visitors and partners. */
+  private void withhold(String network, List<String> variables) {
+    List<String> weather =
+        variables.stream().filter(id -> Sensitivity.of(id) == Sensitivity.WEATHER).toList();
+    if (!weather.isEmpty()) {
+      commits.withhold(network, weather);
+      withheld.computeIfAbsent(network, absent -> new TreeSet<>()).addAll(weather);
+    }
+  }
+
+  /** New files would store a private sensor as weather, until its mark is repeated. */
+  private void withholdUnrecordedMarks() {
+    curated.forEach(
+        (station, fields) ->
+            withhold(
+                station.network(),
+                fields.stream()
+                    .filter(
+                        field -> Sensitivity.of(field.column().variable()) == Sensitivity.PRIVATE)
+                    .filter(field -> !commits.isRecorded(station, field))
+                    .map(field -> Sensitivity.unmarked(field.column().variable()))
+                    .toList()));
   }
 
   /** A partner may fill only own networks, and only those that were requested. */
@@ -220,6 +257,11 @@ public final class Reclaim {
           "to let %1$s keep a copy again: mesohub peer share %1$s %2$s --allow copy"
               .formatted(partner, names));
     }
+    withheld.forEach(
+        (network, variables) ->
+            lines.add(
+                "%1$s withholds %2$s, which it withheld before or had private sensors of: see mesohub access show %1$s"
+                    .formatted(network, String.join(", ", variables))));
     var notices = new ArrayList<>(Notice.notes(String.join("\n", lines)));
     var partial = new HashMap<String, NetworkDisclosure>();
     first.getPartialList().forEach(had -> partial.put(had.getNetwork(), had));
@@ -233,7 +275,7 @@ public final class Reclaim {
     if (!unrecorded.isEmpty()) {
       notices.add(
           Notice.warning(
-              "the values of %s%s have corrections that the sensor records here lack; repeat those with 'mesohub sensors set --apply', so that new files are read alike"
+              "the values of %s%s have corrections that the sensor records here lack; repeat those with 'mesohub sensors set --apply', so that new files are read alike, and indoor and private sensors stay so"
                   .formatted(
                       String.join(
                           ", ", unrecorded.subList(0, Math.min(NAMED_MAX, unrecorded.size()))),

@@ -87,7 +87,8 @@ public final class ReturnedCopies implements ReclaimParts {
         CopyGuard guard = guards.get(copy.name());
         if (guard == null || guard.getWhole()) {
           first.addWhole(copy.network());
-        } else {
+        }
+        if (guard != null) {
           first.addPartial(guard.getShown().toBuilder().setNetwork(copy.network()));
         }
       } else if (requested.isEmpty() || chosen.containsKey(copy.network())) {

@@ -12,6 +12,7 @@ import org.mesohub.format.SensorRecord;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.Meanings;
+import org.mesohub.observation.Sensitivity;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.segment.Origin;
@@ -146,6 +147,9 @@ final class StationCorrection {
         && FieldChanges.SENDER_SOURCES.contains(origin.source())) {
       return record == null || agrees(record) ? Stay.IS_UNRELATED : Stay.SENDER;
     }
+    if (read == null && record != null && origin.cluster().isEmpty() && changesMark(record)) {
+      return marked(column, record, stored);
+    }
     if (read == null) {
       return record == null || agrees(record) || !origin.meanings().areKnown()
           ? Stay.IS_UNRELATED
@@ -195,6 +199,32 @@ final class StationCorrection {
                     follows && next.basis() == SensorRecord.Basis.SET)));
   }
 
+  /** Whether it makes a sensor indoor or private, or ends that. */
+  private boolean changesMark(SensorRecord record) {
+    Column from = record.column();
+    Column to = next.column();
+    return from != null
+        && to != null
+        && from.kind() == to.kind()
+        && from.unit().equals(to.unit())
+        && Sensitivity.of(from.variable()).isMark() != Sensitivity.of(to.variable()).isMark();
+  }
+
+  /**
+   * A mark covers all values of its sensor, also those of other headings, which keep their factors.
+   */
+  private Move marked(Column column, SensorRecord record, List<FieldMeaning> stored) {
+    Column to = Objects.requireNonNull(next.withTableSeconds(record.tableSeconds()).column());
+    List<FieldMeaning> meanings =
+        stored.stream()
+            .map(
+                one ->
+                    new FieldMeaning(
+                        to, one.heading(), one.unitCell(), one.factor(), one.isCurated()))
+            .toList();
+    return new Move(column, to, next.heading(), BigDecimal.ONE, BigDecimal.ONE, meanings);
+  }
+
   private boolean agrees(SensorRecord record) {
     return record.scale().compareTo(next.scale()) == 0
         && Objects.equals(record.column(), next.withTableSeconds(record.tableSeconds()).column());
@@ -225,7 +255,9 @@ final class StationCorrection {
     for (FieldMeaning one : stored) {
       if (table.isField()
           ? change.names(one.heading()) || change.qualifies(one)
-          : change.names(one.heading()) && next.unitCell().equalsIgnoreCase(one.unitCell())) {
+          : (change.names(one.heading())
+                  || (last(recorded, column) != null && change.fits(one.heading())))
+              && next.unitCell().equalsIgnoreCase(one.unitCell())) {
         return one;
       }
     }

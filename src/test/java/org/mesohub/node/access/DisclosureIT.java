@@ -459,6 +459,13 @@ class DisclosureIT {
           assertThat(reader.ok("get --var=dew_point_temperature --derive" + rows))
               .doesNotContain("3.80");
         });
+    lab.ok("flag -s farm/BARN -v temp --as=suspect --reason=shield --public" + DAYS);
+    lab.ok("adjust -s farm/BARN -v pond --gain=2 --reason=secret" + DAYS);
+    for (Client reader : List.of(visitor(lab), limited)) {
+      assertThat(reader.ok("station show farm/BARN"))
+          .contains("shield", "gain 2")
+          .doesNotContain("secret", "gate-code", ",ops");
+    }
     assertThat(hub.ok("get --var=temp" + DAYS)).doesNotContain("own");
     assertThat(lab.ok("get --var=dew_point_temperature --derive --network=farm" + DAYS))
         .contains("3.80");
@@ -473,5 +480,45 @@ class DisclosureIT {
     assertThat(lab.ok("get" + DAYS)).contains("farm,").doesNotContain("own,");
     lab.ok("access publish farm --stop");
     assertThat(limited.run("get --network=farm" + DAYS, "").err()).contains("no access to");
+  }
+
+  @Test
+  void a_mark_covers_a_heading_that_a_profile_names_by_a_pattern_and_its_corrections_by_hand()
+      throws Exception {
+    Client ops = start("lab", OPS);
+    String put = "put - --network=home --station=ECO --zone=UTC";
+    ops.ok(
+        put,
+        """
+        Time,Outdoor Temperature(℃),ABS Pressure(hPa),Gust(m/s),Wind Direction(°)
+        2024/07/13 01:00,13.5,990.0,5.17,200
+        2024/07/13 02:00,13.0,990.1,6.17,201
+        """);
+    ops.ok(put + " --source=fix", "time,wind_speed_of_gust[m/s]\n2024-07-13T02:00Z,7.17\n");
+    ops.ok("access publish home");
+    assertThat(visitor(ops).ok("get")).contains("5.17", "7.17");
+
+    assertThat(ops.ok("sensors set home/ECO air_temperature=degF --apply"))
+        .contains("2 stored values");
+    ops.ok("sensors set home/ECO Gust(m/s)=private --apply");
+
+    assertThat(visitor(ops).ok("get")).contains("13.5").doesNotContain(".17");
+    assertThat(ops.ok("get --var=private_wind_speed_of_gust")).contains("5.17", "7.17");
+    ops.ok("sensors set home/ECO Gust(m/s)=wind_speed_of_gust --apply");
+    assertThat(visitor(ops).ok("get")).contains("5.17", "7.17");
+  }
+
+  @Test
+  void a_withheld_variable_takes_its_extremes_and_the_texts_of_reports_with_it() throws Exception {
+    Client ops = start("lab", OPS);
+    ops.ok(
+        "put - --network=air",
+        "2019/07/01 11:53\nKJFK 011153Z 32010KT 10SM FEW250 19/16 A2992 RMK AO2 T01890156 10211 20172\n");
+    ops.ok("access publish air");
+    assertThat(visitor(ops).ok("get")).contains("T01890156", "18.9", "21.1");
+
+    ops.ok("access withhold air temperature");
+
+    assertThat(visitor(ops).ok("get")).contains("15.6").doesNotContain("T01890156", "18.9", "21.1");
   }
 }

@@ -184,7 +184,9 @@ class NetworkScopeIT {
       client.get("/events?&network=%22secret%22").expect(403);
       client.post(CALL + "Rejects", "{}").expect(403);
     }
-    feed.post("/mesohub.v1.ObjectService/List", "{}").expect(403);
+    assertThat(feed.post("/mesohub.v1.ObjectService/List", "{}").expect(200).text())
+        .doesNotContain("sources/");
+    feed.post("/mesohub.v1.ObjectService/Stat", "{\"id\":\"sources/1/file.csv\"}").expect(403);
     anonymous.post("/mesohub.v1.ObjectService/Stat", "{\"id\":\"sources/1/file.csv\"}").expect(403);
     anonymous.get("/v2/networks?token=anonymous").expect(200);
     anonymous.get("/v2/networks?token=mistyped").expect(401);

@@ -118,7 +118,12 @@ class PrivateCopiesIT {
     eventually("the line", () -> assertThat(all.run("lab", "status")).doesNotContain("private"));
     await("hub", COPY, "4.5");
 
-    assertThat(reclaim()).contains("the copy of soil lacked", "except attribute:phone");
+    all.run("lab", "access withhold soil soil_temperature");
+    all.put("lab", "network,station,time,air_temperature[Cel]", "soil,PIT,2024-01-01T00:00Z,6.5");
+    await("hub", COPY, "6.5");
+    assertThat(reclaim())
+        .contains(
+            "the copy of soil lacked", "except attribute:phone", "soil withholds soil_temperature");
     assertThat(read("lab", "soil"))
         .contains("4.5", "555-0100")
         .doesNotContain("21.37", "77.41", "Kennel", "Dogbite", "Ladder");
