@@ -200,7 +200,7 @@ install_windninja() {
 
 # The jar of an earlier release, built from its commit.   install_release VERSION
 install_release() {
-  local -A commits=([0.3.0]=dbb968f0 [0.4.0]=5ebc9370)
+  local -A commits=([0.3.0]=dbb968f0 [0.4.0]=5ebc9370 [0.5.0]=54985146)
   local jar="$PWD/target/tools/releases/mesohub-$1.jar" source="$PWD/target/tools/releases/source"
   [ ! -f "$jar" ] || return 0
   echo "$(basename "$0"): building release $1 in target/tools" >&2

@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.stream.Stream;
 
 /** Reads the files that the jar holds beside a class. Text is UTF-8. */
-@Internal(shared = true)
 public final class Resources {
   private Resources() {}
 

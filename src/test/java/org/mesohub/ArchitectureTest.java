@@ -458,7 +458,7 @@ class ArchitectureTest {
   }
 
   private static boolean isModuleOnly(HasAnnotations<?> element) {
-    return element.tryGetAnnotationOfType(Internal.class).filter(it -> !it.shared()).isPresent();
+    return element.isAnnotatedWith(Internal.class);
   }
 
   private static boolean isInternal(JavaClass type) {

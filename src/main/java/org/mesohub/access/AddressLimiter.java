@@ -4,7 +4,6 @@ import com.github.benmanes.caffeine.cache.Cache;
 import com.github.benmanes.caffeine.cache.Caffeine;
 import io.netty.util.NetUtil;
 import java.util.HexFormat;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.routing.TokenBucket;
 
@@ -41,7 +40,6 @@ public final class AddressLimiter {
   }
 
   /** What counts as one client: an IPv4 address or an IPv6 /64 network. */
-  @Internal(shared = true)
   public static String key(String address) {
     byte[] bytes = NetUtil.createByteArrayFromIpAddressString(address);
     return bytes == null

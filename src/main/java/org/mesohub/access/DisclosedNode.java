@@ -15,7 +15,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.Backups;
 import org.mesohub.api.Caller;
@@ -50,7 +49,6 @@ import org.mesohub.store.RejectStore.Rejected;
  * @param disclosures asked for each read
  * @param previewed as in {@link DisclosedReads}
  */
-@Internal(shared = true)
 public record DisclosedNode(
     NodeApi node, Supplier<Disclosures> disclosures, Predicate<String> previewed)
     implements NodeApi {

@@ -12,7 +12,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ForwardingRead;
@@ -44,7 +43,6 @@ import org.mesohub.station.Disclosures;
  * @param node lists stations, and the columns of networks
  * @param previewed the reader's own networks, whose earlier commits it may read for a package
  */
-@Internal(shared = true)
 public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<String> previewed) {
   public DisclosedReads(NodeApi node, Disclosures disclosures) {
     this(node, disclosures, network -> false);

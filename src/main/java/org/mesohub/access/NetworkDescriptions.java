@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.QualifiedName;
@@ -20,7 +19,6 @@ import org.mesohub.station.NetworkDescription;
  * The descriptions of networks, which can be read only through a caller's view. Configured ones
  * take precedence over those that peers announce. Thread-safe.
  */
-@Internal(shared = true)
 public final class NetworkDescriptions {
   public static final NetworkDescriptions NONE = new NetworkDescriptions(Map::of, List::of);
 

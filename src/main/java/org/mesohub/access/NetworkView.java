@@ -14,7 +14,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.Damage;
 import org.mesohub.api.FederationApi;
@@ -45,15 +44,14 @@ import org.mesohub.station.Disclosures;
 public record NetworkView(
     NetworkScope scope,
     SortedSet<String> restricted,
-    @Internal(shared = true) NetworkAccess access,
-    @Internal(shared = true) @Nullable NetworkAccess open,
-    @Internal(shared = true) Disclosures disclosures) {
+    NetworkAccess access,
+    @Nullable NetworkAccess open,
+    Disclosures disclosures) {
   public static final NetworkView ALL =
       new NetworkView(NetworkScope.ALL, Collections.emptySortedSet());
 
   static final Set<String> NO_NETWORK = Set.of(NetworkAccess.NO_NETWORK);
 
-  @Internal(shared = true)
   public NetworkView {}
 
   /** For a cluster without partners. */
@@ -114,7 +112,6 @@ public record NetworkView(
   }
 
   /** Whether it shows a network with all its columns and records. */
-  @Internal(shared = true)
   public boolean showsWhole(String network) {
     return shows(network) && disclosures.of(network).isWhole();
   }

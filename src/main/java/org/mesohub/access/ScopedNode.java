@@ -12,7 +12,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.Backups;
 import org.mesohub.api.Caller;
@@ -126,13 +125,11 @@ public final class ScopedNode implements NodeApi {
   }
 
   @Override
-  @Internal(shared = true)
   public Future<NodeApi> snapshot(CompletionStage<?> done) {
     return node.snapshot(done).map(this::over);
   }
 
   @Override
-  @Internal(shared = true)
   public NodeApi withRules(List<Edit> rules) {
     return over(node.withRules(rules));
   }
@@ -282,13 +279,11 @@ public final class ScopedNode implements NodeApi {
   }
 
   @Override
-  @Internal(shared = true)
   public Future<Optional<SplitRead>> split(Query query) {
     return read(query, node::split, planned -> {});
   }
 
   @Override
-  @Internal(shared = true)
   public Future<Set<String>> withoutEarlierValues(Selection selection) {
     return listed(selection, node::canonicalHere)
         .compose(node::withoutEarlierValues)
@@ -306,7 +301,6 @@ public final class ScopedNode implements NodeApi {
   }
 
   @Override
-  @Internal(shared = true)
   public Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
     return listed(selection, node::canonicalHere)
         .compose(shown -> node.stationsAsOf(shown, commit))
@@ -364,20 +358,17 @@ public final class ScopedNode implements NodeApi {
   }
 
   @Override
-  @Internal(shared = true)
   public Future<Set<String>> networksListedAs(Set<String> names) {
     return node.networksListedAs(names).map(all -> view().visible(all));
   }
 
   /** Is not limited, because a token belongs to no network and the caller must know it already. */
   @Override
-  @Internal(shared = true)
   public Future<Boolean> hasPut(PutOptions.Token token, List<String> principals) {
     return node.hasPut(token, principals);
   }
 
   @Override
-  @Internal(shared = true)
   public Map<String, String> profiles() {
     return node.profiles();
   }
@@ -395,13 +386,11 @@ public final class ScopedNode implements NodeApi {
   }
 
   @Override
-  @Internal(shared = true)
   public StationEdits edits() {
     return new ScopedEdits(node.edits(), view());
   }
 
   @Override
-  @Internal(shared = true)
   public Overviews overviews() {
     return new ScopedOverviews(node, view());
   }
@@ -456,19 +445,16 @@ public final class ScopedNode implements NodeApi {
   }
 
   @Override
-  @Internal(shared = true)
   public Selection canonicalHere(Selection selection) {
     return node.canonicalHere(selection);
   }
 
   @Override
-  @Internal(shared = true)
   public Future<String> confirmPeers(Selection selection) {
     return listed(selection).compose(node::confirmPeers);
   }
 
   @Override
-  @Internal(shared = true)
   public Future<Set<String>> unaffectedPeers(Selection selection) {
     return listed(selection).compose(node::unaffectedPeers);
   }
@@ -483,7 +469,6 @@ public final class ScopedNode implements NodeApi {
     view().resolve(selection, node::canonical);
   }
 
-  @Internal(shared = true)
   @Override
   public Future<List<StationInfo>> knownStations(Selection selection) {
     return listed(selection).compose(node::knownStations).map(all -> view().stations(all));

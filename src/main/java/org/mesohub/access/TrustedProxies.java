@@ -8,7 +8,6 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 
 /** Finds a client's address behind reverse proxies. Immutable. */
 public final class TrustedProxies {
@@ -57,7 +56,6 @@ public final class TrustedProxies {
   }
 
   /** Whether an IP address is that of a trusted proxy. */
-  @Internal(shared = true)
   public boolean isTrusted(String text) {
     InetAddress address =
         ranges.isEmpty() ? null : NetUtil.createInetAddressFromIpAddressString(text);

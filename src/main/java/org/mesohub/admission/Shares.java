@@ -2,7 +2,6 @@ package org.mesohub.admission;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.mesohub.Internal;
 
 /**
  * A fair-share quota: divides a limited resource among callers by dynamic thresholds (Choudhury and
@@ -27,7 +26,6 @@ public final class Shares {
   }
 
   /** Shares of which a lone caller gets {@code most}; a quarter more is left for the others. */
-  @Internal(shared = true)
   public static Shares allowingOne(long most) {
     return new Shares(most + (most + TIMES_FREE - 1) / TIMES_FREE);
   }
@@ -58,13 +56,11 @@ public final class Shares {
     held.computeIfPresent(caller, (name, has) -> has == amount ? null : has - amount);
   }
 
-  @Internal(shared = true)
   public synchronized long heldBy(Object caller) {
     return held.getOrDefault(caller, 0L);
   }
 
   /** How many single units a caller could take now. */
-  @Internal(shared = true)
   public synchronized long availableTo(Object caller) {
     long free = all - taken;
     long before = heldBy(caller);

@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 
@@ -113,7 +112,6 @@ public final class Turns {
   }
 
   /** Places taken now. */
-  @Internal(shared = true)
   public synchronized int taken() {
     return taken;
   }

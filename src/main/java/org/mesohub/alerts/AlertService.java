@@ -35,7 +35,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.alerts.Outbox.Attempt;
 import org.mesohub.alerts.Outbox.Result;
 import org.mesohub.api.Alerts;
@@ -70,7 +69,6 @@ import org.slf4j.LoggerFactory;
  * Drives the alerts. The leader evaluates the rules, stores what changed and only then delivers;
  * the other members report the stored state. All mutable state belongs to one thread.
  */
-@Internal(shared = true)
 public final class AlertService implements Alerts {
   private static final Logger LOG = LoggerFactory.getLogger(AlertService.class);
 
@@ -102,7 +100,6 @@ public final class AlertService implements Alerts {
    * @param untracked the networks that {@code health} lacks
    * @param featureLevel the highest that all voters support
    */
-  @Internal(shared = true)
   public record Parts(
       Vertx vertx,
       Supplier<String> cluster,

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.mesohub.Internal;
 import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.access.NetworkView;
 import org.mesohub.api.AnswerStream;
@@ -36,7 +35,6 @@ import org.mesohub.statistics.Workspace;
  *
  * @param workspaces supplies memory and disk space from the caller's share
  */
-@Internal(shared = true)
 public record Answerer(
     ReadContext context,
     Supplier<Workspace> workspaces,

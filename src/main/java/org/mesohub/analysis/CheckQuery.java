@@ -12,7 +12,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.admission.Turns;
 import org.mesohub.api.Caller;
 import org.mesohub.api.PeerOutcome;
@@ -38,7 +37,6 @@ import org.mesohub.statistics.Workspace;
  * @param zone of the times in notices
  * @param brief whether it reads a short history, and leaves out what any flag covers
  */
-@Internal(shared = true)
 public record CheckQuery(Query rows, ZoneId zone, boolean brief, long nowMicros) {
   /** The advice in the message that refuses a check as too large. */
   public static final String TOO_LARGE = "select fewer days or stations";
@@ -56,7 +54,6 @@ public record CheckQuery(Query rows, ZoneId zone, boolean brief, long nowMicros)
    * @param warnings what the check had to do without
    * @param failures what could not be read, so that the result is incomplete
    */
-  @Internal(shared = true)
   public record Result(
       List<Event> events,
       List<Unchecked> unchecked,

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -22,13 +21,11 @@ import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Subject;
 
 /** Turns the reads of the checks into queries and statistics. */
-@Internal(shared = true)
 public record CheckReads(Source source, Query options) implements Observations {
   /** The heap per hourly value of a variable, in a check of all variables. */
   public static final long HEAP_BYTES_PER_HOUR = CheckSuite.HOUR_BYTES;
 
   /** Runs them. Calls block. */
-  @Internal(shared = true)
   public interface Source {
     /**
      * @param selected whether these are the rows to check, and not their history or neighbours

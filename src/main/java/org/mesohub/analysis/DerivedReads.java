@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
@@ -42,7 +41,6 @@ public final class DerivedReads {
    * unknown name. Conditions on {@code derived} variables see their derived values. Call it on a
    * Vert.x context.
    */
-  @Internal(shared = true)
   public static Future<PreparedRead> prepare(
       ReadContext context, Query asked, boolean latest, List<Derived> derived) {
     return StoredNames.resolveConditions(context, asked, derived)
@@ -65,7 +63,6 @@ public final class DerivedReads {
   }
 
   /** As {@link ReadContext#count}, with the conditions of {@link #prepare}. Ignores the limit. */
-  @Internal(shared = true)
   public static Future<NodeApi.Counted> count(
       ReadContext context, Query query, List<Derived> derived) {
     List<Derived> tested =
@@ -130,7 +127,6 @@ public final class DerivedReads {
   }
 
   /** Prepares a query whose variables are as a client named them, and derives them if requested. */
-  @Internal(shared = true)
   public static Future<PreparedRead> prepareNamed(
       ReadContext context, Query asked, boolean latest, boolean derive) {
     return StoredNames.resolveVariables(context, asked)
@@ -138,7 +134,6 @@ public final class DerivedReads {
   }
 
   /** The derivable variables that a query returns or tests. */
-  @Internal(shared = true)
   public static List<Derived> derived(Query query, boolean derive) {
     if (!derive) {
       return List.of();

@@ -16,7 +16,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.NodeApi.StationInfo;
@@ -43,7 +42,6 @@ import org.mesohub.station.GaugeKind;
  * Resolves the stations and variables of a client's edits against the stored data, so that a
  * misspelt or ambiguous name is refused instead of becoming a rule that covers nothing.
  */
-@Internal(shared = true)
 public final class EditPlan {
 
   private static final Pattern DECIMAL =

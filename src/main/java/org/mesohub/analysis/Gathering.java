@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.access.NetworkView;
 import org.mesohub.analysis.Owners.Owner;
 import org.mesohub.api.PreparedRead;
@@ -37,7 +36,6 @@ import org.slf4j.LoggerFactory;
  * A question, divided among the owners of its networks and this cluster. It is the same step at the
  * cluster that the client called and at a hub. Holds no resources.
  */
-@Internal(shared = true)
 public final class Gathering {
   private static final Logger LOG = LoggerFactory.getLogger(Gathering.class);
 

@@ -1,7 +1,6 @@
 package org.mesohub.analysis;
 
 import io.vertx.core.Future;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.TimeRange;
@@ -9,7 +8,6 @@ import org.mesohub.query.Query;
 import org.mesohub.read.ReadContext;
 
 /** Applies the {@link Horizon} to reads of latest rows, before they are named or forwarded. */
-@Internal(shared = true)
 public final class LatestRange {
   private LatestRange() {}
 

@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.SplitRead;
 import org.mesohub.api.StatisticsPart;
@@ -34,7 +33,6 @@ import org.mesohub.statistics.Workspace;
  * peers have finished. All parts are complete before the first row, so that a caller can still fall
  * back to rows. At most one {@link #next} is in flight.
  */
-@Internal(shared = true)
 public final class MergedStatistics {
   /** The pages of {@link StatisticsStream}, which decide the batches of some formats. */
   private static final int PAGE_VALUES = 131_072;

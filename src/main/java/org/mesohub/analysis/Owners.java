@@ -7,7 +7,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Reach;
 import org.mesohub.query.Selection;
@@ -15,7 +14,6 @@ import org.mesohub.routing.Ticket;
 import org.mesohub.station.Edit;
 
 /** The clusters that answer questions about their own networks. Call it on a Vert.x context. */
-@Internal(shared = true)
 public interface Owners {
   /** Leaves every question to the cluster that was asked. */
   Owners NONE =
@@ -64,7 +62,6 @@ public interface Owners {
       long deadlineNanos);
 
   /** A peer, for one question. */
-  @Internal(shared = true)
   interface Owner {
     String cluster();
 

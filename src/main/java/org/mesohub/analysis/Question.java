@@ -1,7 +1,6 @@
 package org.mesohub.analysis;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.overview.OverviewRequest;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
@@ -16,7 +15,6 @@ import org.mesohub.statistics.index.IndexRequest;
  * What a client asks, whatever the protocol. The protocols translate to it, and an {@link Answerer}
  * answers it.
  */
-@Internal(shared = true)
 public sealed interface Question {
   /** Its stations and networks, as the client named them. */
   Selection selection();
@@ -40,7 +38,6 @@ public sealed interface Question {
   }
 
   /** A question that is a query. */
-  @Internal(shared = true)
   sealed interface OfRows extends Question {
     Query query();
 
@@ -65,7 +62,6 @@ public sealed interface Question {
    *
    * @param derive whether to compute the variables that were not observed
    */
-  @Internal(shared = true)
   record Rows(Query query, boolean derive) implements OfRows {
     @Override
     public Rows selecting(Selection other) {
@@ -74,7 +70,6 @@ public sealed interface Question {
   }
 
   /** The latest of each station's {@link Rows}, within the {@code Horizon} of a time. */
-  @Internal(shared = true)
   record Latest(Query query, boolean derive, long nowMicros) implements OfRows {
     @Override
     public Latest selecting(Selection other) {
@@ -83,7 +78,6 @@ public sealed interface Question {
   }
 
   /** The number of {@link Rows}. */
-  @Internal(shared = true)
   record Count(Query query, boolean derive) implements OfRows {
     @Override
     public Count selecting(Selection other) {
@@ -92,7 +86,6 @@ public sealed interface Question {
   }
 
   /** The rows of a table whose columns are known, as for ERDDAP and the pages. */
-  @Internal(shared = true)
   record Table(Query query, boolean latest, List<Derived> derived) implements OfRows {
     @Override
     public Table selecting(Selection other) {
@@ -101,7 +94,6 @@ public sealed interface Question {
   }
 
   /** Statistics or indices, which include extremes and totals of rain. */
-  @Internal(shared = true)
   record Statistics(StatisticsOptions options, long nowMicros) implements Question {
     @Override
     public Selection selection() {
@@ -140,7 +132,6 @@ public sealed interface Question {
     }
   }
 
-  @Internal(shared = true)
   record Report(ReportRequest request) implements Question {
     @Override
     public Report selecting(Selection other) {
@@ -159,7 +150,6 @@ public sealed interface Question {
   /**
    * @param options the selection, dates, zone and units
    */
-  @Internal(shared = true)
   record Workbook(StatisticsOptions options, long nowMicros) implements Question {
     @Override
     public List<String> variables() {
@@ -177,7 +167,6 @@ public sealed interface Question {
     }
   }
 
-  @Internal(shared = true)
   record Check(CheckQuery request) implements OfRows {
     @Override
     public Check selecting(Selection other) {
@@ -190,7 +179,6 @@ public sealed interface Question {
     }
   }
 
-  @Internal(shared = true)
   record Overview(OverviewRequest request) implements Question {
     @Override
     public Overview selecting(Selection other) {

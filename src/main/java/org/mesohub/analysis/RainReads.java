@@ -8,7 +8,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ForwardingRead;
 import org.mesohub.api.ForwardingResult;
@@ -27,7 +26,6 @@ import org.mesohub.statistics.precipitation.EarlierReadings;
  * Reads for totals of precipitation. They begin with the {@link EarlierReadings} of their running
  * totals, so that an amount is the same in every range.
  */
-@Internal(shared = true)
 public final class RainReads {
   public static final RainReads NONE = new RainReads(List.of(), false);
 

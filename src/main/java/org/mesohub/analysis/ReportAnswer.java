@@ -5,14 +5,12 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.mesohub.Internal;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.report.Report;
 import org.mesohub.statistics.Workspace;
 
 /** A report, planned but not yet read. */
-@Internal(shared = true)
 public interface ReportAnswer {
   /** The read for {@link #open}. Its name covers all that the report depends on. */
   Future<PreparedRead> prepare();
@@ -27,7 +25,6 @@ public interface ReportAnswer {
   List<PeerOutcome> peers();
 
   /** One computation of the report. */
-  @Internal(shared = true)
   interface Result {
     /** Reads all input, then assembles and encodes the report on a worker. Call it once. */
     <T> Future<T> encode(Function<Report, T> encoder);

@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.mesohub.Internal;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -20,7 +19,6 @@ import org.mesohub.statistics.Subject;
  * @param variables those with a value
  * @param fallback why the result may be empty although rows match; empty if it has every such row
  */
-@Internal(shared = true)
 public record ResultSummary(
     long rows, Set<String> stations, Set<String> variables, String fallback) {
 

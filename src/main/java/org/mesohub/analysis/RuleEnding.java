@@ -4,7 +4,6 @@ import static org.mesohub.api.ApiException.invalid;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.notice.ChangeCode;
 import org.mesohub.quality.Overlaps;
@@ -13,7 +12,6 @@ import org.mesohub.station.Edit;
 import org.mesohub.station.Endings;
 
 /** Ends one flag or adjustment, and leaves its effect on earlier values as it is. */
-@Internal(shared = true)
 public record RuleEnding(String id, long timeMicros) {
   /**
    * The edits to commit. They are resolved already: an {@link EditPlan} would adjust the copies of

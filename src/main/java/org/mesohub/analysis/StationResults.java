@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
@@ -23,7 +22,6 @@ import org.mesohub.report.SuspectTimes;
  * travels between clusters. Each kind of question fills some of the fields. Results of different
  * networks merge by {@link #add}. Used by one thread at a time.
  */
-@Internal(shared = true)
 public final class StationResults {
   /**
    * What statistics are of.
@@ -31,7 +29,6 @@ public final class StationResults {
    * @param variables those of the request, with everyday names resolved
    * @param columns the name of each statistic; for an index, with its unit
    */
-  @Internal(shared = true)
   public record Layout(List<String> variables, List<String> columns) {}
 
   public final List<Notice> notices = new ArrayList<>();

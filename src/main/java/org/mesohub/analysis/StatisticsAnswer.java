@@ -3,13 +3,11 @@ package org.mesohub.analysis;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.function.Supplier;
-import org.mesohub.Internal;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.statistics.StatisticsRequest;
 import org.mesohub.statistics.Workspace;
 
 /** Statistics or indices, planned but not yet read. */
-@Internal(shared = true)
 public interface StatisticsAnswer {
   /** Of indices, the request for their daily statistics. */
   StatisticsRequest request();

@@ -2,7 +2,6 @@ package org.mesohub.analysis;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.api.Packed;
 import org.mesohub.api.StatisticsSeries;
 import org.mesohub.observation.StationKey;
@@ -14,7 +13,6 @@ import org.mesohub.statistics.StatisticsRow;
  * @param size the number of rows
  * @param packed must not be modified
  */
-@Internal(shared = true)
 @SuppressWarnings("ArrayRecordComponent")
 public record StatisticsPage(String network, int size, byte[] packed) {
   /** Several times the largest page that a result has. */

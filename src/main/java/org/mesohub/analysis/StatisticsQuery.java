@@ -9,7 +9,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
@@ -43,7 +42,6 @@ import org.mesohub.statistics.index.IndexRequest;
  * A client's request for statistics. Where each network is at one cluster, the clusters compute
  * their own stations; otherwise, and if that fails, this node aggregates the rows of all.
  */
-@Internal(shared = true)
 public final class StatisticsQuery implements StatisticsAnswer {
   private final StatisticsReads plan;
   private final Query rows;

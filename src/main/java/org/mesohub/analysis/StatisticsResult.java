@@ -3,7 +3,6 @@ package org.mesohub.analysis;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
-import org.mesohub.Internal;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.notice.Notice;
 import org.mesohub.query.AnswerSources;
@@ -15,7 +14,6 @@ import org.mesohub.statistics.index.IndexColumn;
  * The rows of statistics. At most one {@link #next} is in flight; everything else is available from
  * the first rows on.
  */
-@Internal(shared = true)
 public interface StatisticsResult {
   /** Encodes the next rows on a worker; at the end there are none. */
   <T> Future<T> next(Function<List<StatisticsRow>, T> encode);

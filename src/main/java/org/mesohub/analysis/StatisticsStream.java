@@ -9,7 +9,6 @@ import java.util.concurrent.Executors;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ForwardingResult;
 import org.mesohub.api.PreparedRead;
@@ -153,7 +152,6 @@ public final class StatisticsStream {
   }
 
   /** The values that failed a check and were left out; available from the first rows on. */
-  @Internal(shared = true)
   public long removedValues() {
     return Objects.requireNonNull(aggregated, "no rows were requested yet")
         .result()

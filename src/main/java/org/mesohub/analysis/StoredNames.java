@@ -8,7 +8,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
@@ -36,7 +35,6 @@ import org.mesohub.statistics.Subject;
  * Resolves the names of a query that may be those of a user's own columns. Each takes a read of a
  * result header, in the caller's scope; a query without such names takes none.
  */
-@Internal(shared = true)
 public final class StoredNames {
   private static final String WIND = "wind";
 

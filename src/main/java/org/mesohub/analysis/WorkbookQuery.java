@@ -13,7 +13,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
@@ -29,7 +28,6 @@ import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Workspace;
 
 /** Reads what a {@link DailyWorkbook} needs. Fails if a cluster is missing. */
-@Internal(shared = true)
 public final class WorkbookQuery {
   private final Vertx vertx = Vertx.currentContext().owner();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();

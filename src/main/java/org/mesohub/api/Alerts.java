@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.AlertDefinition;
@@ -17,7 +16,6 @@ import org.mesohub.proto.v1.AlertReplay;
 import org.mesohub.proto.v1.AlertTerms;
 
 /** The alerts of a node, for all networks. Callable from any thread. */
-@Internal(shared = true)
 public interface Alerts {
   Alerts NONE =
       new Alerts() {
@@ -61,7 +59,6 @@ public interface Alerts {
   }
 
   /** A caller who changes stored rules. */
-  @Internal(shared = true)
   record Editor(String name, boolean admin, NetworkScope scope) {
     public boolean mayChange(RuleState rule) {
       boolean within =
@@ -83,7 +80,6 @@ public interface Alerts {
    * @param definition null for a rule of the configuration
    * @param terms null for a rule that is not in force
    */
-  @Internal(shared = true)
   record RuleState(
       String name,
       String when,
@@ -112,7 +108,6 @@ public interface Alerts {
    * @param clusters the peer at which each selected station reports; empty for this cluster
    * @param blind the selected stations that cannot fire
    */
-  @Internal(shared = true)
   record Evaluation(
       String state,
       List<Notice> notices,
@@ -142,7 +137,6 @@ public interface Alerts {
    * @param address the host of a webhook, or a mail address
    * @param failure of the last attempt; empty if it succeeded
    */
-  @Internal(shared = true)
   record DestinationState(String channel, String address, int pending, String failure) {}
 
   /**
@@ -150,6 +144,5 @@ public interface Alerts {
    *
    * @param failure empty if the destination accepted it
    */
-  @Internal(shared = true)
   record TestResult(String alert, String destination, String failure) {}
 }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.routing.Grant;
 import org.mesohub.station.Disclosure;
 import org.mesohub.station.NetworkDescription;
@@ -17,7 +16,6 @@ import org.mesohub.station.NetworkDescription;
  * @param former the names that it had before its owner renamed it
  * @param disclosure what every reader outside the organisation gets; null if the peer has not said
  */
-@Internal(shared = true)
 public record AnnouncedNetwork(
     String network,
     String peer,

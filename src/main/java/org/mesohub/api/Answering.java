@@ -2,7 +2,6 @@ package org.mesohub.api;
 
 import java.util.List;
 import java.util.Map;
-import org.mesohub.Internal;
 import org.mesohub.format.Answers;
 import org.mesohub.format.Question;
 
@@ -14,7 +13,6 @@ import org.mesohub.format.Question;
  * @param report whether a refusal with questions is returned as a {@link PutPreview}
  * @param review whether a table with new headings raises the question {@link Question#COLUMNS}
  */
-@Internal(shared = true)
 public record Answering(
     Answers.Mode mode,
     boolean remember,

@@ -2,7 +2,6 @@ package org.mesohub.api;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.Noticed;
 
@@ -58,12 +57,10 @@ public final class ApiException extends RuntimeException implements Noticed {
         cause != null && Objects.equals(message, cause.getMessage()) ? Noticed.of(cause) : null;
   }
 
-  @Internal(shared = true)
   public ApiException(Reason reason, Notice notice) {
     this(reason, notice, null);
   }
 
-  @Internal(shared = true)
   public ApiException(Reason reason, Notice notice, @Nullable Throwable cause) {
     super(notice.text(), cause);
     this.reason = reason;
@@ -71,13 +68,11 @@ public final class ApiException extends RuntimeException implements Noticed {
   }
 
   /** For a released message that is not the text of its notice. */
-  @Internal(shared = true)
   public static ApiException of(Reason reason, String message, Notice notice) {
     return new ApiException(notice, reason, message);
   }
 
   /** A refusal of one field of a request, whose message does not begin with the field. */
-  @Internal(shared = true)
   public static ApiException invalidField(String field, Notice notice) {
     return of(Reason.INVALID, notice.text(), notice.at(field));
   }
@@ -88,33 +83,27 @@ public final class ApiException extends RuntimeException implements Noticed {
     this.notice = notice;
   }
 
-  @Internal(shared = true)
   public static ApiException invalid(Notice notice) {
     return new ApiException(Reason.INVALID, notice);
   }
 
-  @Internal(shared = true)
   @Override
   public @Nullable Notice notice() {
     return notice;
   }
 
-  @Internal(shared = true)
   public static ApiException invalid(String message) {
     return new ApiException(Reason.INVALID, message);
   }
 
-  @Internal(shared = true)
   public static ApiException unavailable(String message) {
     return new ApiException(Reason.UNAVAILABLE, message);
   }
 
-  @Internal(shared = true)
   public static ApiException overloaded(String message) {
     return new ApiException(Reason.OVERLOADED, message);
   }
 
-  @Internal(shared = true)
   public static ApiException shuttingDown(@Nullable Throwable cause) {
     return new ApiException(
         Reason.UNAVAILABLE, "the node is shutting down; try another one", cause);

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
 
@@ -27,19 +26,16 @@ public interface Backups {
   }
 
   /** Starts a backup, which has the plain secrets of the settings on request. */
-  @Internal(shared = true)
   default Future<Copy> copy(boolean skipsDamage, boolean withSecrets) {
     return skipsDamage ? copySkippingDamage() : copy();
   }
 
   /** When the last backup of this cluster ended, in microseconds; 0 if it has had none. */
-  @Internal(shared = true)
   default long lastBackupMicros() {
     return 0;
   }
 
   /** Whether access that a restore has brought back waits for an administrator. */
-  @Internal(shared = true)
   default boolean hasPausedAccess() {
     return false;
   }
@@ -83,13 +79,11 @@ public interface Backups {
     }
 
     /** The secrets that were left out, one line for each kind. */
-    @Internal(shared = true)
     default List<String> omittedSecrets() {
       return List.of();
     }
 
     /** Records that the client has received all that it wants. Never fails. */
-    @Internal(shared = true)
     default Future<Void> completed() {
       return Future.succeededFuture();
     }
@@ -114,15 +108,12 @@ public interface Backups {
    */
   interface Restore {
     /** Accepts a cluster that holds other data, and keeps its rows; precedes the header. */
-    @Internal(shared = true)
     default void allowMerge() {}
 
     /** Leaves out the settings that let anybody read or write; precedes the header. */
-    @Internal(shared = true)
     default void leaveAccessOut() {}
 
     /** After {@link #finish}: the settings that have returned, are paused or are missing. */
-    @Internal(shared = true)
     default List<String> settings() {
       return List.of();
     }

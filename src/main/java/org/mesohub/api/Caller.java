@@ -20,10 +20,9 @@ public record Caller(
     long deadlineNanos,
     NetworkScope scope,
     BooleanSupplier revoked,
-    @Internal(shared = true) @Nullable ReadProfile profile,
-    @Internal(shared = true) boolean pastBarrier) {
+    @Nullable ReadProfile profile,
+    boolean pastBarrier) {
   /** The interval at which open requests check that their access has not been revoked. */
-  @Internal(shared = true)
   public static final long RECHECK_MS = 1_000;
 
   private static final BooleanSupplier NEVER = () -> false;
@@ -52,7 +51,6 @@ public record Caller(
   }
 
   /** Fails as UNAUTHENTICATED if the credentials are {@link #revoked}. */
-  @Internal(shared = true)
   public void requireValid() {
     if (revoked.getAsBoolean()) {
       throw revocation();
@@ -64,17 +62,14 @@ public record Caller(
   }
 
   /** The same caller, who gets of its networks only what visitors would. */
-  @Internal(shared = true)
   public Caller asOutsider() {
     return within(scope.asOutsider());
   }
 
-  @Internal(shared = true)
   public Caller profiled(ReadProfile counts) {
     return new Caller(name, deadlineNanos, scope, revoked, counts, pastBarrier);
   }
 
-  @Internal(shared = true)
   public Caller afterBarrier() {
     return new Caller(name, deadlineNanos, scope, revoked, profile, true);
   }

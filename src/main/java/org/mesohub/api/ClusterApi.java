@@ -3,7 +3,6 @@ package org.mesohub.api;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.Internal;
 import org.mesohub.placement.Member;
 
 /**
@@ -15,7 +14,6 @@ public interface ClusterApi {
   Future<ClusterStatus> clusterStatus();
 
   /** Returns the failure tolerance and the members' problems; does not block. */
-  @Internal(shared = true)
   default Health health() {
     return new Health(0, "unknown", Map.of());
   }
@@ -27,7 +25,6 @@ public interface ClusterApi {
    * @param reason what limits that number
    * @param problems by member id; not for callers who are limited to some networks
    */
-  @Internal(shared = true)
   record Health(int failuresTolerated, String reason, Map<String, List<String>> problems) {}
 
   /**

@@ -3,7 +3,6 @@ package org.mesohub.api;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Predicate;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
 import org.mesohub.segment.RevertDiff;
@@ -56,8 +55,7 @@ public interface Commits {
       String network,
       int limit,
       Predicate<String> networks,
-      @Internal(shared = true) boolean skipFeeds) {
-    @Internal(shared = true)
+      boolean skipFeeds) {
     public Filter {}
 
     /** Includes the commits of feeds. */
@@ -97,12 +95,7 @@ public interface Commits {
    * @param recordedFrom earlier commits are not recorded
    * @param expiredUpTo changes of rows up to this commit cannot be reverted
    */
-  record Page(
-      List<Change> changes,
-      long next,
-      long recordedFrom,
-      @Internal(shared = true) long expiredUpTo) {
-    @Internal(shared = true)
+  record Page(List<Change> changes, long next, long recordedFrom, long expiredUpTo) {
     public Page {}
 
     public Page(List<Change> changes, long next, long recordedFrom) {
@@ -148,10 +141,9 @@ public interface Commits {
       boolean dryRun,
       String principal,
       Predicate<String> networks,
-      @Internal(shared = true) boolean allSources,
-      @Internal(shared = true) boolean curates,
-      @Internal(shared = true) boolean keepsAnswers) {
-    @Internal(shared = true)
+      boolean allSources,
+      boolean curates,
+      boolean keepsAnswers) {
     public Revert {}
 
     /** Refuses a commit that puts of several sources share. */
@@ -213,13 +205,11 @@ public interface Commits {
       long droppedDays,
       Selection rows,
       List<CopyHolder> copies,
-      @Internal(shared = true) Repeated repeated,
-      @Internal(shared = true) long edits,
-      @Internal(shared = true) boolean endsCorrection) {
-    @Internal(shared = true)
+      Repeated repeated,
+      long edits,
+      boolean endsCorrection) {
     public Reverted {}
 
-    @Internal(shared = true)
     public Reverted(
         long commit,
         long basis,
@@ -247,7 +237,6 @@ public interface Commits {
      * The same for a correction of sensors, after which more was put. The rows that later puts have
      * repeated are converted back too.
      */
-    @Internal(shared = true)
     public Reverted endingCorrection() {
       var all = counts.plus(new RevertDiff.Counts(0, 0, repeated.keptRows(), 0));
       return new Reverted(
@@ -305,7 +294,6 @@ public interface Commits {
    * @param putAgain sources whose repeated cells may be lost, in the order of their last puts
    * @param complete whether every later put is accounted for
    */
-  @Internal(shared = true)
   record Repeated(
       long keptRows, List<String> keptSources, List<String> putAgain, boolean complete) {}
 }

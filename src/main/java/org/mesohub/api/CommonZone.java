@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -19,7 +18,6 @@ import org.mesohub.statistics.StationZones;
  * Resolves the zone {@code station} or {@code solar} for a read that has one range and one zone for
  * all its stations. It applies only if the stations agree.
  */
-@Internal(shared = true)
 public final class CommonZone {
   private CommonZone() {}
 

@@ -9,7 +9,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.segment.ChunkId;
 
@@ -121,7 +120,6 @@ public record Damage(boolean checked, List<Loss> losses, long unreachable) {
   /**
    * @param named whether it names networks and objects, which not every reader may know of
    */
-  @Internal(shared = true)
   public String affected(boolean named) {
     List<String> parts = new ArrayList<>();
     SortedMap<Day, OfDay> days = days();

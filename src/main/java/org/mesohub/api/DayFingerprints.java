@@ -1,7 +1,6 @@
 package org.mesohub.api;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Restorations;
 import org.mesohub.observation.Day;
 
@@ -11,11 +10,7 @@ import org.mesohub.observation.Day;
  * @param days ascending, including those whose rows were deleted
  */
 public record DayFingerprints(
-    String cluster,
-    long commit,
-    List<Entry> days,
-    @Internal(shared = true) Restorations restorations) {
-  @Internal(shared = true)
+    String cluster, long commit, List<Entry> days, Restorations restorations) {
   public DayFingerprints {}
 
   /** Of a cluster that was never restored. */

@@ -10,7 +10,6 @@ import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.query.AnswerBatch;
@@ -53,25 +52,21 @@ public interface FederationApi {
   SortedSet<String> closedTo(String name, boolean client);
 
   /** What such a caller may read, by policies and shares. */
-  @Internal(shared = true)
   default NetworkAccess accessOf(String name, boolean client) {
     return NetworkAccess.allBut(closedTo(name, client));
   }
 
   /** Who may read what now. */
-  @Internal(shared = true)
   default AccessRules shares() {
     return AccessRules.of(Sharing.OPEN);
   }
 
   /** What a peer may read here, unless its token is limited further. */
-  @Internal(shared = true)
   default List<AnnouncedNetwork> offeredTo(String peer) {
     return List.of();
   }
 
   /** Sentences about invitations and shares for the peer status, which are not warnings. */
-  @Internal(shared = true)
   default List<String> remarks() {
     return List.of();
   }
@@ -106,7 +101,6 @@ public interface FederationApi {
    * Plans a peer's query for statistics, within the networks that it may read. Fails as {@link
    * #answer}, and as INVALID unless each network's rows are at one cluster.
    */
-  @Internal(shared = true)
   default Future<SplitRead> split(RelayedQuery query, @Nullable String caller, Reach reach) {
     return Future.failedFuture(ApiException.invalid("statistics: query the rows instead"));
   }
@@ -116,7 +110,6 @@ public interface FederationApi {
    * at a cluster behind this one. Only its hash may leave the node. Fails as {@link #answer}, and
    * as UNAVAILABLE if such a cluster has no tag.
    */
-  @Internal(shared = true)
   default Future<String> state(RelayedList request, @Nullable String caller, Reach reach) {
     return Future.failedFuture(ApiException.unavailable("this cluster has no tag; query the rows"));
   }
@@ -159,13 +152,11 @@ public interface FederationApi {
    *
    * @return false if this cluster cannot store edits
    */
-  @Internal(shared = true)
   default boolean takeEdits(String from, List<Edit> edits, Sharing sharing) {
     return false;
   }
 
   /** The edits that another cluster has made since a time, for that cluster. */
-  @Internal(shared = true)
   default Future<List<Edit>> editsOf(String author, long sinceMicros) {
     return Future.succeededFuture(List.of());
   }
@@ -192,7 +183,6 @@ public interface FederationApi {
     Sharing toldTo(String peer);
 
     /** The networks that policies withhold from a current or future peer. */
-    @Internal(shared = true)
     default SortedSet<String> forbiddenTo(String peer) {
       return toldTo(peer).denied(List.of(peer));
     }
@@ -217,7 +207,6 @@ public interface FederationApi {
   Future<Given> give(String to, PassCursor at, Choice choice, @Nullable String caller);
 
   /** Serves the pull of a peer that describes its copy. */
-  @Internal(shared = true)
   default Future<Given> give(
       String to, PassCursor at, Choice choice, @Nullable String caller, PulledCopy copy) {
     return give(to, at, choice, caller);
@@ -230,11 +219,9 @@ public interface FederationApi {
    * @param keptUnread the networks whose private parts none of its readers would get
    * @param withoutRows networks of which it stores no rows
    */
-  @Internal(shared = true)
   record PulledCopy(OptionalLong editsAfter, Set<String> keptUnread, Set<String> withoutRows) {}
 
   /** A sentence for each copy at a partner that holds private parts without the grant. */
-  @Internal(shared = true)
   default List<String> privateCopies() {
     return List.of();
   }
@@ -245,19 +232,16 @@ public interface FederationApi {
     long round();
 
     /** The edits that precede the rows. */
-    @Internal(shared = true)
     default List<Edit> edits() {
       return List.of();
     }
 
     /** For a puller that cannot store edits, the days with rules or renames. */
-    @Internal(shared = true)
     default List<DaysPart> gaps() {
       return List.of();
     }
 
     /** The networks of which the copy must show only present values; grows with the rows. */
-    @Internal(shared = true)
     default Set<String> presentOnly() {
       return Set.of();
     }
@@ -293,7 +277,6 @@ public interface FederationApi {
   Subscription digests(String subscriber, Consumer<Told> listener, Consumer<Throwable> end);
 
   /** As {@link #digests}, but with few updates while the subscriber sends no requests. */
-  @Internal(shared = true)
   default Subscription quietDigests(
       String subscriber, Consumer<Told> listener, Consumer<Throwable> end) {
     return digests(subscriber, listener, end);
@@ -319,9 +302,8 @@ public interface FederationApi {
       @Nullable Digest beyond,
       List<Reachable> reachable,
       @Nullable Copied copied,
-      @Internal(shared = true) List<AnnouncedNetwork> networks,
-      @Internal(shared = true) Set<String> quiet) {
-    @Internal(shared = true)
+      List<AnnouncedNetwork> networks,
+      Set<String> quiet) {
     public Told {}
 
     /** Without an announcement. */
@@ -387,7 +369,6 @@ public interface FederationApi {
   List<PeerState> peers();
 
   /** Client requests since this node started, by the peer that they needed; "" for none. */
-  @Internal(shared = true)
   default Map<String, Long> routedRequests() {
     return Map.of();
   }
@@ -426,7 +407,6 @@ public interface FederationApi {
       @Nullable Passed pull,
       @Nullable Overflowing overflow) {
     /** Whether operators see it as current: a quiet stream is no fault. */
-    @Internal(shared = true)
     public boolean isInOrder() {
       return current || seen.inOrder();
     }
@@ -447,9 +427,8 @@ public interface FederationApi {
       long confirmedMillis,
       long clockAheadMillis,
       List<Reachable> behind,
-      @Internal(shared = true) Set<String> quiet,
-      @Internal(shared = true) boolean inOrder) {
-    @Internal(shared = true)
+      Set<String> quiet,
+      boolean inOrder) {
     public Seen {}
 
     /** Without quiet streams. */
@@ -499,37 +478,31 @@ public interface FederationApi {
    * What the peers last announced, including those that are down. Releases up to 0.3.0 announce
    * nothing.
    */
-  @Internal(shared = true)
   default List<AnnouncedNetwork> announced() {
     return List.of();
   }
 
   /** What each peer and each cluster behind one is known to hold, also while it is down. */
-  @Internal(shared = true)
   default List<KnownHoldings> holdings() {
     return List.of();
   }
 
   /** By network, the warning for each copy that is no longer updated; empty for a deleted one. */
-  @Internal(shared = true)
   default Map<String, String> frozenCopies() {
     return Map.of();
   }
 
   /** The renames that the owners of other clusters' networks have announced. */
-  @Internal(shared = true)
   default OwnerRenames ownerRenames() {
     return OwnerRenames.NONE;
   }
 
   /** Whether a peer is known to run a release that follows the renames of this cluster. */
-  @Internal(shared = true)
   default boolean followsRenames(String peer) {
     return false;
   }
 
   /** The clusters that subscribe to this node's digests. */
-  @Internal(shared = true)
   default Set<String> subscribers() {
     return Set.of();
   }

@@ -2,11 +2,9 @@ package org.mesohub.api;
 
 import io.vertx.core.Future;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.PreparedRead.AnswerName;
 
 /** Base of the decorators of a prepared read: every method delegates. */
-@Internal(shared = true)
 public abstract class ForwardingRead implements PreparedRead {
   private final PreparedRead delegate;
 

@@ -4,13 +4,11 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
 
 /** Base of the decorators of a result: every method delegates to {@link #delegate}. */
-@Internal(shared = true)
 public abstract class ForwardingResult implements AnswerStream {
   protected final AnswerStream delegate;
 

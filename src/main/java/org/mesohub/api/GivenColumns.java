@@ -3,7 +3,6 @@ package org.mesohub.api;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.Internal;
 import org.mesohub.format.ColumnText;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.table.mapping.GivenUnits;
@@ -12,7 +11,6 @@ import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.query.VariableNames;
 
 /** The options {@code column} and {@code units} of a put, which answer for every table. */
-@Internal(shared = true)
 public final class GivenColumns {
   private GivenColumns() {}
 

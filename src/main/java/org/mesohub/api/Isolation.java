@@ -9,11 +9,9 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 
 /** Keeps the stations that fail from stopping work on the others. */
-@Internal(shared = true)
 public final class Isolation {
   /**
    * Bounds the attempts for a network in which many stations fail, as after the loss of a chunk.

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * What another cluster last announced by one route, in the names of this cluster.
@@ -19,7 +18,6 @@ import org.mesohub.Internal;
  * @param formerIds those of the ids that are no longer current
  * @param silentMillis how long it has been down, at most since this node started; -1 if it is up
  */
-@Internal(shared = true)
 public record KnownHoldings(
     String cluster,
     String peer,

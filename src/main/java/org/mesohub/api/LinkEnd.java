@@ -2,7 +2,6 @@ package org.mesohub.api;
 
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import org.mesohub.Internal;
 
 /**
  * The receiving end of a reverse tunnel connection, which is carried by a gRPC call. Callable from
@@ -10,7 +9,6 @@ import org.mesohub.Internal;
  */
 public interface LinkEnd {
   /** Header with the percent-encoded id of the member at which a tunnel is to end. */
-  @Internal(shared = true)
   String MEMBER_HEADER = "mesohub-member";
 
   /**

@@ -7,7 +7,6 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.notice.ChangeCode;
 import org.mesohub.routing.NetworkAccess;
 import org.mesohub.routing.Ticket;
@@ -25,8 +24,8 @@ import org.mesohub.routing.Ticket;
 public record NetworkScope(
     Set<String> networks,
     boolean publicOnly,
-    @Internal(shared = true) List<String> path,
-    @Internal(shared = true) Supplier<@Nullable NetworkScope> visitor) {
+    List<String> path,
+    Supplier<@Nullable NetworkScope> visitor) {
   private static final Supplier<@Nullable NetworkScope> NO_VISITOR = () -> null;
 
   public static final NetworkScope ALL = new NetworkScope(Set.of(), false);
@@ -44,7 +43,6 @@ public record NetworkScope(
     }
   }
 
-  @Internal(shared = true)
   public NetworkScope {
     networks = Collections.unmodifiableSortedSet(new TreeSet<>(networks));
     path = List.copyOf(path);
@@ -61,7 +59,6 @@ public record NetworkScope(
   }
 
   /** The same networks, with only what is disclosed along a path. */
-  @Internal(shared = true)
   public NetworkScope outside(List<String> other) {
     return new NetworkScope(networks, publicOnly, other, visitor);
   }
@@ -72,19 +69,16 @@ public record NetworkScope(
   }
 
   /** Whether it could read all of a network, and has {@link Caller#asOutsider asked} for less. */
-  @Internal(shared = true)
   public boolean previews(String network) {
     return !publicOnly && path.equals(PUBLIC.path) && permits(network);
   }
 
   /** A scope that also reads what a visitor may. Suppliers are compared, so pass a lasting one. */
-  @Internal(shared = true)
   public NetworkScope orAs(Supplier<@Nullable NetworkScope> other) {
     return networks.isEmpty() || publicOnly ? this : new NetworkScope(networks, false, path, other);
   }
 
   /** What it has of some networks. */
-  @Internal(shared = true)
   public NetworkScope within(Set<String> some) {
     var permitted = new TreeSet<>(some);
     permitted.removeIf(network -> !permits(network));
@@ -100,7 +94,6 @@ public record NetworkScope(
   }
 
   /** Whether this is an anonymous reader of only the networks that were made public. */
-  @Internal(shared = true)
   public boolean isPublishedOnly() {
     return publicOnly && !networks.isEmpty();
   }

@@ -11,7 +11,6 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
@@ -49,7 +48,6 @@ public interface NodeApi {
    *
    * @param dryRun only counts, as if the selection had been deleted
    */
-  @Internal(shared = true)
   default Future<Erased> erase(Selection selection, boolean dryRun) {
     return Future.failedFuture(ApiException.invalid("this node cannot purge rows"));
   }
@@ -95,8 +93,7 @@ public interface NodeApi {
    *     or expired, and may increase without such a change
    * @param lists equal as long as the station records are unchanged
    */
-  record Version(long epoch, Object lists, @Internal(shared = true) long commit) {
-    @Internal(shared = true)
+  record Version(long epoch, Object lists, long commit) {
     public Version {}
 
     /** Of a node whose views all see its latest commit. */
@@ -125,13 +122,11 @@ public interface NodeApi {
   }
 
   /** Plans a query that needs peers; empty unless each network's rows are at one cluster. */
-  @Internal(shared = true)
   default Future<Optional<SplitRead>> split(Query query) {
     return Future.succeededFuture(Optional.empty());
   }
 
   /** The selected networks of which the caller gets no values of earlier versions or commits. */
-  @Internal(shared = true)
   default Future<Set<String>> withoutEarlierValues(Selection selection) {
     return Future.succeededFuture(Set.of());
   }
@@ -144,13 +139,11 @@ public interface NodeApi {
    * that are named by their current ids. Each exists, but may be described as it was before recent
    * puts.
    */
-  @Internal(shared = true)
   default Future<List<StationInfo>> knownStations(Selection selection) {
     return Future.succeededFuture(List.of());
   }
 
   /** Lists stations like {@link #stations}, by the rows and records of a commit. */
-  @Internal(shared = true)
   default Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
     return stations(selection);
   }
@@ -187,7 +180,6 @@ public interface NodeApi {
   }
 
   /** The networks of this cluster with a station whose network name is among {@code names}. */
-  @Internal(shared = true)
   default Future<Set<String>> networksListedAs(Set<String> names) {
     return Future.succeededFuture(Set.of());
   }
@@ -197,7 +189,6 @@ public interface NodeApi {
    *
    * @param principals those to try besides the ones of the recorded commits
    */
-  @Internal(shared = true)
   default Future<Boolean> hasPut(PutOptions.Token token, List<String> principals) {
     return Future.succeededFuture(false);
   }
@@ -218,7 +209,6 @@ public interface NodeApi {
   }
 
   /** As {@link #listDays}, but versions may be 0. Cheaper for a caller with hidden networks. */
-  @Internal(shared = true)
   default Future<Listed<Map.Entry<Day, DayEntry>>> countDays(TimeRange range) {
     return listDays(range);
   }
@@ -293,7 +283,6 @@ public interface NodeApi {
    * Returns a view whose reads of this cluster also apply some flags and adjustments that are not
    * stored. Their ids must differ whenever their contents do. The overview ignores them.
    */
-  @Internal(shared = true)
   default NodeApi withRules(List<Edit> rules) {
     throw ApiException.invalid("rules: this node applies only those that it stores");
   }
@@ -343,7 +332,6 @@ public interface NodeApi {
   }
 
   /** As {@link #canonical}, for a read of this cluster alone, where an emptied network remains. */
-  @Internal(shared = true)
   default Selection canonicalHere(Selection selection) {
     return canonical(selection);
   }
@@ -360,13 +348,11 @@ public interface NodeApi {
   }
 
   /** Changes and lists the records and rules of stations. */
-  @Internal(shared = true)
   default StationEdits edits() {
     return StationEdits.NONE;
   }
 
   /** Shows the present state of this cluster's stations. */
-  @Internal(shared = true)
   default Overviews overviews() {
     return Overviews.NONE;
   }
@@ -378,7 +364,6 @@ public interface NodeApi {
   Future<NodeStatus> status();
 
   /** Returns the descriptions of this node's own format profiles, by name. */
-  @Internal(shared = true)
   default Map<String, String> profiles() {
     return Map.of();
   }
@@ -391,7 +376,6 @@ public interface NodeApi {
    *
    * @param archivedSources the sources of the versions that name archived files, which stay
    */
-  @Internal(shared = true)
   record Erased(long versions, List<String> archivedSources) {
     /** The prefix of the ids of archived source files. */
     public static final String SOURCE_FOLDER = "sources/";
@@ -410,12 +394,7 @@ public interface NodeApi {
    *
    * @param ids those of the renamed stations that it names
    */
-  record DeleteOutcome(
-      long deleted,
-      long commit,
-      List<CopyHolder> copies,
-      @Internal(shared = true) List<StoredId> ids) {
-    @Internal(shared = true)
+  record DeleteOutcome(long deleted, long commit, List<CopyHolder> copies, List<StoredId> ids) {
     public DeleteOutcome {}
 
     /** Without renamed stations. */
@@ -460,7 +439,7 @@ public interface NodeApi {
    */
   record StationInfo(
       StationKey key,
-      @Internal(shared = true) Description description,
+      Description description,
       long firstMicros,
       long lastMicros,
       long rows,
@@ -468,9 +447,8 @@ public interface NodeApi {
       List<String> variables,
       List<StationPlace> places,
       ListedPlace listed,
-      @Internal(shared = true) RecordHistory history)
+      RecordHistory history)
       implements Located {
-    @Internal(shared = true)
     public StationInfo {}
 
     public StationInfo(
@@ -518,12 +496,10 @@ public interface NodeApi {
     }
 
     /** Every key that selects it; the current one comes first. */
-    @Internal(shared = true)
     public Stream<StationKey> keys() {
       return history.keys(key);
     }
 
-    @Internal(shared = true)
     public Listing listing() {
       return new Listing(
           key, description, firstMicros, lastMicros, rows, variables, places, history);
@@ -615,19 +591,16 @@ public interface NodeApi {
   }
 
   /** As {@code peerVersions(true)}, but does not wait if no peer can contribute to a selection. */
-  @Internal(shared = true)
   default Future<String> confirmPeers(Selection selection) {
     return peerVersions(true);
   }
 
   /** The clusters that may be down, and whose failure leaves a selection complete. */
-  @Internal(shared = true)
   default Future<Set<String>> unaffectedPeers(Selection selection) {
     return Future.succeededFuture(Set.of());
   }
 
   /** A view whose reads of this cluster all see its present state. Valid until {@code done}. */
-  @Internal(shared = true)
   default Future<NodeApi> snapshot(CompletionStage<?> done) {
     return Future.succeededFuture(this);
   }

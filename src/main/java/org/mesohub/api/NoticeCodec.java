@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.notice.Argument;
 import org.mesohub.notice.Audience;
 import org.mesohub.notice.Code;
@@ -23,7 +22,6 @@ import org.mesohub.proto.v1.NoticeArgument;
 import org.mesohub.proto.v1.NoticeArgument.Type;
 
 /** Converts notices to and from {@code mesohub.v1.Notice}, whose JSON form HTTP uses too. */
-@Internal(shared = true)
 public final class NoticeCodec {
   /** Also prints the default constants, so that clients need not know them. */
   private static final JsonFormat.Printer PRINTER =

@@ -1,13 +1,11 @@
 package org.mesohub.api;
 
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 
 /**
  * Recognizes the failures that releases up to 0.4.0 send only as text. This is the one place that
  * knows their wording; everything else acts on a status or on the code of a notice.
  */
-@Internal(shared = true)
 public final class OlderReleases {
   private OlderReleases() {}
 

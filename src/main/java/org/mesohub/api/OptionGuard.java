@@ -1,12 +1,9 @@
 package org.mesohub.api;
 
-import org.mesohub.Internal;
-
 /**
  * Keeps older nodes from ignoring a put's newer options. The sender appends a mark to the required
  * format: a node that knows the option removes it, and any other refuses the put and quotes it.
  */
-@Internal(shared = true)
 public final class OptionGuard {
   private static final String SHEET_MARK = "(--sheet needs a newer node)";
   private static final String ANSWERS_MARK = "(--accept and --remember need a newer node)";

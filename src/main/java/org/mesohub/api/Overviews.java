@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.overview.Health;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.OverviewRequest;
@@ -15,7 +14,6 @@ import org.mesohub.overview.StationStatus;
  * The present state of stations that are not retired. Results include every acknowledged write.
  * Failures are {@link ApiException}s.
  */
-@Internal(shared = true)
 public interface Overviews {
   /** Fails all operations as INVALID. */
   Overviews NONE =

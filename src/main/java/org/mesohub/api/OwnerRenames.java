@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.QualifiedName;
 
 /**
@@ -18,7 +17,6 @@ import org.mesohub.observation.QualifiedName;
  * @param current the present names, by former name
  * @param reused the former names that an owner has given to another network
  */
-@Internal(shared = true)
 public record OwnerRenames(Map<String, String> current, Set<String> reused) {
   public static final OwnerRenames NONE = new OwnerRenames(Map.of(), Set.of());
 

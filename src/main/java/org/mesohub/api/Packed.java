@@ -2,10 +2,8 @@ package org.mesohub.api;
 
 import com.github.luben.zstd.Zstd;
 import com.github.luben.zstd.ZstdException;
-import org.mesohub.Internal;
 
 /** Compresses what clusters send each other, as Zstandard frames that state their size. */
-@Internal(shared = true)
 public final class Packed {
   private static final int LEVEL = 3;
 

@@ -5,7 +5,6 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.notice.Argument;
 import org.mesohub.notice.Notice;
@@ -28,16 +27,14 @@ public record PeerOutcome(
     long rows,
     String text,
     List<String> endpoints,
-    @Internal(shared = true) long copyMicros,
-    @Internal(shared = true) List<Notice> warnings) {
+    long copyMicros,
+    List<Notice> warnings) {
   /** How {@link #text} marks a warning, for clients and peers that know no notices. */
   private static final String WARNING = "warning: ";
 
-  @Internal(shared = true)
   public PeerOutcome {}
 
   /** From the released fields, in which a warning is only text. */
-  @Internal(shared = true)
   public PeerOutcome(
       String cluster,
       State state,
@@ -88,18 +85,15 @@ public record PeerOutcome(
   }
 
   /** Whether a client must be told of it: it is a failure, or has a warning. */
-  @Internal(shared = true)
   public boolean isReported() {
     return (isIncomplete() && state != State.NOT_ASKED) || !warnings.isEmpty();
   }
 
   /** Whether the peer, or this cluster, had no room for the peer's list of stations. */
-  @Internal(shared = true)
   public boolean lacksMemory() {
     return HeapPlan.refusesList(text);
   }
 
-  @Internal(shared = true)
   public PeerOutcome withWarning(Notice warning) {
     if (warnings.stream().anyMatch(known -> isSame(known, warning))) {
       return this;
@@ -115,7 +109,6 @@ public record PeerOutcome(
         || (one.code() == ReadCode.OLD_COPY && other.code() == ReadCode.OLD_COPY);
   }
 
-  @Internal(shared = true)
   public PeerOutcome withRows(long other) {
     return new PeerOutcome(cluster, state, other, text, endpoints, copyMicros, warnings);
   }
@@ -124,7 +117,6 @@ public record PeerOutcome(
    * The one rule for several requests to the same peer: the first failure prevails, and every
    * warning stays. It has the greater number of rows.
    */
-  @Internal(shared = true)
   public PeerOutcome merge(PeerOutcome later) {
     boolean prevails = isIncomplete() || (state == State.OK && !later.isIncomplete());
     PeerOutcome merged = prevails ? this : later;
@@ -140,7 +132,6 @@ public record PeerOutcome(
    *
    * @param maxAge null to keep the state
    */
-  @Internal(shared = true)
   public PeerOutcome acceptingCopy(@Nullable Duration maxAge, Instant now) {
     if (copyMicros == 0) {
       return this;

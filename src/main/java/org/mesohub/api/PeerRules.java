@@ -2,7 +2,6 @@ package org.mesohub.api;
 
 import io.vertx.core.Future;
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
@@ -12,7 +11,6 @@ import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
 
 /** Finds the rules that other clusters have made. A version read reports them. */
-@Internal(shared = true)
 public final class PeerRules {
   private PeerRules() {}
 

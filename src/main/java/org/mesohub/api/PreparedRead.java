@@ -3,7 +3,6 @@ package org.mesohub.api;
 import io.vertx.core.Future;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * A read whose snapshot is pinned but which has not started. It holds no query slot. Thread-safe.
@@ -32,11 +31,7 @@ public interface PreparedRead {
    * @param validator lets a result be cached although its key is not lasting; null for none
    */
   record AnswerName(
-      String text,
-      boolean lasting,
-      long deadlineNanos,
-      @Internal(shared = true) @Nullable Validator validator) {
-    @Internal(shared = true)
+      String text, boolean lasting, long deadlineNanos, @Nullable Validator validator) {
     public AnswerName {}
 
     /** Without a validator. */
@@ -45,7 +40,6 @@ public interface PreparedRead {
     }
 
     /** See {@link Validator#discard}. */
-    @Internal(shared = true)
     public static void discard(@Nullable AnswerName name) {
       if (name != null && name.validator != null) {
         name.validator.discard();

@@ -2,7 +2,6 @@ package org.mesohub.api;
 
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.query.Selection;
 
@@ -11,7 +10,6 @@ import org.mesohub.query.Selection;
  *
  * @param rows names only networks if the put is large
  */
-@Internal(shared = true)
 public record PutExtent(Selection rows, Set<Column> columns) {
   /** Younger rows are taken for those of a feed. */
   public static final long FRESH_MICROS = TimeUnit.HOURS.toMicros(1);

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.Question;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.Severity;
@@ -22,12 +21,12 @@ import org.mesohub.notice.Severity;
  */
 public record PutFindings(
     long rejectedCells,
-    @Internal(shared = true) List<Notice> notices,
-    @Internal(shared = true) @Nullable PutPreview preview,
-    @Internal(shared = true) @Nullable PutExtent extent,
-    @Internal(shared = true) List<Question> questions,
-    @Internal(shared = true) List<String> otherReadings,
-    @Internal(shared = true) Map<String, String> variables) {
+    List<Notice> notices,
+    @Nullable PutPreview preview,
+    @Nullable PutExtent extent,
+    List<Question> questions,
+    List<String> otherReadings,
+    Map<String, String> variables) {
   public static final PutFindings NONE = new PutFindings(0, List.of(), List.of());
 
   public PutFindings(long rejectedCells, List<String> notes, List<String> warnings) {
@@ -42,7 +41,6 @@ public record PutFindings(
         Map.of());
   }
 
-  @Internal(shared = true)
   public static PutFindings of(long rejectedCells, List<Notice> notices) {
     return new PutFindings(rejectedCells, notices, null, null, List.of(), List.of(), Map.of());
   }
@@ -57,14 +55,12 @@ public record PutFindings(
     return Notice.texts(notices.stream().filter(one -> one.severity() != Severity.NOTE).toList());
   }
 
-  @Internal(shared = true)
   public PutFindings withExtent(@Nullable PutExtent other) {
     return new PutFindings(
         rejectedCells, notices, preview, other, questions, otherReadings, variables);
   }
 
   /** Returns a copy with what the sender may act on. */
-  @Internal(shared = true)
   public PutFindings with(
       @Nullable PutPreview shown,
       List<Question> open,
@@ -73,23 +69,19 @@ public record PutFindings(
     return new PutFindings(rejectedCells, notices, shown, extent, open, puts, read);
   }
 
-  @Internal(shared = true)
   public PutFindings with(Notice notice) {
     return withNotices(Stream.concat(notices.stream(), Stream.of(notice)).distinct().toList());
   }
 
-  @Internal(shared = true)
   public PutFindings withWarning(String warning) {
     return with(Notice.warning(warning));
   }
 
-  @Internal(shared = true)
   public PutFindings withNotices(List<Notice> all) {
     return new PutFindings(
         rejectedCells, all, preview, extent, questions, otherReadings, variables);
   }
 
-  @Internal(shared = true)
   public PutFindings {
     notices = List.copyOf(notices);
   }

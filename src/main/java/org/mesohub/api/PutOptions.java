@@ -47,13 +47,13 @@ public record PutOptions(
     boolean passedOn,
     NetworkScope scope,
     String caller,
-    @Internal(shared = true) boolean preview,
-    @Internal(shared = true) @Nullable Series series,
-    @Internal(shared = true) @Nullable Consumer<String> ownerCheck,
-    @Internal(shared = true) Answering answering,
-    @Internal(shared = true) boolean keepOtherNetworks,
-    @Internal(shared = true) boolean keepsDeletions,
-    @Internal(shared = true) ReadMeanings meanings) {
+    boolean preview,
+    @Nullable Series series,
+    @Nullable Consumer<String> ownerCheck,
+    Answering answering,
+    boolean keepOtherNetworks,
+    boolean keepsDeletions,
+    ReadMeanings meanings) {
   @Internal
   public PutOptions {}
 
@@ -63,7 +63,6 @@ public record PutOptions(
    * PutSession#announce} before the input of each. Open a put before finishing the previous one, or
    * that one does not wait to share its commit.
    */
-  @Internal(shared = true)
   public static final class Series {}
 
   /**
@@ -288,49 +287,41 @@ public record PutOptions(
       return this;
     }
 
-    @Internal(shared = true)
     public Builder caller(String caller) {
       this.caller = caller;
       return this;
     }
 
-    @Internal(shared = true)
     public Builder preview(boolean preview) {
       this.preview = preview;
       return this;
     }
 
-    @Internal(shared = true)
     public Builder series(@Nullable Series series) {
       this.series = series;
       return this;
     }
 
-    @Internal(shared = true)
     public Builder ownerCheck(@Nullable Consumer<String> check) {
       this.ownerCheck = check;
       return this;
     }
 
-    @Internal(shared = true)
     public Builder keepsDeletions(boolean keeps) {
       this.keepsDeletions = keeps;
       return this;
     }
 
-    @Internal(shared = true)
     public Builder meanings(ReadMeanings meanings) {
       this.meanings = meanings;
       return this;
     }
 
-    @Internal(shared = true)
     public Builder answering(Answering answering) {
       this.answering = answering;
       return this;
     }
 
-    @Internal(shared = true)
     public Builder keepOtherNetworks(boolean keep) {
       this.keepOtherNetworks = keep;
       return this;
@@ -363,7 +354,6 @@ public record PutOptions(
    * A reference time as the field {@code about_us}, where 0 means none; its precision is
    * immaterial.
    */
-  @Internal(shared = true)
   public static long aboutField(long micros) {
     return micros == 0 ? 1 : micros;
   }

@@ -2,7 +2,6 @@ package org.mesohub.api;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.store.RejectStore.Rejected;
 
@@ -46,7 +45,6 @@ public record PutOutcome(
   /** An inclusive range of days. */
   public record Span(Day first, Day last) {}
 
-  @Internal(shared = true)
   public PutOutcome with(PutFindings other) {
     return new PutOutcome(
         stored,

@@ -2,7 +2,6 @@ package org.mesohub.api;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.InputTable;
 import org.mesohub.format.Question;
 import org.mesohub.format.StationRecord;
@@ -25,7 +24,6 @@ import org.mesohub.observation.StationKey;
  * @param stations the first distinct ones
  * @param notice the refusal as data; null if it has no code
  */
-@Internal(shared = true)
 public record PutPreview(
     String refusal,
     List<Question> questions,
@@ -39,6 +37,5 @@ public record PutPreview(
     List<StationKey> stations,
     @Nullable Notice notice) {
   /** A row with one text for each column; empty for no value. */
-  @Internal(shared = true)
   public record Row(StationKey station, long timeMicros, List<String> cells) {}
 }

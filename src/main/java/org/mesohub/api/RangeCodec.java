@@ -1,6 +1,5 @@
 package org.mesohub.api;
 
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.ListObjectsRequest;
@@ -12,7 +11,6 @@ import org.mesohub.proto.v1.Selection;
  * but which releases up to 0.4.0 ignore. The writers therefore always state the range in the plain
  * fields, and add {@code range} only where one of those is 0.
  */
-@Internal(shared = true)
 public final class RangeCodec {
   /** An empty range that the plain fields cannot mistake for an open one. */
   private static final TimeRange EMPTY = new TimeRange(1, 1);

@@ -3,7 +3,6 @@ package org.mesohub.api;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.routing.Scope;
 
 /**
@@ -21,13 +20,12 @@ public record Reach(
     long deadlineNanos,
     Consumer<Runnable> whenGone,
     boolean anonymous,
-    @Internal(shared = true) @Nullable Duration maxCopyAge) {
+    @Nullable Duration maxCopyAge) {
   public static final long NO_DEADLINE = Long.MAX_VALUE;
 
   /** Queries no peer and has no deadline. */
   public static final Reach LOCAL = new Reach(Scope.LOCAL, NO_DEADLINE);
 
-  @Internal(shared = true)
   public Reach {}
 
   /** Accepts no copy, as befits a caller that cannot state its age. */

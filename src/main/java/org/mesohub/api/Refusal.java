@@ -4,7 +4,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.CellLimitException;
@@ -18,14 +17,12 @@ import org.slf4j.LoggerFactory;
  * @param text a message that names the next step
  * @param notice the message as data; null if it has no code
  */
-public record Refusal(
-    Reason reason, String text, @Internal(shared = true) @Nullable Notice notice) {
+public record Refusal(Reason reason, String text, @Nullable Notice notice) {
   /** Longest text, in characters: it travels in headers, and clients limit those to 8 KiB. */
   public static final int TEXT_LENGTH_MAX = 1_000;
 
   private static final Logger LOG = LoggerFactory.getLogger(Refusal.class);
 
-  @Internal(shared = true)
   public Refusal {}
 
   public Refusal(Reason reason, String text) {

@@ -2,7 +2,6 @@ package org.mesohub.api;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.query.Query;
 import org.mesohub.query.SumGrid;
 import org.mesohub.routing.DaysPart;
@@ -27,9 +26,8 @@ public record RelayedQuery(
     long patienceMillis,
     boolean alone,
     @Nullable SumGrid sums,
-    @Internal(shared = true) boolean knowsEdits,
-    @Internal(shared = true) boolean knowsMoves) {
-  @Internal(shared = true)
+    boolean knowsEdits,
+    boolean knowsMoves) {
   public RelayedQuery {
     parts = List.copyOf(parts);
   }

@@ -7,11 +7,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.query.AnswerBatch;
 
 /** Loops over the batches of a result. The given functions run on workers, one batch at a time. */
-@Internal(shared = true)
 public final class ResultDrain {
   private ResultDrain() {}
 

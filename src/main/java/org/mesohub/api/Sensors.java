@@ -1,6 +1,5 @@
 package org.mesohub.api;
 
-import org.mesohub.Internal;
 import org.mesohub.proto.v1.ForgetSensorsRequest;
 import org.mesohub.proto.v1.ListSensorsRequest;
 import org.mesohub.proto.v1.ListSensorsResponse;
@@ -8,7 +7,6 @@ import org.mesohub.proto.v1.SetSensorsRequest;
 import org.mesohub.proto.v1.SetSensorsResponse;
 
 /** Lists and corrects what headings and fields mean. Blocks; failures are {@link ApiException}s. */
-@Internal(shared = true)
 public interface Sensors {
   ListSensorsResponse list(NetworkScope scope, ListSensorsRequest request);
 

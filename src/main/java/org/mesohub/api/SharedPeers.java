@@ -2,7 +2,6 @@ package org.mesohub.api;
 
 import io.vertx.core.Future;
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 
 /**
@@ -23,7 +22,6 @@ public interface SharedPeers {
   Future<String> remove(String cluster);
 
   /** As {@link #remove}, with the lines of the result as data. */
-  @Internal(shared = true)
   default Future<List<Notice>> removal(String cluster) {
     return remove(cluster).map(Notice::notes);
   }

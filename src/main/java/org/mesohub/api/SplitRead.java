@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.query.Selection;
 import org.mesohub.station.Edit;
@@ -17,7 +16,6 @@ import org.mesohub.statistics.Workspace;
  * The plan of a read in which the selected rows of each network are at one cluster, which can
  * therefore compute their statistics alone. Holds no resources. Immutable.
  */
-@Internal(shared = true)
 public interface SplitRead {
   /** The failure that makes the cluster which the client called aggregate rows. */
   static ApiException declined(String cause) {

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Predicate;
-import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
@@ -21,7 +20,6 @@ import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
 
 /** The station records and rules of this cluster. Failures are {@link ApiException}s. */
-@Internal(shared = true)
 public interface StationEdits {
   /** Has no edits, and fails every other operation as INVALID. */
   StationEdits NONE =
@@ -121,7 +119,6 @@ public interface StationEdits {
    *     target.
    * @param networks the request fails as FORBIDDEN if it would touch another network
    */
-  @Internal(shared = true)
   record Request(List<Edit> edits, boolean dryRun, String principal, Predicate<String> networks) {
     public Request withNetworks(Predicate<String> allowed) {
       return new Request(edits, dryRun, principal, allowed);
@@ -134,7 +131,6 @@ public interface StationEdits {
    * @param commit 0 in a dry run, and if nothing changed
    * @param edits the new edits; in place of a withdrawal, what it undoes
    */
-  @Internal(shared = true)
   record Outcome(long commit, List<Edit> edits, int unchanged, List<Notice> notices) {
     public List<String> warnings() {
       return Notice.texts(notices);
@@ -149,7 +145,6 @@ public interface StationEdits {
    * @param withdrawn whether withdrawals and what they undo are listed too
    * @param asOfCommit 0 for the latest
    */
-  @Internal(shared = true)
   record Filter(
       Selection selection,
       Set<String> kinds,
@@ -172,6 +167,5 @@ public interface StationEdits {
    * @param warning of a rename that joined stations without recording it, if only renames are
    *     listed; otherwise empty
    */
-  @Internal(shared = true)
   record Entry(Edit edit, String withdrawnBy, String warning) {}
 }

@@ -2,7 +2,6 @@ package org.mesohub.api;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.query.AnswerSources;
@@ -19,7 +18,6 @@ import org.mesohub.statistics.StatisticsRow;
  * @param peers the outcomes of the clusters that contributed
  * @param edits the rules and renames that those clusters have applied
  */
-@Internal(shared = true)
 public record StatisticsPart(
     Supplier<List<StatisticsRow>> pages,
     List<Column> columns,

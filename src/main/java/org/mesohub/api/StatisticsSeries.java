@@ -6,7 +6,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.StatsSeries;
@@ -16,7 +15,6 @@ import org.mesohub.statistics.StatisticsRow;
 /**
  * Rows of statistics to and from a {@code StatsSeriesList}. Both ways can replace their stations.
  */
-@Internal(shared = true)
 public final class StatisticsSeries {
   private StatisticsSeries() {}
 

@@ -3,7 +3,6 @@ package org.mesohub.api;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.mesohub.Internal;
 import org.mesohub.statistics.StatisticsOptions;
 
 /**
@@ -16,7 +15,6 @@ import org.mesohub.statistics.StatisticsOptions;
  * @param stationHashes by network, of the station records that the result depends on, as that
  *     cluster has merged them
  */
-@Internal(shared = true)
 public record StatisticsTask(
     StatisticsOptions options,
     long nowMicros,

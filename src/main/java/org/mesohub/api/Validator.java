@@ -2,14 +2,12 @@ package org.mesohub.api;
 
 import io.vertx.core.Future;
 import java.util.List;
-import org.mesohub.Internal;
 
 /**
  * Lets the result of one read that queries peers be cached, under a tag of their state. A tag never
  * recurs once that state has changed. So a result that was computed after a tag was issued is
  * current for as long as the peers confirm that tag.
  */
-@Internal(shared = true)
 public interface Validator {
   /**
    * Returns the tag; empty if a peer gives none. Never fails.

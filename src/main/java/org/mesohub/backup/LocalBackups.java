@@ -8,7 +8,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.IntSupplier;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Backups;
@@ -74,7 +73,6 @@ public final class LocalBackups implements Backups {
   /**
    * @param queries ranks the versions of a restored row by the configured owners
    */
-  @Internal(shared = true)
   public LocalBackups(
       Parts parts, QueryEngine queries, LocalRepairs repairs, DamageMonitor monitor) {
     this.parts = parts;
@@ -113,7 +111,6 @@ public final class LocalBackups implements Backups {
   }
 
   @Override
-  @Internal(shared = true)
   public Future<Copy> copy(boolean skipDamage, boolean withSecrets) {
     if (copies.incrementAndGet() > COPIES_MAX) {
       copies.decrementAndGet();
@@ -203,20 +200,17 @@ public final class LocalBackups implements Backups {
   }
 
   @Override
-  @Internal(shared = true)
   public long lastBackupMicros() {
     Registers.Value last = parts.catalogue.state().registers().get(LAST);
     return last == null ? 0 : Long.parseLong(last.bytes().toStringUtf8());
   }
 
   @Override
-  @Internal(shared = true)
   public boolean hasPausedAccess() {
     return !PausedAccess.describe(parts.catalogue.state().registers()).isEmpty();
   }
 
   /** Call it before the ports open. */
-  @Internal(shared = true)
   public void serve(ServiceAccess access) {
     service = access;
   }

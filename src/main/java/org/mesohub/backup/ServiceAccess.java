@@ -3,12 +3,10 @@ package org.mesohub.backup;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.store.RejectStore;
 
 /** What a backup or a restore must know of a cluster beyond its catalogue. */
-@Internal(shared = true)
 public interface ServiceAccess {
   /** Of a cluster without a name and without tokens in its configuration. */
   ServiceAccess NONE = new ServiceAccess() {};

@@ -14,7 +14,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import org.mesohub.Internal;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
@@ -64,7 +63,6 @@ public final class ClusteredBus {
    * @param host that of the bus and the internal port
    * @param discoveryHost that of Hazelcast, which authenticates nobody
    */
-  @Internal(shared = true)
   public record Bind(String host, String discoveryHost) {
     public Bind(String host) {
       this(host, host);
@@ -80,7 +78,6 @@ public final class ClusteredBus {
    * @param tls if present, only members with a certificate of the cluster's authority may connect;
    *     Hazelcast itself has no TLS and must be on a private interface
    */
-  @Internal(shared = true)
   public static Future<Vertx> start(
       VertxOptions base,
       String clusterId,

@@ -17,7 +17,6 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
@@ -110,7 +109,6 @@ public final class ResultCache {
   }
 
   /** With the clock that decides whether requests are concurrent. */
-  @Internal(shared = true)
   public ResultCache(
       Vertx vertx, Settings settings, @Nullable PartStore store, LongSupplier clockNanos) {
     this.clockNanos = clockNanos;
@@ -120,7 +118,6 @@ public final class ResultCache {
   }
 
   /** The heap of complete results that clients are still reading. */
-  @Internal(shared = true)
   public long heldBytes() {
     return keptBytes.get() + retainedBytes.get();
   }
@@ -145,7 +142,6 @@ public final class ResultCache {
   }
 
   /** A line for each memcached that is down. */
-  @Internal(shared = true)
   public List<String> problems() {
     return store == null ? List.of() : store.problems();
   }
@@ -184,7 +180,6 @@ public final class ResultCache {
   }
 
   /** The same without request coalescing, for a name that is not lasting: it never restarts. */
-  @Internal(shared = true)
   public Pages openUnshared(AnswerName name, String form, Supplier<Pages> make, Runnable close) {
     var held = new RefCountedRead(from -> Future.succeededFuture(make.get()), close);
     return open(name, form, held, false, false);

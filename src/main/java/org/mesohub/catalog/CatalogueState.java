@@ -14,7 +14,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -69,8 +68,7 @@ public record CatalogueState(
     Registers registers,
     StoredObjects objects,
     InlineChunks inline,
-    @Internal(shared = true) Edits edits) {
-  @Internal(shared = true)
+    Edits edits) {
   public CatalogueState {}
 
   /** Without records and rules of stations. */
@@ -163,7 +161,6 @@ public record CatalogueState(
   }
 
   /** The days that list each run. */
-  @Internal(shared = true)
   public Map<RunRef, SortedSet<Day>> daysByRun() {
     Map<RunRef, SortedSet<Day>> listing = new HashMap<>();
     days.forEach(
@@ -193,7 +190,6 @@ public record CatalogueState(
   }
 
   /** Whether {@link #deletedUntil} knows of every deletion and restore after a commit. */
-  @Internal(shared = true)
   public boolean knowsDeletionsAfter(long after) {
     return floor() <= after && !RestoreOverlay.mayFollow(this, after);
   }
@@ -202,7 +198,6 @@ public record CatalogueState(
    * For a stored id, the end of the times at which deletions and reverts after a commit may have
    * hidden rows; Long.MIN_VALUE for none.
    */
-  @Internal(shared = true)
   public ToLongFunction<StationKey> deletedUntil(long after) {
     var byId = new HashMap<String, List<Tombstone>>();
     var unnamed = new ArrayList<Tombstone>();
@@ -230,7 +225,6 @@ public record CatalogueState(
   }
 
   /** The restores in this history. */
-  @Internal(shared = true)
   public Restorations restorations() {
     return retention.restorations();
   }
@@ -263,7 +257,6 @@ public record CatalogueState(
    * A view for reading the runs with a later commit, without the older versions of their keys. Row
    * counts are not adjusted.
    */
-  @Internal(shared = true)
   public CatalogueState withRunsAfter(long after) {
     var changed = new TreeMap<Day, DayEntry>();
     days.forEach(
@@ -302,7 +295,6 @@ public record CatalogueState(
   }
 
   /** This state with another journal, given as serialized records. */
-  @Internal(shared = true)
   public CatalogueState withJournal(List<ByteString> records) {
     return withRetention(
         new Retention(
@@ -343,7 +335,6 @@ public record CatalogueState(
    * Returns a view for one request of a partner, in which that partner's rules apply too. Only for
    * reads.
    */
-  @Internal(shared = true)
   public CatalogueState withGuests(List<Edit> rules) {
     return with(next -> next.edits = edits.withGuests(rules));
   }
@@ -491,7 +482,6 @@ public record CatalogueState(
   }
 
   /** The rows of the days that a range touches; the range must not be empty. */
-  @Internal(shared = true)
   public long rowsOfDays(TimeRange range) {
     long rows = 0;
     for (Map.Entry<Day, DayEntry> day : daysBetween(range.firstDay(), range.lastDay())) {

@@ -2,7 +2,6 @@ package org.mesohub.catalog;
 
 import com.google.protobuf.ByteString;
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.StoredEdits;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.station.Edit;
@@ -16,7 +15,6 @@ import org.mesohub.station.Stamp;
  *     never wait for them.
  * @param size the number of all its edits
  */
-@Internal(shared = true)
 public record EditBatch(Stamp stamp, List<Edit> inline, List<ChunkId> pages, int size) {
   public EditBatch {
     inline = inline.stream().map(edit -> edit.stamped(stamp, edit.index())).toList();

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.EditStamp;
@@ -35,7 +34,6 @@ import org.mesohub.station.Stamp;
  * Edits and histories to and from the messages in which they are stored and sent. Reading throws
  * {@link IllegalArgumentException} for a message that denotes none; it does not validate values.
  */
-@Internal(shared = true)
 public final class EditCodec {
   private static final Pattern AMOUNT =
       Pattern.compile("[-+]?(?=\\.?[0-9])[0-9]{0,7}(\\.[0-9]{0,6})?");

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.EditsDelta;
 import org.mesohub.proto.internal.v1.StoredEdits;
 import org.mesohub.quality.Rules;
@@ -20,7 +19,6 @@ import org.mesohub.station.Stamp;
  * The station records and rules of a catalogue. Immutable, and shared by all states between two
  * changes, so its indexes are built once.
  */
-@Internal(shared = true)
 public final class Edits {
   public static final Edits NONE = new Edits(List.of(), 0, 0, List.of());
 

@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.Comparator;
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.Retraction;
 import org.mesohub.proto.internal.v1.Snapshot;
@@ -18,7 +17,6 @@ import org.mesohub.proto.internal.v1.StoredEdits;
  * @param nowMicros the time that they get
  * @param registers does the same for the times in the values of registers
  */
-@Internal(shared = true)
 public record FutureTimes(long nowMicros, RegisterMend registers) {
   /** Gives the value that a register is to have. */
   public interface RegisterMend {

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.RecordedPut;
 import org.mesohub.proto.internal.v1.Repeats;
@@ -41,7 +40,6 @@ public record Journal(TreePMap<Long, ByteString> records, long bytes) {
   }
 
   /** Whether a commit is known to have replaced values, as the correction of a sensor does. */
-  @Internal(shared = true)
   public boolean isReplacement(long commit) {
     CommitRecord record = get(commit);
     return record != null && record.getKind() == CommitRecord.Kind.REPLACE;
@@ -59,7 +57,6 @@ public record Journal(TreePMap<Long, ByteString> records, long bytes) {
   }
 
   /** The source of one put of a commit. */
-  @Internal(shared = true)
   public static String source(CommitRecord record, RecordedPut put) {
     return put.getSource().isEmpty() ? record.getSource() : put.getSource();
   }

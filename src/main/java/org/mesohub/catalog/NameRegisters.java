@@ -9,12 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.NameSetting;
 import org.mesohub.proto.internal.v1.SetRegister;
 
 /** The settings that name this cluster and its renamed networks. */
-@Internal(shared = true)
 public final class NameRegisters {
   /** The register of the name of a cluster whose id was generated. */
   public static final String CLUSTER = Registers.SETTINGS + "cluster/name";

@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Catalogue.Transition;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
@@ -36,7 +35,6 @@ import org.pcollections.TreePVector;
  * @param followsOwner whether it repeats the owner's rename of a partner's network. The new name
  *     may be in use already, so the names are not swapped.
  */
-@Internal(shared = true)
 public record NetworkRename(String from, String to, boolean followsOwner) {
   public NetworkRename(String from, String to) {
     this(from, to, false);

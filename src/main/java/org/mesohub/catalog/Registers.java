@@ -4,7 +4,6 @@ import com.google.protobuf.ByteString;
 import java.util.List;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Catalogue.Transition;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.internal.v1.Register;
@@ -29,7 +28,6 @@ public record Registers(long epoch, TreePMap<String, Value> byName) {
   public static final String CLUSTER_IDENTITY = "cluster/identity";
 
   /** Prefix of the registers that need {@link Snapshots#WITH_SETTINGS}. */
-  @Internal(shared = true)
   public static final String SETTINGS = "setting/";
 
   static final Registers EMPTY = new Registers(0, TreePMap.empty());
@@ -54,7 +52,6 @@ public record Registers(long epoch, TreePMap<String, Value> byName) {
   }
 
   /** The command that replaces the current value of a register. */
-  @Internal(shared = true)
   public SetRegister change(String name, ByteString value) {
     Value old = byName.get(name);
     return entry(name, old == null ? 0 : old.version, value).getSetRegister();

@@ -3,7 +3,6 @@ package org.mesohub.catalog;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.proto.v1.Restoration;
 
 /**
@@ -12,7 +11,6 @@ import org.mesohub.proto.v1.Restoration;
  *
  * @param list oldest first
  */
-@Internal(shared = true)
 public record Restorations(List<Restoration> list) {
   public static final Restorations NONE = new Restorations(List.of());
 

@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
@@ -25,7 +24,6 @@ import org.pcollections.TreePMap;
  * register. {@link Restores} then accepts that snapshot for as long as the basis is the last
  * commit.
  */
-@Internal(shared = true)
 public final class RestoreOverlay {
   /** Level that every voter must know before a catalogue with commits is replaced. */
   public static final int FEATURE_LEVEL = 12;

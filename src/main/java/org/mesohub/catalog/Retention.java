@@ -1,7 +1,6 @@
 package org.mesohub.catalog;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.observation.Bisection;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.Repeats;
@@ -25,7 +24,7 @@ public record Retention(
     PVector<Mark> marks,
     Journal journal,
     Reversals reversals,
-    @Internal(shared = true) Restorations restorations) {
+    Restorations restorations) {
   /**
    * Least time between two marks, microseconds. A floor found by them is that much too low at most;
    * ten years of marks take about half a megabyte.
@@ -37,7 +36,6 @@ public record Retention(
 
   static final Retention EMPTY = new Retention(0, TreePVector.empty());
 
-  @Internal(shared = true)
   public Retention {}
 
   /** Without restores. */

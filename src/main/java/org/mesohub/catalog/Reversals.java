@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.Repeats;
 import org.mesohub.proto.internal.v1.Reversal;
 import org.mesohub.segment.Retraction;
@@ -92,7 +91,6 @@ public record Reversals(PVector<Reversal> list) {
    * Whether none of some active reverts undoes a put. A put that changed nothing has no commit, and
    * is reverted only with its source.
    */
-  @Internal(shared = true)
   public static boolean isInEffect(List<Reversal> active, Repeats put) {
     return active.stream()
         .noneMatch(

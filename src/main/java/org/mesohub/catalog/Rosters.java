@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Catalogue.Transition;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Roster;
@@ -37,7 +36,6 @@ public final class Rosters {
    * Applies changes of address, in order. Their unset fields stay as they are, except that a public
    * address on the member's host follows that host.
    */
-  @Internal(shared = true)
   public static Roster moved(Roster roster, List<ListedMember> changes) {
     List<ListedMember> all = new ArrayList<>(toProto(roster));
     for (ListedMember change : changes) {

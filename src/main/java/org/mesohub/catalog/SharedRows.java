@@ -8,7 +8,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.Entry;
@@ -20,15 +19,12 @@ public final class SharedRows {
   public static final String PULLED_BY = "pulled-by/";
 
   /** Prefix of the registers of those among them that store edits. */
-  @Internal(shared = true)
   public static final String EDITS_PULLED_BY = "edits-pulled-by/";
 
   /** Prefix of the registers with the identity of the peer from which rows were last pulled. */
-  @Internal(shared = true)
   public static final String PULLED_FROM = "pull-from/";
 
   /** Prefix of the registers with what the copies at partners have got. */
-  @Internal(shared = true)
   public static final String SENT_TO = "copy-sent/";
 
   /** Register of the last epoch day that retention has dropped, as decimal text. */
@@ -97,7 +93,6 @@ public final class SharedRows {
   }
 
   /** The last epoch day from which retention is known to have dropped rows. */
-  @Internal(shared = true)
   public static int recordedExpiry(CatalogueState state) {
     Registers.Value value = state.registers().get(EXPIRED);
     return value == null ? Integer.MIN_VALUE : Integer.parseInt(value.bytes().toStringUtf8());

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.proto.internal.v1.ExpiredClient;
 import org.mesohub.proto.internal.v1.Snapshot;
@@ -63,42 +62,33 @@ public final class Snapshots {
   public static final int WITH_REVERTS = 11;
 
   /** Level that every voter must know before puts of several sources share a commit. */
-  @Internal(shared = true)
   public static final int WITH_SHARED_SOURCES = 12;
 
   /** Level that every voter must know before a station has a record or a rule. */
-  @Internal(shared = true)
   public static final int WITH_EDITS = 13;
 
   /** Level that every voter must know before stations are joined or an id is released. */
-  @Internal(shared = true)
   public static final int WITH_DATED_IDS = 14;
 
   /** Level that every voter must know before a setting is stored. */
-  @Internal(shared = true)
   public static final int WITH_SETTINGS = 15;
 
   /** Level that every voter must know before a checkpoint has format 2. No snapshot uses it. */
-  @Internal(shared = true)
   public static final int WITH_JOURNAL_PAGES = 16;
 
   /** Level that every voter must know before a flag or an adjustment covers whole days. */
-  @Internal(shared = true)
   public static final int WITH_DAY_RULES = 17;
 
   /**
    * Level that every voter must know before the log has the shared configuration. No snapshot uses
    * it.
    */
-  @Internal(shared = true)
   public static final int WITH_SHARED_CONFIGURATION = 18;
 
   /** Level that every voter must know before a chunk says how its values were read. */
-  @Internal(shared = true)
   public static final int WITH_MEANINGS = 19;
 
   /** Level that every voter must know before an edit is marked public. */
-  @Internal(shared = true)
   public static final int WITH_PUBLIC_EDITS = 20;
 
   private static final int WITH_PARTS = 3;
@@ -201,7 +191,6 @@ public final class Snapshots {
   }
 
   /** Level that a release must know to store some edits. */
-  @Internal(shared = true)
   public static int levelOf(List<Edit> edits) {
     return edits.stream()
         .mapToInt(edit -> edit.isPublic() ? WITH_PUBLIC_EDITS : levelOf(edit.change()))
@@ -210,7 +199,6 @@ public final class Snapshots {
   }
 
   /** The same for one change. */
-  @Internal(shared = true)
   public static int levelOf(Change change) {
     if (change instanceof Change.Rule rule && rule.isOfDays()) {
       return WITH_DAY_RULES;

@@ -1,6 +1,5 @@
 package org.mesohub.catalog;
 
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.station.Description;
 import org.mesohub.station.Located;
@@ -10,10 +9,8 @@ import org.mesohub.station.Located;
  *
  * @param source source name of the put that last changed it
  */
-public record StationDescription(
-    StationKey key, @Internal(shared = true) Description description, String source)
+public record StationDescription(StationKey key, Description description, String source)
     implements Located {
-  @Internal(shared = true)
   public StationDescription {}
 
   public StationDescription(

@@ -8,7 +8,6 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.internal.v1.StationEntry;
 import org.mesohub.proto.internal.v1.StationPage;
@@ -23,7 +22,6 @@ public final class StationPages {
 
   static final int EDITS_FORMAT = 2;
 
-  @Internal(shared = true)
   public static final int PAGE_STATIONS_MAX = 4_096;
 
   /**
@@ -41,7 +39,6 @@ public final class StationPages {
   }
 
   /** Pages of the edits of one batch, without their stamp. */
-  @Internal(shared = true)
   public static List<byte[]> encodeEdits(List<Edit> edits) {
     return pages(
         EDITS_FORMAT,
@@ -79,7 +76,6 @@ public final class StationPages {
   }
 
   /** The edits of a page, without a stamp. Throws {@link CorruptChunkException}. */
-  @Internal(shared = true)
   public static List<Edit> decodeEdits(byte[] page) {
     return parse(page, EDITS_FORMAT).getEditsList().stream().map(EditCodec::read).toList();
   }

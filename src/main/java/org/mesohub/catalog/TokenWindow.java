@@ -6,7 +6,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.Token;
 import org.mesohub.proto.internal.v1.TokenRecord;
 import org.mesohub.segment.ChunkId;
@@ -113,7 +112,6 @@ public final class TokenWindow {
    *
    * @param orHigher whether the mark of a higher sequence counts
    */
-  @Internal(shared = true)
   public boolean isUsed(String client, long sequence, boolean orHigher) {
     TokenKey key = TokenKey.of(client, sequence);
     for (TokenRun run : runs) {

@@ -5,7 +5,6 @@ import io.vertx.core.Future;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Catalogue;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.proto.internal.v1.Applied;
@@ -77,7 +76,6 @@ public final class CatalogueLog {
   }
 
   /** For a dry run: throws the TOO_LARGE with which {@link #submit} would fail. */
-  @Internal(shared = true)
   public static void requireFits(Entry.Builder entry) {
     int bytes = entry.setFormat(Catalogue.FORMAT).build().getSerializedSize();
     if (bytes > ReplicatedLog.ENTRY_BYTES_MAX) {

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * A log failure: the reason why the log has stopped participating in Raft until it is reopened.
@@ -30,7 +29,6 @@ public record LogStop(Kind kind, String why) {
     /** The failure needs an operator. */
     OTHER,
     /** A read, write or sync has failed, so the page cache may hold what the disk lacks. */
-    @Internal(shared = true)
     DISK_FAILED
   }
 

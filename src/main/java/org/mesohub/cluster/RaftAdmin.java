@@ -302,7 +302,6 @@ public final class RaftAdmin {
   }
 
   /** Sets the check of a node that requests to become a voter; it must not block. */
-  @Internal(shared = true)
   public void admitBy(Predicate<String> check) {
     admission = check;
   }

@@ -222,7 +222,6 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
    * term. That proves that no leader of a later term was elected before the call. Works on any
    * member.
    */
-  @Internal(shared = true)
   public CompletableFuture<Void> confirmTerm(long term) {
     return readBarrier == null
         ? CompletableFuture.completedFuture(null)
@@ -233,13 +232,11 @@ public final class RatisLog implements ReplicatedLog, AutoCloseable {
    * Makes {@link #barrier} also wait until all committed entries are applied here: a follower may
    * have applied one first, and shown it to a reader.
    */
-  @Internal(shared = true)
   public void allowFollowerReads() {
     followersRead = true;
   }
 
   /** Completes when this node has applied an index; fails after the timeout of a submit. */
-  @Internal(shared = true)
   public Future<Void> applied(long index) {
     return onCallersContext(adapter.applied.await(index, config.submitTimeout()));
   }

@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Rosters;
 import org.mesohub.cluster.storage.RaftFolder;
 import org.mesohub.disk.DurableFile;
@@ -79,7 +78,6 @@ public final class RosterFile {
    * @throws IllegalArgumentException if the result is invalid
    * @throws IllegalStateException if the node is running
    */
-  @Internal(shared = true)
   @SuppressWarnings("try")
   public Roster renumber(List<ListedMember> changes) throws IOException {
     Roster stored = read();
@@ -107,7 +105,6 @@ public final class RosterFile {
   }
 
   /** Returns the stored roster, or {@link Roster#NONE} if the file is missing or damaged. */
-  @Internal(shared = true)
   public Roster read() {
     try {
       return Files.exists(file) ? Rosters.of(load(file)) : Roster.NONE;

@@ -6,7 +6,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.function.Consumer;
-import org.mesohub.Internal;
 
 /**
  * A weighted FIFO semaphore that calls back instead of blocking. Thread-safe. A callback runs
@@ -85,7 +84,6 @@ public final class AsyncSemaphore {
   }
 
   /** The permits that are granted and not released. */
-  @Internal(shared = true)
   public synchronized long taken() {
     return permits - free;
   }

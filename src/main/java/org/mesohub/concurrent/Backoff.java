@@ -1,10 +1,8 @@
 package org.mesohub.concurrent;
 
 import java.util.concurrent.ThreadLocalRandom;
-import org.mesohub.Internal;
 
 /** Exponential backoff, in the unit of its bounds. Not thread-safe. */
-@Internal(shared = true)
 public final class Backoff {
   private final long first;
   private final long max;

@@ -3,10 +3,8 @@ package org.mesohub.concurrent;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.ToIntFunction;
-import org.mesohub.Internal;
 
 /** Splits lists into batches that fit in one message or command. */
-@Internal(shared = true)
 public final class Batching {
   private Batching() {}
 

@@ -5,10 +5,8 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /** Combinators that Vert.x futures lack. */
-@Internal(shared = true)
 public final class Futures {
   private Futures() {}
 

@@ -21,14 +21,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
 import java.util.function.Function;
-import org.mesohub.Internal;
 
 /**
  * Makes Vert.x resolve names as every other program on the host does. Its own resolver knows only
  * DNS and {@code /etc/hosts}, and so misses mDNS, LDAP and WINS; its alternative blocks the event
  * loop.
  */
-@Internal(shared = true)
 public final class NameResolution {
   /** Lets a new connection find a host that has moved. The JVM's defaults are 30 s and 10 s. */
   private static final String CACHE_SECONDS = "1";

@@ -6,7 +6,6 @@ import java.time.Duration;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -14,7 +13,6 @@ import org.slf4j.LoggerFactory;
  * The start of a node, during which local work has no deadline. Deadlines protect clients, and a
  * starting node has none: on a busy machine it waits, and logs what it is waiting for. Thread-safe.
  */
-@Internal(shared = true)
 public final class Startup {
   /** How often a step that has not finished is logged. */
   public static final Duration REPORT_PERIOD = Duration.ofSeconds(10);

@@ -5,10 +5,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import org.mesohub.Internal;
 
 /** Named daemon threads and their executors. None of them keeps the process alive. */
-@Internal(shared = true)
 public final class Threads {
   private Threads() {}
 

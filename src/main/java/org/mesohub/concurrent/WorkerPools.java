@@ -3,10 +3,8 @@ package org.mesohub.concurrent;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.internal.VertxInternal;
-import org.mesohub.Internal;
 
 /** Ties worker executors to the lifetime of their Vert.x instance. */
-@Internal(shared = true)
 public final class WorkerPools {
   private WorkerPools() {}
 

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.query.Condition;
 
 /**
@@ -17,7 +16,6 @@ import org.mesohub.query.Condition;
  * @param mail null if there is none, so that mail stays undelivered
  * @param publicUrl the start of links in messages; null for the node's own address
  */
-@Internal(shared = true)
 public record AlertSettings(
     List<Rule> rules, @Nullable MailServer mail, @Nullable String publicUrl) {
   public static final AlertSettings NONE = new AlertSettings(List.of(), null, null);
@@ -67,7 +65,6 @@ public record AlertSettings(
    * @param scope {@code all}, {@code local}, or {@code auto}: all if it names what this cluster
    *     lacks, and selects stations of a peer
    */
-  @Internal(shared = true)
   public record Rule(
       String name,
       String when,
@@ -85,7 +82,6 @@ public record AlertSettings(
       List<String> mail) {}
 
   /** The service whose form a webhook's requests have. */
-  @Internal(shared = true)
   public enum Body {
     json,
     slack,
@@ -97,7 +93,6 @@ public record AlertSettings(
   }
 
   /** A URL that may hold a secret, so its text is only its host. */
-  @Internal(shared = true)
   public record Webhook(URI url, Body body) {
     @Override
     public String toString() {
@@ -111,7 +106,6 @@ public record AlertSettings(
    * @param tls {@code starttls}, {@code implicit} or {@code none}
    * @param authority certificates in PEM; null for those that the machine trusts
    */
-  @Internal(shared = true)
   public record MailServer(
       HostPort address,
       String from,

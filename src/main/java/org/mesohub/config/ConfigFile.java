@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.placement.Members;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -157,7 +156,6 @@ public final class ConfigFile {
   }
 
   /** Reads one token by the rules of the list {@code security.tokens}. */
-  @Internal(shared = true)
   public static NodeConfig.Token token(Map<String, Object> item) throws ConfigException {
     var problems = new ArrayList<ConfigProblem>();
     Node node = new Yaml().represent(Map.of("tokens", List.of(item)));
@@ -169,7 +167,6 @@ public final class ConfigFile {
   }
 
   /** The file that marks a data folder whose log has had tokens. It is read before the log. */
-  @Internal(shared = true)
   public static Path tokenMarker(Path data) {
     return data.resolve("tokens-required");
   }

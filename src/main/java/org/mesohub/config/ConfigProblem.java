@@ -1,6 +1,5 @@
 package org.mesohub.config;
 
-import org.mesohub.Internal;
 import org.mesohub.notice.ChangeCode;
 import org.mesohub.notice.Notice;
 
@@ -18,7 +17,6 @@ public record ConfigProblem(int line, String key, String message) {
   }
 
   /** The problem of a key that was a field of a request. An item of a list counts as the list. */
-  @Internal(shared = true)
   public Notice notice() {
     return ChangeCode.INVALID_VALUE
         .of(message)

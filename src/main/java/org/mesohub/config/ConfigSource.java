@@ -13,7 +13,6 @@ import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.proto.internal.v1.MemberRecord;
@@ -35,7 +34,6 @@ import org.yaml.snakeyaml.nodes.Tag;
  * @param options top-level keys from the command line
  * @param piped the text of a file that can be read only once; null for a regular file
  */
-@Internal(shared = true)
 public record ConfigSource(
     @Nullable Path file, Map<String, String> options, @Nullable String piped) {
   /** The discovery port of a member that has its machine to itself. */

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.disk.DurableFile;
 import org.mesohub.disk.NativeLibraries;
 import org.mesohub.disk.Platform;
@@ -19,7 +18,6 @@ import org.mesohub.hash.Sha256;
  * the secret has been shown; a start that fails before that is repeated with another secret. The
  * methods block.
  */
-@Internal(shared = true)
 public record FirstToken(Path data) {
   public static final String CREATOR = "(first start)";
   public static final String PRINCIPAL = "admin";

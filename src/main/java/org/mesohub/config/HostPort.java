@@ -2,7 +2,6 @@ package org.mesohub.config;
 
 import java.util.Optional;
 import java.util.Set;
-import org.mesohub.Internal;
 
 /**
  * Where to listen or connect.
@@ -45,7 +44,6 @@ public record HostPort(String host, int port) {
   }
 
   /** Whether a server on this address listens on all interfaces. */
-  @Internal(shared = true)
   public boolean isWildcard() {
     return Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0").contains(host);
   }

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Rosters;
 import org.mesohub.cluster.RosterFile;
 import org.mesohub.disk.DurableFile;
@@ -30,7 +29,6 @@ import org.mesohub.tls.Validity;
  * The private folder {@code member} of a node that has invited members or joined by an invitation.
  * The methods block.
  */
-@Internal(shared = true)
 public record MemberFolder(Path data) {
   /** The key of the certificate authority, beside its certificate. */
   public static final String AUTHORITY_KEY = "authority-key.pem";

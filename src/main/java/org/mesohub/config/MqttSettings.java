@@ -4,10 +4,8 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /** The MQTT brokers to which the cluster subscribes. */
-@Internal(shared = true)
 public record MqttSettings(List<Broker> brokers) {
   public static final MqttSettings NONE = new MqttSettings(List.of());
 

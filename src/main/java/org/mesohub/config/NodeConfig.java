@@ -70,12 +70,12 @@ public record NodeConfig(
     Http http,
     Access access,
     Log log,
-    @Internal(shared = true) @Nullable Path profiles,
-    @Internal(shared = true) AlertSettings alerts,
-    @Internal(shared = true) SenderSettings senders,
-    @Internal(shared = true) MqttSettings mqtt,
-    @Internal(shared = true) Tuning tuning,
-    @Internal(shared = true) @Nullable String mongoFrom) {
+    @Nullable Path profiles,
+    AlertSettings alerts,
+    SenderSettings senders,
+    MqttSettings mqtt,
+    Tuning tuning,
+    @Nullable String mongoFrom) {
 
   /**
    * Optimizations that can be turned off.
@@ -84,7 +84,6 @@ public record NodeConfig(
    * @param warmUpReads whether that includes reads; with a small heap, only on request
    * @param commitPacing whether commits are delayed while queries lack CPU
    */
-  @Internal(shared = true)
   public record Tuning(boolean warmUp, boolean warmUpReads, boolean commitPacing) {
     public static final Tuning DEFAULT = new Tuning(true, !HeapPlan.IS_SMALL, true);
   }
@@ -104,7 +103,7 @@ public record NodeConfig(
       int requestsPerMinute,
       int burst,
       List<String> trustedProxies,
-      @Internal(shared = true) boolean certificateAccess) {
+      boolean certificateAccess) {
     public static final Access DEFAULT = new Access(false, 600, 100, List.of());
 
     @Internal
@@ -433,14 +432,13 @@ public record NodeConfig(
       int replication,
       Duration deadAfter,
       @Nullable PeerTls tls,
-      @Internal(shared = true) @Nullable String bind,
-      @Internal(shared = true) boolean followerReads,
-      @Internal(shared = true) long repairBytesPerSecond) {
+      @Nullable String bind,
+      boolean followerReads,
+      long repairBytesPerSecond) {
     public static final int REPLICATION = 3;
     public static final Duration DEAD_AFTER = Duration.ofMinutes(5);
     static final long REPAIR_BYTES_PER_SECOND = 128L << 20;
 
-    @Internal(shared = true)
     public Cluster {}
 
     /** With the default bind address. */
@@ -490,8 +488,7 @@ public record NodeConfig(
       @Nullable String defaultNetwork,
       Map<String, String> aliases,
       Map<String, String> licences,
-      @Internal(shared = true) Map<String, NetworkDescription> descriptions) {
-    @Internal(shared = true)
+      Map<String, NetworkDescription> descriptions) {
     public Networks {
       var all = new TreeMap<>(descriptions);
       licences.keySet().forEach(network -> all.putIfAbsent(network, NetworkDescription.NONE));
@@ -574,7 +571,7 @@ public record NodeConfig(
       int queriesPerSecond,
       Map<String, Set<String>> closed,
       Set<String> acceptDeletionsFrom,
-      @Internal(shared = true) Duration maxCopyAge) {
+      Duration maxCopyAge) {
     public static final Duration PATIENCE = Duration.ofSeconds(10);
     public static final int HOPS = 4;
     public static final int QUERIES_PER_SECOND = 1_000;
@@ -582,7 +579,6 @@ public record NodeConfig(
     /** Stands for all peers, where clusters are named that are told something. */
     public static final String MEMBERS = "members";
 
-    @Internal(shared = true)
     public Federation {}
 
     /** No copy stands in for a peer that is down. */
@@ -752,8 +748,7 @@ public record NodeConfig(
    *
    * @param requireToken whether only to a token that may read all networks
    */
-  public record Metrics(boolean enabled, @Internal(shared = true) boolean requireToken) {
-    @Internal(shared = true)
+  public record Metrics(boolean enabled, boolean requireToken) {
     public Metrics {}
 
     /** Served without a token. */
@@ -948,37 +943,31 @@ public record NodeConfig(
       return this;
     }
 
-    @Internal(shared = true)
     public Builder profiles(@Nullable Path profiles) {
       this.profiles = profiles;
       return this;
     }
 
-    @Internal(shared = true)
     public Builder alerts(AlertSettings alerts) {
       this.alerts = alerts;
       return this;
     }
 
-    @Internal(shared = true)
     public Builder senders(SenderSettings senders) {
       this.senders = senders;
       return this;
     }
 
-    @Internal(shared = true)
     public Builder mqtt(MqttSettings mqtt) {
       this.mqtt = mqtt;
       return this;
     }
 
-    @Internal(shared = true)
     public Builder tuning(Tuning tuning) {
       this.tuning = tuning;
       return this;
     }
 
-    @Internal(shared = true)
     public Builder mongoFrom(@Nullable String value) {
       mongoFrom = value;
       return this;

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import org.mesohub.Internal;
 import org.mesohub.api.Right;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.Yaml;
@@ -26,7 +25,6 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
   }
 
   /** With a stored token that has the right admin, the file may drop all its tokens. */
-  @Internal(shared = true)
   public static Reconfiguration of(NodeConfig running, NodeConfig next, boolean hasStoredAdmin) {
     check(running, next, hasStoredAdmin);
     NodeConfig effective = merge(running, next);
@@ -129,7 +127,6 @@ public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
    * The running configuration without the tokens and console keys that a pending restart will
    * withdraw. New tokens wait for its policies, except those of administrators.
    */
-  @Internal(shared = true)
   public static NodeConfig untilRestart(
       NodeConfig running, NodeConfig next, boolean hasStoredAdmin) {
     List<NodeConfig.Token> tokens =

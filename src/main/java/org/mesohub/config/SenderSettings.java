@@ -2,7 +2,6 @@ package org.mesohub.config;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 
 /**
@@ -11,12 +10,10 @@ import org.mesohub.observation.StationKey;
  * @param listen the address of the listener for consoles; null if it is off
  * @param stationTag the tags that name the station of an InfluxDB line
  */
-@Internal(shared = true)
 public record SenderSettings(@Nullable HostPort listen, List<Console> consoles, String stationTag) {
   public static final SenderSettings NONE = new SenderSettings(null, List.of(), "station");
 
   /** A secret and the one station that it writes. */
-  @Internal(shared = true)
   public record Console(StationKey station, String key) {
     /** Keeps the secret out of logs. */
     @Override

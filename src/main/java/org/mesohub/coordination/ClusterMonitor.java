@@ -17,7 +17,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.catalog.NameRegisters;
@@ -188,18 +187,15 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
   }
 
   /** Sets the source of this node's outages, which must not block. */
-  @Internal(shared = true)
   public void problemsFrom(Supplier<List<String>> source) {
     problems = source;
   }
 
   /** Sets the source of {@link RepairScheduler#replicasMin}. */
-  @Internal(shared = true)
   public void replicasFrom(Function<Set<String>, OptionalInt> source) {
     replicasMin = source;
   }
 
-  @Internal(shared = true)
   @Override
   public Future<NodeInfoResponse> report() {
     var health =
@@ -209,13 +205,11 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
     return PeerNode.super.report().map(info -> health.mergeFrom(info).build());
   }
 
-  @Internal(shared = true)
   @Override
   public Future<ProbeResponse> probe(String memberId) {
     return peers.probe(memberId);
   }
 
-  @Internal(shared = true)
   @Override
   public Future<Long> readIndex() {
     return followerReads == null ? PeerNode.super.readIndex() : followerReads.readIndex();
@@ -238,7 +232,6 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
         .collect(Collectors.toSet());
   }
 
-  @Internal(shared = true)
   @Override
   public Health health() {
     OptionalInt replicas =
@@ -354,7 +347,6 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
   }
 
   @Override
-  @Internal(shared = true)
   public Future<List<Rejected>> rejectsAfter(String key) {
     return rejects.pages().after(key);
   }

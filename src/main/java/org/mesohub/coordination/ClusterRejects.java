@@ -7,7 +7,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.grpc.NodePeers;
 import org.mesohub.store.RejectStore;
 import org.slf4j.Logger;
@@ -43,13 +42,11 @@ public record ClusterRejects(RejectStore own, NodePeers peers) implements Reject
   }
 
   @Override
-  @Internal(shared = true)
   public Pages pages() {
     return own.pages();
   }
 
   @Override
-  @Internal(shared = true)
   public List<Pages> byNode() {
     List<Pages> all = new ArrayList<>(own.byNode());
     peers

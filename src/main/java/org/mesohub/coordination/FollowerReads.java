@@ -12,7 +12,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.RatisLog;
@@ -28,7 +27,6 @@ import org.mesohub.retrieval.ApiErrors;
  * Linearizable reads on followers (Ongaro 2014, §6.4): a follower requests the leader's confirmed
  * commit index, and reads once it has applied that. Thread-safe.
  */
-@Internal(shared = true)
 public final class FollowerReads implements SharedReads {
   /** Longest wait of a follower for its log, and its pause after a barrier has failed. */
   private static final long WAIT_MS = 1_000;

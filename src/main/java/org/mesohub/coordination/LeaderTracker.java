@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.cluster.LeaderChange;
 import org.mesohub.cluster.Progress;
 import org.mesohub.cluster.RaftConfig;
@@ -143,13 +142,11 @@ public final class LeaderTracker implements Leadership, StaleBound, AutoCloseabl
   }
 
   @Override
-  @Internal(shared = true)
   public List<Member> members() {
     return membership.now().all();
   }
 
   @Override
-  @Internal(shared = true)
   public @Nullable SharedReads sharedReads() {
     return sharedReads;
   }

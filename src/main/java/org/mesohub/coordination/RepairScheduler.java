@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.cluster.RatisLog;
@@ -149,7 +148,6 @@ public final class RepairScheduler implements AutoCloseable {
    * leads and has finished a round since a member last came or went, which may have lost its
    * chunks.
    */
-  @Internal(shared = true)
   public OptionalInt replicasMin(Set<String> available, ReplicationLimits limits) {
     Round round = last;
     Basis now = basis();

@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.DeleteOutcome;
 import org.mesohub.api.PutOptions;
@@ -102,7 +101,6 @@ public final class Deletion {
   }
 
   /** What a deletion covers now: a renamed station under all its ids, each in its period. */
-  @Internal(shared = true)
   public List<Selection> storedRows(Selection selection) {
     return new StoredRows(catalogue.state(), selection).parts();
   }

@@ -11,10 +11,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Objects;
-import org.mesohub.Internal;
 
 /** Replaces files so that a power cut leaves the old content or the new, never a part. */
-@Internal(shared = true)
 public final class DurableFile {
   /** Suffix of the temporary file of {@link #write}; one that a crash left can be deleted. */
   public static final String UNFINISHED = ".tmp";

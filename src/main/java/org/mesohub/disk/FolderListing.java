@@ -14,10 +14,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
-import org.mesohub.Internal;
 
 /** Lists the regular files below a folder, without hidden and unfinished ones. */
-@Internal(shared = true)
 public final class FolderListing {
   /** How programs name files that they are still writing. */
   private static final Set<String> UNFINISHED = Set.of("part", "partial", "tmp", "filepart");

@@ -4,13 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.mesohub.Internal;
 
 /**
  * Where zstd, SQLite and BoringSSL unpack their machine code. By default that is the temporary
  * folder, which hardened hosts mount with {@code noexec}.
  */
-@Internal(shared = true)
 public final class NativeLibraries {
   /** The subfolder of a node's data folder that stands in for the temporary folder. */
   public static final String FOLDER = "native";

@@ -17,10 +17,8 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.mesohub.Internal;
 
 /** The differences between Linux, other POSIX systems and Windows. The methods block. */
-@Internal(shared = true)
 public final class Platform {
   private static final boolean IS_WINDOWS = System.getProperty("os.name", "").startsWith("Windows");
 

@@ -9,7 +9,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 import org.mesohub.station.Licences;
 import org.mesohub.station.NetworkDescription;
 
@@ -20,7 +19,6 @@ import org.mesohub.station.NetworkDescription;
  * @param licences of each network's rows; the empty text stands for rows without one
  * @param origin a sentence with the cluster and the commit
  */
-@Internal(shared = true)
 public record Citation(
     SortedMap<String, NetworkDescription> networks,
     SortedMap<String, SortedSet<String>> licences,

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.mesohub.Internal;
 
 /**
  * What an export recorded about its data set.
@@ -24,8 +23,7 @@ public record Manifest(
     Map<String, String> columns,
     SortedMap<YearMonth, Partition> partitions,
     SortedMap<LocalDate, Long> days,
-    @Internal(shared = true) Set<String> packageFiles) {
-  @Internal(shared = true)
+    Set<String> packageFiles) {
   public Manifest {}
 
   /** Without a data package. */
@@ -43,7 +41,6 @@ public record Manifest(
    * This manifest without what depends on the clock or on later commits: bases, modification times,
    * empty months and versions of days. The next run then compares the files by their hashes.
    */
-  @Internal(shared = true)
   public Manifest reproducible() {
     var files = new TreeMap<>(partitions);
     files.values().removeIf(month -> !month.hasFile());
@@ -51,7 +48,6 @@ public record Manifest(
     return new Manifest(complete, cluster, commit, columns, files, new TreeMap<>(), packageFiles);
   }
 
-  @Internal(shared = true)
   public Manifest withPackageFiles(Set<String> names) {
     return new Manifest(complete, cluster, commit, columns, partitions, days, names);
   }

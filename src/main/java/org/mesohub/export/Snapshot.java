@@ -12,7 +12,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Restorations;
 import org.mesohub.hash.PartialFingerprint;
 import org.mesohub.hash.Sha256;
@@ -24,14 +23,13 @@ public record Snapshot(
     String cluster,
     long commit,
     NavigableMap<LocalDate, DayState> days,
-    @Internal(shared = true) Restorations restorations) {
+    Restorations restorations) {
   /**
    * Raise it when equal rows give other types or values in a file. The next run then rewrites all
    * months, since readers cannot combine files of different types.
    */
   private static final int FILE_REVISION = 2;
 
-  @Internal(shared = true)
   public Snapshot {}
 
   /** Of a cluster that was never restored. */
@@ -40,7 +38,6 @@ public record Snapshot(
   }
 
   /** The cluster that made a commit, which a restore does not change. */
-  @Internal(shared = true)
   public String clusterOf(long number) {
     return restorations.clusterOf(number, cluster);
   }

@@ -8,12 +8,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.mesohub.Internal;
 import org.mesohub.config.UsageException;
 import org.mesohub.disk.FolderListing;
 
 /** Expands file arguments, including glob patterns that the shell left unexpanded. */
-@Internal(shared = true)
 public final class Globs {
   /** Stands for standard input. */
   public static final String STDIN = "-";

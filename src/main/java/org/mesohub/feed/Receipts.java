@@ -16,7 +16,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.disk.DurableFile;
 import org.mesohub.proto.v1.PutToken;
 
@@ -25,7 +24,6 @@ import org.mesohub.proto.v1.PutToken;
  * token is committed, backed up and lost together with its put, so a store that knows a token has
  * that put and all earlier ones, whatever its commit numbers are. For one thread.
  */
-@Internal(shared = true)
 public final class Receipts {
   /** The name of the file, in the folder of a feed's state. */
   public static final String FILE = ".mesohub-receipts";

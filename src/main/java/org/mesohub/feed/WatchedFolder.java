@@ -15,7 +15,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 import org.mesohub.disk.FolderListing;
 import org.mesohub.disk.Platform;
 import org.mesohub.segment.ChunkId;
@@ -25,7 +24,6 @@ import org.mesohub.segment.ChunkId;
  * polls. Stored files move to {@code done} and rejected ones to {@code failed}, each under its
  * relative path, the latter with the reason beside it.
  */
-@Internal(shared = true)
 public final class WatchedFolder {
   public static final String DONE = "done";
   public static final String FAILED = "failed";

@@ -4,12 +4,10 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.function.BiPredicate;
 import java.util.function.Function;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationSelector;
 
 /** What a reader knows about the answers to its {@link Question}s. */
-@Internal(shared = true)
 public record Answers(
     Mode mode,
     BiFunction<String, List<String>, String> given,
@@ -31,7 +29,6 @@ public record Answers(
   public static final Column ANY_COLUMN = Column.text("");
 
   /** What happens to a column whose meaning is only likely. */
-  @Internal(shared = true)
   public enum Mode {
     /** It keeps its own name, and the question goes to {@link RowSink#proposed}. */
     DEFAULT,

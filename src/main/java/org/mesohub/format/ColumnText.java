@@ -11,7 +11,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
@@ -28,7 +27,6 @@ import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 
 /** Columns as people read and type them. */
-@Internal(shared = true)
 public final class ColumnText {
   /** What a person may type as the meaning of a column. */
   public static final String EXPECTED =

@@ -9,7 +9,6 @@ import org.mesohub.format.read.RejectReporter;
 import org.mesohub.observation.Column;
 
 /** The sender's series that last wrote each column of a station, in any unit. Thread-safe. */
-@Internal(shared = true)
 public final class ColumnWriters {
   private static final int COLUMNS_MAX = 10_000;
   private static final int ID_CHARS_MAX = 300;

@@ -18,7 +18,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.FieldChanges.UnitSource;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.table.heading.SenderNames;
@@ -45,7 +44,6 @@ import org.mesohub.observation.VariableDictionary;
  * @param usesArrival whether the row has the time of its arrival
  * @param hasWrongClock whether that is because the report's time is impossible
  */
-@Internal(shared = true)
 public record ConsoleReport(
     ObservationBatch row, ReadMeanings meanings, boolean usesArrival, boolean hasWrongClock) {
   private static final String CONSOLE = "console";

@@ -9,13 +9,11 @@ import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 
 /**
  * Makes untrusted text safe for a terminal. C0 and C1 controls, line separators and bidirectional
  * controls become escapes as in JSON, so JSON keeps its meaning.
  */
-@Internal(shared = true)
 public final class ControlCodes {
   private static final String CONTROLS =
       "\\p{Cc}\\u061c\\u200e\\u200f\\u2028-\\u202e\\u2066-\\u2069";

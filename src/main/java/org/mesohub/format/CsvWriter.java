@@ -1,7 +1,6 @@
 package org.mesohub.format;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
@@ -28,7 +27,6 @@ public final class CsvWriter extends RowWriter {
   /**
    * @param separator a comma or a tab
    */
-  @Internal(shared = true)
   public CsvWriter(List<Column> columns, FormulaGuard guard, RowStyle style, char separator) {
     super(columns);
     this.guard = guard;

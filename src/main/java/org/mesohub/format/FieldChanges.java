@@ -8,7 +8,6 @@ import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.FieldMeaning;
@@ -21,7 +20,6 @@ import org.mesohub.observation.TimeRange;
  * @param changes oldest first
  * @param current the present id of a station
  */
-@Internal(shared = true)
 public record FieldChanges(List<Change> changes, UnaryOperator<String> current) {
   /** The sources under which the messages of consoles and InfluxDB clients are stored. */
   public static final Set<String> SENDER_SOURCES = Set.of("console", "influx");
@@ -33,7 +31,6 @@ public record FieldChanges(List<Change> changes, UnaryOperator<String> current) 
    * @param period the times of the rows
    * @param sensor its heading is the name of a field or, for any field of a column, a label
    */
-  @Internal(shared = true)
   public record Change(String station, TimeRange period, SensorRecord sensor) {
     /** Whether it concerns a field that has been read as a column. */
     public boolean concerns(String name, @Nullable Column read) {
@@ -118,7 +115,6 @@ public record FieldChanges(List<Change> changes, UnaryOperator<String> current) 
   }
 
   /** Who says in which unit a field is. */
-  @Internal(shared = true)
   public enum UnitSource {
     /** Nobody, so the unit of a change applies. */
     NONE,

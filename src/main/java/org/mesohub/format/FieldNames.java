@@ -3,14 +3,12 @@ package org.mesohub.format;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.SenderNames;
 import org.mesohub.format.table.layout.columns.LoneHeading;
 import org.mesohub.observation.Column;
 
 /** Where the values of a sender's field are stored if nobody has said what it means. */
-@Internal(shared = true)
 public final class FieldNames {
   private FieldNames() {}
 

@@ -60,7 +60,6 @@ public final class FormatException extends RuntimeException implements Noticed {
     return named;
   }
 
-  @Internal(shared = true)
   @Override
   public @Nullable Notice notice() {
     return notice;
@@ -87,13 +86,11 @@ public final class FormatException extends RuntimeException implements Noticed {
   }
 
   /** What the message asks of the sender; inherited from a cause. */
-  @Internal(shared = true)
   public List<Question> questions() {
     return questions;
   }
 
   /** The refused table as far as it was understood; inherited from a cause. */
-  @Internal(shared = true)
   public @Nullable InputTable table() {
     return table;
   }

@@ -2,7 +2,6 @@ package org.mesohub.format;
 
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.format.detect.AdjustedCheck;
 import org.mesohub.format.detect.ContextSkipper;
 import org.mesohub.format.detect.DetectingReader;
@@ -52,7 +51,6 @@ public final class FormatReaders {
    * The variable as which a TOA5 table also stores a column with an everyday name; empty for
    * others.
    */
-  @Internal(shared = true)
   public static Optional<String> copiedAs(Column own) {
     return Stream.of("Smp", "Tot")
         .filter(any -> VariableDictionary.variable(own.variable()).isEmpty())

@@ -3,7 +3,6 @@ package org.mesohub.format;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 
@@ -14,7 +13,6 @@ import org.mesohub.observation.Column;
  *     cannot be corrected, and then only the columns that its layout reports are listed
  * @param draft of a refused table, a complete mapping with a {@code ?} for each open question
  */
-@Internal(shared = true)
 public record InputTable(List<String> settings, List<Source> columns, String draft) {
   /**
    * A column of the input, or a variable of a long or wide table. One with neither a role nor a
@@ -27,7 +25,6 @@ public record InputTable(List<String> settings, List<Source> columns, String dra
    * @param own the target that keeps it under its own name; lazy, as it parses cells
    * @param notice why the sender should check the target; null for no doubt
    */
-  @Internal(shared = true)
   public record Source(
       String heading,
       String reference,

@@ -1,11 +1,9 @@
 package org.mesohub.format;
 
 import java.util.Set;
-import org.mesohub.Internal;
 import org.mesohub.format.records.MessageReader;
 
 /** A JSON payload that a broker delivers. Unlike a file, it may lack a time. */
-@Internal(shared = true)
 public final class JsonMessage {
   private JsonMessage() {}
 

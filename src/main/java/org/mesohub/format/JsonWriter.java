@@ -1,7 +1,6 @@
 package org.mesohub.format;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 
 /**
@@ -16,7 +15,6 @@ public final class JsonWriter extends JsonRows {
     this(columns, RowStyle.DEFAULT);
   }
 
-  @Internal(shared = true)
   public JsonWriter(List<Column> columns, RowStyle style) {
     super(columns, style);
   }

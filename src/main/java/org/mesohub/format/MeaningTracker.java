@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.Meanings;
@@ -20,7 +19,6 @@ import org.mesohub.observation.TimeRange;
  * Follows how the rows of a put are read. The first field of a column counts for all rows, except
  * at the stations and times of a later one, as from another file of an archive. Not thread-safe.
  */
-@Internal(shared = true)
 public final class MeaningTracker {
   /**
    * @param spans by station, the times of its rows; empty for the first field of a column

@@ -3,14 +3,12 @@ package org.mesohub.format;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.format.generate.Mesonet;
 import org.mesohub.format.generate.PlantedFault;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 
 /** The files of a {@link Mesonet} over a range of time. */
-@Internal(shared = true)
 public final class MesonetGenerator {
   private final Mesonet network;
   private final long fromMicros;

@@ -1,12 +1,10 @@
 package org.mesohub.format;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.format.read.ForwardingSink;
 import org.mesohub.observation.ObservationBatch;
 
 /** A decorator that reduces a reader's activity to progress and checkpoints, such as rejects. */
-@Internal(shared = true)
 public abstract class MeteredSink extends ForwardingSink {
   protected MeteredSink(RowSink sink) {
     super(sink);

@@ -1,7 +1,6 @@
 package org.mesohub.format;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 
 /**
@@ -14,7 +13,6 @@ public final class NdjsonWriter extends JsonRows {
     this(columns, RowStyle.DEFAULT);
   }
 
-  @Internal(shared = true)
   public NdjsonWriter(List<Column> columns, RowStyle style) {
     super(columns, style);
   }

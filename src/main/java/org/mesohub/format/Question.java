@@ -1,7 +1,6 @@
 package org.mesohub.format;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.PutCode;
 
@@ -16,7 +15,6 @@ import org.mesohub.notice.PutCode;
  *     mapping}, it and the choices are lines of a {@code columns : detected} mapping.
  * @param headings of the table, which {@link Answers#lines} takes; readers leave them empty
  */
-@Internal(shared = true)
 public record Question(
     String option,
     Notice notice,
@@ -36,7 +34,6 @@ public record Question(
   }
 
   /** A value of the option, and its meaning. */
-  @Internal(shared = true)
   public record Choice(String value, Notice notice) {
     public Choice(String value, String label) {
       this(value, Notice.note(label));

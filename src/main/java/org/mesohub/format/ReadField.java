@@ -1,7 +1,6 @@
 package org.mesohub.format;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.TimeRange;
 
@@ -11,16 +10,13 @@ import org.mesohub.observation.TimeRange;
  * @param station the only one that sends it; empty if it is in the rows that follow
  * @param changed the rows that may have another meaning than the planned one
  */
-@Internal(shared = true)
 public record ReadField(String station, FieldMeaning planned, List<Rows> changed, Lookup meanings) {
   /**
    * @param station empty for all
    */
-  @Internal(shared = true)
   public record Rows(String station, TimeRange period) {}
 
   /** Finds the meanings of the field in a row. */
-  @Internal(shared = true)
   public interface Lookup {
     List<FieldMeaning> at(String station, long micros);
   }

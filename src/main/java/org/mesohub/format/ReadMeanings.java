@@ -3,7 +3,6 @@ package org.mesohub.format;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.Meanings;
 
@@ -15,14 +14,12 @@ import org.mesohub.observation.Meanings;
  * @param common the meanings of all rows, unless they differ
  * @param byRow makes a lookup for one thread; null unless the rows differ
  */
-@Internal(shared = true)
 public record ReadMeanings(
     List<FieldMeaning> fields, long version, Meanings common, @Nullable Supplier<Lookup> byRow) {
   /** Of rows whose client has named their columns. */
   public static final ReadMeanings NONE = of(Meanings.NONE, 0);
 
   /** Finds the meanings of a row. */
-  @Internal(shared = true)
   public interface Lookup {
     Meanings at(String station, long micros);
   }

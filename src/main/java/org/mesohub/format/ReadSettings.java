@@ -1,7 +1,5 @@
 package org.mesohub.format;
 
-import org.mesohub.Internal;
-
 /**
  * The sender's settings for reading a file, besides its zone, date and mapping.
  *
@@ -22,11 +20,10 @@ public record ReadSettings(
     int intervalSeconds,
     long contextBytes,
     boolean replace,
-    @Internal(shared = true) String sheets,
-    @Internal(shared = true) boolean replaceAll) {
+    String sheets,
+    boolean replaceAll) {
   public static final ReadSettings NONE = new ReadSettings("", "", "", 0, 0, false);
 
-  @Internal(shared = true)
   public ReadSettings {}
 
   /** For all visible sheets. */

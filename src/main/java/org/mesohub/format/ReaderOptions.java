@@ -26,8 +26,8 @@ public record ReaderOptions(
     @Nullable KnownStations known,
     SourceHints hints,
     @Nullable Path temporary,
-    @Internal(shared = true) Profiles profiles,
-    @Internal(shared = true) Answers answers) {
+    Profiles profiles,
+    Answers answers) {
   /** Rows of a batch unless told otherwise: as many as a chunk holds. */
   public static final int BATCH_ROWS_DEFAULT = 65_536;
 
@@ -102,13 +102,11 @@ public record ReaderOptions(
         batchRowsMax, defaultNetwork, unpackedBytesMax, known, hints, folder, profiles, answers);
   }
 
-  @Internal(shared = true)
   public ReaderOptions withProfiles(Profiles others) {
     return new ReaderOptions(
         batchRowsMax, defaultNetwork, unpackedBytesMax, known, hints, temporary, others, answers);
   }
 
-  @Internal(shared = true)
   public ReaderOptions withAnswers(Answers others) {
     return new ReaderOptions(
         batchRowsMax, defaultNetwork, unpackedBytesMax, known, hints, temporary, profiles, others);

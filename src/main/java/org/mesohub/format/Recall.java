@@ -2,13 +2,11 @@ package org.mesohub.format;
 
 import java.util.List;
 import java.util.Map;
-import org.mesohub.Internal;
 
 /**
  * What earlier puts and curators contribute to one table. They spoke of other files, so evidence in
  * this one can reopen it.
  */
-@Internal(shared = true)
 public interface Recall {
   Recall NONE = new Recall() {};
 

@@ -2,7 +2,6 @@ package org.mesohub.format;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
@@ -23,63 +22,51 @@ public interface RowSink {
   /** How the input was understood, such as the meaning of a column. May be repeated. */
   default void note(String text) {}
 
-  @Internal(shared = true)
   default void note(Notice notice) {
     note(notice.text());
   }
 
   /** How a table's columns were understood. The supplier is valid only during the call. */
-  @Internal(shared = true)
   default void table(Supplier<InputTable> table) {}
 
   /** How the columns of a table with headings are read. */
-  @Internal(shared = true)
   default void sensors(TableSensors table) {}
 
   /** How a heading or field is read, before its rows. It may be reported repeatedly. */
-  @Internal(shared = true)
   default void reads(ReadField field) {}
 
   /** A field whose values hold. It may be reported repeatedly. */
-  @Internal(shared = true)
   default void held(HeldField field) {}
 
   /** The names of all sheets of a workbook, before any of them is read. */
-  @Internal(shared = true)
   default void sheets(List<String> names) {}
 
   /** An assumption or alteration that the sender should check. May be repeated. */
   default void warn(String text) {}
 
-  @Internal(shared = true)
   default void warn(Notice notice) {
     warn(notice.text());
   }
 
   /** A question that did not refuse the table with these headings. May be repeated. */
-  @Internal(shared = true)
   default void proposed(List<String> headings, Question question) {
     warn(question.warning());
   }
 
   /** Reports how many questions of a table were not {@link #proposed}, as it has too many. */
-  @Internal(shared = true)
   default void omittedQuestions(int count) {
     warn(Question.omitted(count));
   }
 
   /** Reports, before the rows, that the proposal is taken as the answer. */
-  @Internal(shared = true)
   default void accepted(Question question) {
     warn(PutCode.PROPOSAL_ACCEPTED.of(question.notice(), question.describe(question.proposal())));
   }
 
   /** The question that a column would raise if its reading were not stated; a warning follows. */
-  @Internal(shared = true)
   default void contradicted(Question question) {}
 
   /** The name that a table of observations gives its station. May be repeated. */
-  @Internal(shared = true)
   default void named(StationRecord station) {}
 
   /** Reports that an option was used, or that the input agrees with it. May be repeated. */
@@ -97,7 +84,6 @@ public interface RowSink {
   /**
    * Reports, before the rows, that they must not overwrite a row with a higher correction number.
    */
-  @Internal(shared = true)
   default void numberedCorrections() {}
 
   /**
@@ -112,7 +98,6 @@ public interface RowSink {
    *
    * @param unpackedBytes produced by decompression or conversion since the last call; may be 0
    */
-  @Internal(shared = true)
   default void checkpoint(long unpackedBytes) {}
 
   /** Stations of a station list, in input order; never empty. */

@@ -5,13 +5,11 @@ import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.util.function.Function;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
 
 /** How a writer names columns, and the zone in which it shows times. */
-@Internal(shared = true)
 public record RowStyle(Function<Column, String> headings, ZoneId zone) {
   public static final RowStyle DEFAULT = new RowStyle(VariableDictionary::label, ZoneOffset.UTC);
 

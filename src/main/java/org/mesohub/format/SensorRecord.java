@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.Units;
@@ -22,7 +21,6 @@ import org.mesohub.observation.Units;
  * @param isProvisional whether no values have borne it out yet, so that a put may replace it
  * @param former of a field that a curator has changed, the column that it had before
  */
-@Internal(shared = true)
 public record SensorRecord(
     String heading,
     String unitCell,
@@ -34,7 +32,6 @@ public record SensorRecord(
     boolean isProvisional,
     @Nullable Column former) {
   /** Who settled the meaning, in rising authority. The order is part of the stored format. */
-  @Internal(shared = true)
   public enum Basis {
     /** Nobody: the column has its own name, or an open question. */
     OPEN,

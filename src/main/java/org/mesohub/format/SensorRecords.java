@@ -2,11 +2,9 @@ package org.mesohub.format;
 
 import java.util.List;
 import java.util.Set;
-import org.mesohub.Internal;
 import org.mesohub.observation.FieldMeaning;
 
 /** The sensor records that readers may consult. */
-@Internal(shared = true)
 public interface SensorRecords {
   SensorRecords NONE = table -> Recall.NONE;
 
@@ -17,11 +15,9 @@ public interface SensorRecords {
    * @param headings as {@link Answers#lines} takes them
    * @param profile the one that reads it; empty for none
    */
-  @Internal(shared = true)
   record TableKey(String network, List<String> stations, List<String> headings, String profile) {}
 
   /** What curators had said at one moment. Immutable. */
-  @Internal(shared = true)
   interface Version {
     Version NONE = (networks, fields) -> 0;
 

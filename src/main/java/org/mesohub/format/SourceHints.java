@@ -2,7 +2,6 @@ package org.mesohub.format;
 
 import java.time.ZoneId;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * What the sender says of a file that does not say it itself.
@@ -26,11 +25,10 @@ public record SourceHints(
     String mapping,
     boolean networkGiven,
     ReadSettings settings,
-    @Internal(shared = true) boolean isArrivalKnown) {
+    boolean isArrivalKnown) {
   /** Nothing is known, and the file came in 1970. */
   public static final SourceHints NONE = new SourceHints("", null, 0, null, "");
 
-  @Internal(shared = true)
   public SourceHints {}
 
   /** With a known time of arrival. */

@@ -23,8 +23,7 @@ import org.mesohub.station.Edit;
  * One entry of a station list. Texts are empty and numbers null where the list has no value.
  * Latitude and longitude are in degrees north and east, the elevation in metres above sea level.
  */
-public record StationRecord(
-    StationKey key, @Internal(shared = true) Description description, @Internal Details details)
+public record StationRecord(StationKey key, Description description, @Internal Details details)
     implements Described {
   /**
    * What an entry says beyond its description.
@@ -70,7 +69,6 @@ public record StationRecord(
     description = description.normalized();
   }
 
-  @Internal(shared = true)
   public StationRecord(StationKey key, Description description) {
     this(key, description, Details.NONE);
   }
@@ -103,7 +101,6 @@ public record StationRecord(
   /**
    * What the entry changes. The elevation of an earlier site does not carry over to a dated one.
    */
-  @Internal(shared = true)
   public List<Edit> edits() {
     var describe =
         new Change.Describe(
@@ -141,7 +138,6 @@ public record StationRecord(
   }
 
   /** Why its key or description is invalid; null if both are valid. */
-  @Internal(shared = true)
   public @Nullable String fault() {
     if (key.station().isEmpty() || StationKey.isTooLong(key.station())) {
       return "station id is empty or longer than " + StationKey.ID_BYTES_MAX + " bytes";

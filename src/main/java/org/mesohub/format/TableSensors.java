@@ -2,7 +2,6 @@ package org.mesohub.format;
 
 import java.util.List;
 import java.util.Map;
-import org.mesohub.Internal;
 
 /**
  * How a table was read, for the records of its headings.
@@ -10,7 +9,6 @@ import org.mesohub.Internal;
  * @param settings what its rows have shown, as in {@link Recall#settings}
  * @param recalled the records by which it was read
  */
-@Internal(shared = true)
 public record TableSensors(
     SensorRecords.TableKey table,
     List<SensorRecord> sensors,

@@ -1,12 +1,10 @@
 package org.mesohub.format;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.observation.Variable;
 
 /** The units that are offered to a sender for a column of a known variable. */
-@Internal(shared = true)
 public final class TargetChoices {
   private TargetChoices() {}
 

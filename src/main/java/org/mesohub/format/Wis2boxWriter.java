@@ -16,7 +16,6 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.format.Wis2boxTemplate.Entry;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -41,7 +40,6 @@ import org.mesohub.station.RecordHistory;
  * <p>A trace is written as BUFR's -0.1, or -0.01 for snow. The template has no seconds, so two rows
  * of a station in one minute are an error.
  */
-@Internal(shared = true)
 public final class Wis2boxWriter implements BatchWriter {
   /** The longest mean that stands for an instantaneous value, as in WMO-No. 8. */
   private static final int MEAN_SECONDS_MAX = 600;

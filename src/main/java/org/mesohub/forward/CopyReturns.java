@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.forward.peer.PeerClient;
@@ -22,7 +21,6 @@ import org.mesohub.proto.v1.ReclaimRequest;
  *
  * @param clients the connections to the peers, by name
  */
-@Internal(shared = true)
 public record CopyReturns(
     Vertx vertx,
     FederationSettings settings,

@@ -7,7 +7,6 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Registers;
 import org.mesohub.catalog.SharedRows;
 import org.mesohub.forward.sync.CopyLedger;
@@ -18,7 +17,6 @@ import org.mesohub.routing.Sharing;
 import org.mesohub.settings.GuardedCopies;
 
 /** The networks of which replication or overflow has moved rows between this cluster and a peer. */
-@Internal(shared = true)
 public record ExchangedRows(Registers registers, String peer) {
   private static final String PUSH = "push/";
 

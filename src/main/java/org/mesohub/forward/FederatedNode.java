@@ -17,7 +17,6 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.access.NetworkView;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
@@ -458,7 +457,6 @@ record FederatedNode(
   }
 
   @Override
-  @Internal(shared = true)
   public Future<Boolean> hasPut(PutOptions.Token token, List<String> principals) {
     return local.hasPut(token, principals);
   }

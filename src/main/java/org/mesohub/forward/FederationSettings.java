@@ -36,7 +36,7 @@ import org.mesohub.tls.PublicTls;
  * @param partners supplies the current partners, by cluster name
  */
 public record FederationSettings(
-    @Internal(shared = true) Supplier<Names> names,
+    Supplier<Names> names,
     String node,
     Endpoint own,
     @Nullable PublicTls identity,
@@ -48,8 +48,7 @@ public record FederationSettings(
     Map<String, String> aliases,
     Supplier<List<String>> notices,
     Set<String> acceptDeletionsFrom,
-    @Internal(shared = true) Supplier<Map<String, Partner>> partners) {
-  @Internal(shared = true)
+    Supplier<Map<String, Partner>> partners) {
   public FederationSettings {}
 
   /** Creates settings without partners. */
@@ -177,9 +176,8 @@ public record FederationSettings(
       @Nullable Choice push,
       @Nullable Pull pull,
       boolean overflow,
-      @Internal(shared = true) @Nullable Set<String> joint,
-      @Internal(shared = true) @Nullable LinkRoute link) {
-    @Internal(shared = true)
+      @Nullable Set<String> joint,
+      @Nullable LinkRoute link) {
     public Peer {}
 
     /** Creates a peer that is not a partner. */

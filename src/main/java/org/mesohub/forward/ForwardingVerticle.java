@@ -21,7 +21,6 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.analysis.Owners;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.AnswerStream;
@@ -111,7 +110,6 @@ import org.mesohub.station.NetworkDescription;
  */
 public final class ForwardingVerticle extends VerticleBase implements FederationApi {
   /** Timeout of a peer's confirmation before a read, and again of the digest that follows it. */
-  @Internal(shared = true)
   public static final Duration DIGEST_TIMEOUT = Duration.ofSeconds(1);
 
   private Duration digestTimeout = DIGEST_TIMEOUT;
@@ -216,25 +214,21 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   /** Replaces {@link #DIGEST_TIMEOUT}; call it before deployment. */
-  @Internal(shared = true)
   public void setDigestTimeout(Duration timeout) {
     digestTimeout = timeout;
   }
 
   /** Replaces {@link HeartbeatPace#QUIET_AFTER}; call it before deployment. */
-  @Internal(shared = true)
   public void setQuietAfter(Duration idle) {
     quietAfter = idle;
   }
 
   /** Remembers the stations of peers, and stores their holdings; call it before deployment. */
-  @Internal(shared = true)
   public void setHoldingsFolder(Path folder) {
     holdingsFolder = folder;
   }
 
   /** Sets the age up to which a copy stands in for a peer, for readers who state none. */
-  @Internal(shared = true)
   public void setMaxCopyAge(Duration age) {
     resultWarnings.setMaxCopyAge(age);
   }
@@ -345,7 +339,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   /** Serves and requests the return of archived copies, with the current peers. */
-  @Internal(shared = true)
   public CopyReturns copyReturns() {
     return new CopyReturns(vertx, settings, commits, workers, clockMicros, reads().clients());
   }
@@ -467,14 +460,12 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   @Override
-  @Internal(shared = true)
   public Future<Given> give(
       String to, PassCursor cursor, Choice choice, @Nullable String caller, PulledCopy copy) {
     return started(replication).give(to, cursor, choice, caller, copy);
   }
 
   @Override
-  @Internal(shared = true)
   public List<String> privateCopies() {
     return sentCopies.warnings();
   }
@@ -513,7 +504,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   /** The peers that answer questions about their networks. */
-  @Internal(shared = true)
   public Owners answeringOwners() {
     return new PeerOwners(this::reads, null, List.of());
   }
@@ -525,7 +515,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   @Override
-  @Internal(shared = true)
   public Set<String> subscribers() {
     DigestPublisher digestPublisher = publisher.get();
     return digestPublisher == null ? Set.of() : digestPublisher.subscribers();
@@ -540,7 +529,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   @Override
-  @Internal(shared = true)
   public List<KnownHoldings> holdings() {
     List<PeerTracker> current = trackers();
     Routes chosen = PeerRoutes.ofOwnUsers(current);
@@ -557,31 +545,26 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   @Override
-  @Internal(shared = true)
   public NetworkAccess accessOf(String name, boolean client) {
     return policies.accessOf(name, client);
   }
 
   @Override
-  @Internal(shared = true)
   public AccessRules shares() {
     return policies.now();
   }
 
   @Override
-  @Internal(shared = true)
   public List<AnnouncedNetwork> offeredTo(String peer) {
     return routes.offered(peer, commits.now());
   }
 
   @Override
-  @Internal(shared = true)
   public List<String> remarks() {
     return policies.remarks(timeMicros());
   }
 
   /** Sets the source of the descriptions that are announced with own networks. */
-  @Internal(shared = true)
   public void describeNetworks(Supplier<Map<String, NetworkDescription>> descriptions) {
     routes.describe(descriptions);
   }
@@ -629,14 +612,12 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   @Override
-  @Internal(shared = true)
   public Future<SplitRead> split(RelayedQuery relayed, @Nullable String caller, Reach reach) {
     return queryHandler.split(
         relayed, caller, reach, reads().forwarder(), started(publisher)::filter);
   }
 
   @Override
-  @Internal(shared = true)
   public Future<String> state(RelayedList relayed, @Nullable String caller, Reach reach) {
     return queryHandler
         .state(relayed, caller, reach, reads().forwarder(), started(publisher)::filter)
@@ -696,7 +677,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         .listenFrom(vertx.getOrCreateContext(), started(loop), subscriber, null, listener, end);
   }
 
-  @Internal(shared = true)
   @Override
   public Subscription quietDigests(
       String subscriber, Consumer<Told> listener, Consumer<Throwable> end) {
@@ -706,7 +686,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   /** Treats every subscriber as if it had just sent a request. */
-  @Internal(shared = true)
   public void endQuiet() {
     started(loop).runOnContext(v -> started(publisher).endQuiet());
   }
@@ -722,13 +701,11 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   @Override
-  @Internal(shared = true)
   public List<AnnouncedNetwork> announced() {
     return trackers().stream().flatMap(peer -> peer.announced().stream()).toList();
   }
 
   @Override
-  @Internal(shared = true)
   public Map<String, Long> routedRequests() {
     return routeCounts.snapshot();
   }
@@ -765,19 +742,16 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   @Override
-  @Internal(shared = true)
   public Map<String, String> frozenCopies() {
     return resultWarnings.frozenCopies();
   }
 
   @Override
-  @Internal(shared = true)
   public OwnerRenames ownerRenames() {
     return policies.confirmedRenames();
   }
 
   @Override
-  @Internal(shared = true)
   public boolean followsRenames(String peer) {
     return trackers().stream().anyMatch(one -> one.cluster().equals(peer) && one.followsRenames());
   }

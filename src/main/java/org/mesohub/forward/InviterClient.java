@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.forward.FederationSettings.Dial;
@@ -24,7 +23,6 @@ import org.mesohub.tls.ClusterTrust;
 import org.mesohub.tls.PinnedKey;
 
 /** Presents an invitation to the cluster that has issued it. */
-@Internal(shared = true)
 public record InviterClient(Vertx vertx, Invitation invitation, PartnerLink link) {
   /**
    * Calls {@code Redeem} with a key. Blocks; fails as INVALID if the inviter refuses, else as

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.config.HostPort;
 import org.mesohub.feed.fetch.Proxies;
@@ -24,7 +23,6 @@ import org.mesohub.tls.PinnedKey;
  * @param listener opens this node's partner listener if necessary, and supplies its loopback port
  * @param settings where the link is stored; null during a join
  */
-@Internal(shared = true)
 public record LinkRoute(
     PartnerLink link,
     PinnedKey key,

@@ -63,13 +63,11 @@ public interface LocalCommits {
    * The corrections among taken rows that a source has undone meanwhile by repeating itself, with
    * the present time; null for none. Blocks.
    */
-  @Internal(shared = true)
   default @Nullable VersionBatch undoneCorrections(VersionBatch taken) {
     return null;
   }
 
   /** Whether the sensor records have the meaning that a curator has given to a stored value. */
-  @Internal(shared = true)
   default boolean isRecorded(StationKey station, FieldMeaning stored) {
     return true;
   }
@@ -83,21 +81,17 @@ public interface LocalCommits {
   }
 
   /** Adds to the weather variables that a network withholds outside the organisation; blocks. */
-  @Internal(shared = true)
   default void withhold(String network, List<String> variables) {}
 
   /** Whether every member is known to hide the private parts of copies from its readers. */
-  @Internal(shared = true)
   default boolean guardsCopies() {
     return false;
   }
 
   /** Sets the copies of a partner's networks aside, because its history has changed; blocks. */
-  @Internal(shared = true)
   default void archiveCopies(String partner) {}
 
   /** The edits that were committed after a commit, in {@link Edit#ORDER}; blocks. */
-  @Internal(shared = true)
   default List<Edit> editsAfter(long commit) {
     return List.of();
   }
@@ -107,7 +101,6 @@ public interface LocalCommits {
    *
    * @return false if a member of this cluster cannot store edits
    */
-  @Internal(shared = true)
   default boolean takeEdits(List<Edit> edits, String from) {
     return false;
   }

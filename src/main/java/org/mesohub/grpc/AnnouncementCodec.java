@@ -3,7 +3,6 @@ package org.mesohub.grpc;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.proto.v1.Announcement;
 import org.mesohub.proto.v1.NetworksResponse;
@@ -13,7 +12,6 @@ import org.mesohub.station.Disclosure;
 import org.mesohub.station.NetworkDescription;
 
 /** Converts the networks that a cluster announces to and from their messages. */
-@Internal(shared = true)
 public final class AnnouncementCodec {
   private AnnouncementCodec() {}
 

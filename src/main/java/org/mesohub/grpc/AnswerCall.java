@@ -16,7 +16,6 @@ import io.vertx.grpc.common.GrpcErrorException;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.MessageSizeOverflowException;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.RelayedQuery;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.wire.GrpcDeframer;
@@ -91,7 +90,6 @@ public final class AnswerCall {
   }
 
   /** Sends a serialized query. */
-  @Internal(shared = true)
   public Future<Void> ask(byte[] message, long timeoutMillis, Listener listener) {
     if (timeoutMillis != Long.MAX_VALUE) {
       request.putHeader(GrpcTimeout.HEADER, GrpcTimeout.header(1_000_000 * timeoutMillis));

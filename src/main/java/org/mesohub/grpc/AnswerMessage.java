@@ -11,7 +11,6 @@ import io.vertx.grpc.common.ServiceMethod;
 import io.vertx.grpc.common.WireFormat;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Packed;
 import org.mesohub.grpc.wire.MessageBytes;
@@ -83,7 +82,6 @@ public final class AnswerMessage {
   }
 
   /** A serialized message as {@code QueryResponse.packed}, unless that saves little. */
-  @Internal(shared = true)
   public static Buffer packed(Buffer message) {
     if (message.length() < PACKED_BYTES_MIN) {
       return message;
@@ -101,7 +99,6 @@ public final class AnswerMessage {
   /**
    * Undoes {@link #packed}. Throws INVALID if the content is malformed, or too long for a message.
    */
-  @Internal(shared = true)
   public static Buffer unpacked(Buffer message) {
     MessageBytes frame = MessageBytes.of(message).onlyField(QueryResponse.PACKED_FIELD_NUMBER);
     return frame == null

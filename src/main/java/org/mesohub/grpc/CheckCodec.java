@@ -2,7 +2,6 @@ package org.mesohub.grpc;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.grpc.wire.ColumnCodec;
@@ -20,7 +19,6 @@ import org.mesohub.quality.check.Finding;
 import org.mesohub.quality.check.Unchecked;
 
 /** The messages of {@code mesohub.v1.CheckService}. */
-@Internal(shared = true)
 public final class CheckCodec {
   private CheckCodec() {}
 

@@ -5,7 +5,6 @@ import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
-import org.mesohub.Internal;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.v1.ConsolePorts;
@@ -21,7 +20,6 @@ import org.mesohub.retrieval.ApiErrors;
 import org.mesohub.settings.StoredConsoles;
 
 /** Serves {@code mesohub.v1.ConsoleService}. */
-@Internal(shared = true)
 public record ConsoleApi(Vertx vertx, StoredConsoles keys, Supplier<ConsolePorts> ports) {
   Service service(ServiceContext context) {
     return context

@@ -128,7 +128,6 @@ public final class FederationCodec {
         about.getSkippedCommits());
   }
 
-  @Internal(shared = true)
   public static CopiedRows write(Copied copied) {
     Choice choice = copied.choice();
     return CopiedRows.newBuilder()
@@ -334,7 +333,6 @@ public final class FederationCodec {
     return parts;
   }
 
-  @Internal(shared = true)
   public static org.mesohub.proto.v1.Ticket write(Ticket ticket) {
 
     return org.mesohub.proto.v1.Ticket.newBuilder()
@@ -347,13 +345,11 @@ public final class FederationCodec {
         .build();
   }
 
-  @Internal(shared = true)
   public static ByteString write(RequestId id) {
     return ByteString.copyFrom(
         ByteBuffer.allocate(ID_BYTES).putLong(id.high()).putLong(id.low()).array());
   }
 
-  @Internal(shared = true)
   public static Ticket read(org.mesohub.proto.v1.Ticket ticket) {
     if (ticket.getRequestId().size() != ID_BYTES) {
       throw invalid("ticket.request_id: 16 bytes are required");

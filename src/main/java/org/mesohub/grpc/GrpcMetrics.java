@@ -136,7 +136,6 @@ public final class GrpcMetrics {
   }
 
   /** Counts a request of a console or of a client of InfluxDB. */
-  @Internal(shared = true)
   public void sender(String protocol, String outcome) {
     senders(protocol, outcome).increment();
   }
@@ -146,7 +145,6 @@ public final class GrpcMetrics {
   }
 
   /** The outcome of a sender's request that has an HTTP status. */
-  @Internal(shared = true)
   public static String senderOutcome(int status) {
     return switch (status) {
       case 200, 204 -> "accepted";

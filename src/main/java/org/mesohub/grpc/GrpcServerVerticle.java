@@ -15,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
 import org.mesohub.grpc.call.Call;
@@ -146,7 +145,6 @@ public final class GrpcServerVerticle extends VerticleBase {
   }
 
   /** Sets what all instances share for senders; call it before deployment. */
-  @Internal(shared = true)
   public void share(InfluxState state, Handler<HttpServerRequest> consoleReports) {
     consoles = consoleReports;
     influxState = state;

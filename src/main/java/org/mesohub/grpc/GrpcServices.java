@@ -9,7 +9,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.access.NetworkDescriptions;
 import org.mesohub.admission.RelayTurns;
 import org.mesohub.analysis.Owners;
@@ -71,14 +70,13 @@ public record GrpcServices(
     @Nullable ClusterApi cluster,
     @Nullable Federated federation,
     WebGuard guard,
-    @Internal(shared = true) Alerts alerts,
-    @Internal(shared = true) Supplier<List<String>> mqtt,
-    @Internal(shared = true) Supplier<List<String>> problems,
-    @Internal(shared = true) NetworkDescriptions networks,
-    @Internal(shared = true) @Nullable RememberedAnswers answers,
-    @Internal(shared = true) @Nullable Sensors sensors,
-    @Internal(shared = true) @Nullable ConsoleApi consoles) {
-  @Internal(shared = true)
+    Alerts alerts,
+    Supplier<List<String>> mqtt,
+    Supplier<List<String>> problems,
+    NetworkDescriptions networks,
+    @Nullable RememberedAnswers answers,
+    @Nullable Sensors sensors,
+    @Nullable ConsoleApi consoles) {
   public GrpcServices {}
 
   /** Creates services without alerts, MQTT and descriptions of networks. */
@@ -143,10 +141,9 @@ public record GrpcServices(
       FederationApi api,
       SharedPeers list,
       String nodeId,
-      @Internal(shared = true) List<SettingsCall<?>> settings,
-      @Internal(shared = true) @Nullable Function<ServiceContext, Service> links,
-      @Internal(shared = true) Owners owners) {
-    @Internal(shared = true)
+      List<SettingsCall<?>> settings,
+      @Nullable Function<ServiceContext, Service> links,
+      Owners owners) {
     public Federated {}
 
     /** Without replicated settings. */

@@ -5,7 +5,6 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.hash.Sha256;
@@ -19,7 +18,6 @@ import org.mesohub.station.Stamp;
  * The flags and adjustments that a cluster has made on a partner's network, on their way to the
  * owner that answers its question. Their authors and reasons stay behind.
  */
-@Internal(shared = true)
 public final class GuestRules {
   /** The most that travel with one question. */
   public static final int RULES_MAX = 2_000;

@@ -47,13 +47,11 @@ public record HttpAccess(Principals principals) implements Web.Access {
         Principals.header(token == null ? request.getParam("token") : token), Right.READ);
   }
 
-  @Internal(shared = true)
   @Override
   public Set<Right> rights(@Nullable String token) {
     return principals.authenticate(Principals.header(token)).rights();
   }
 
-  @Internal(shared = true)
   @Override
   public Predicate<String> scrape(@Nullable String token) {
     return principals.authorizeScrape(token);

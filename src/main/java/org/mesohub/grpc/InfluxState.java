@@ -7,12 +7,10 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The state that the instances of a port share for InfluxDB's clients. Thread-safe. */
-@Internal(shared = true)
 public final class InfluxState {
   private static final int DATABASES_MAX = 1_000;
   private static final int WARNINGS_PER_HOUR_MAX = 200;

@@ -6,7 +6,6 @@ import io.vertx.core.Vertx;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.PutOptions;
@@ -21,7 +20,6 @@ import org.mesohub.placement.Member;
  * itself. Equal rows change nothing, so a put is retried while no leader is available. Confined to
  * the {@link Context} that creates it.
  */
-@Internal(shared = true)
 public final class LeaderPuts {
   private static final long RETRY_MS = 100;
 

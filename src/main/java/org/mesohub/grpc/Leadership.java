@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.placement.Member;
 
 /**
@@ -18,12 +17,10 @@ public interface Leadership {
   boolean isSelf();
 
   /** Null if only the leader answers linearizable reads. */
-  @Internal(shared = true)
   default @Nullable SharedReads sharedReads() {
     return null;
   }
 
-  @Internal(shared = true)
   default List<Member> members() {
     return List.of();
   }

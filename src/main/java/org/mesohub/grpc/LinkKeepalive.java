@@ -2,7 +2,6 @@ package org.mesohub.grpc;
 
 import java.time.Duration;
 import java.util.function.Consumer;
-import org.mesohub.Internal;
 import org.mesohub.proto.v1.LinkMessage;
 import org.mesohub.routing.HeartbeatPace;
 
@@ -10,7 +9,6 @@ import org.mesohub.routing.HeartbeatPace;
  * Sends the messages without data that keep one end of a {@code Connect} call open at proxies and
  * NAT routers, and measures the silence of the other end. Confined to the call's context.
  */
-@Internal(shared = true)
 public final class LinkKeepalive {
   /** The interval that releases up to 0.4.0 use, and expect. */
   public static final Duration INTERVAL = Duration.ofSeconds(5);

@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.grpc.call.KeepAlive;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Membership;
@@ -93,19 +92,16 @@ public final class NodePeers implements AutoCloseable {
   }
 
   /** Connects from this node to every port of another member. */
-  @Internal(shared = true)
   public Future<ProbeResponse> probe(String id) {
     return ports.probe(membership.now(), id);
   }
 
   /** Requests the shared configuration of a member. */
-  @Internal(shared = true)
   public Future<SharedConfiguration> configuration(Member member, SharedConfiguration known) {
     return new Peer(member).call(REJECTS_TIMEOUT_MS, MemberServiceGrpcClient.Configuration, known);
   }
 
   /** Asks the leader to store a shared configuration. */
-  @Internal(shared = true)
   public Future<ProposalOutcome> propose(Member leader, ConfigurationProposal proposal) {
     return new Peer(leader).call(REJECTS_TIMEOUT_MS, MemberServiceGrpcClient.Propose, proposal);
   }

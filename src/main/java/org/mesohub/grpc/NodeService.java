@@ -6,7 +6,6 @@ import io.vertx.grpc.server.Service;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import org.mesohub.Internal;
 import org.mesohub.grpc.call.ProxiedCallers;
 import org.mesohub.grpc.call.RawServiceBuilder;
 import org.mesohub.grpc.wire.ResponseCodec;
@@ -64,7 +63,6 @@ public final class NodeService {
   }
 
   /** Serves {@code mesohub.internal.v1.MemberService}. */
-  @Internal(shared = true)
   public static Service configuration(
       Vertx vertx,
       GrpcMetrics metrics,
@@ -124,7 +122,6 @@ public final class NodeService {
         .build();
   }
 
-  @Internal(shared = true)
   public static PeerNode.Info info(NodeInfoResponse response) {
     return new PeerNode.Info(
         response.getNode(),

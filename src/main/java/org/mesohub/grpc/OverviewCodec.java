@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.notice.Notice;
 import org.mesohub.overview.OpenFindings;
@@ -18,7 +17,6 @@ import org.mesohub.proto.v1.OverviewHeader;
 import org.mesohub.proto.v1.OverviewRow;
 
 /** Converts an overview to its messages and back. */
-@Internal(shared = true)
 public final class OverviewCodec {
   private static final String KIND_PREFIX = "KIND_";
 

@@ -17,7 +17,6 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Right;
@@ -46,7 +45,6 @@ import org.mesohub.tls.PinnedKey;
  * Serves {@code mesohub.v1.LinkService}, and opens the {@link PartnerListener} when it is first
  * needed. Thread-safe.
  */
-@Internal(shared = true)
 public final class PartnerPort implements Function<ServiceContext, Service> {
   public static final String HOST = "127.0.0.1";
 

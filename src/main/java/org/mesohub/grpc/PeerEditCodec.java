@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -26,7 +25,6 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Edits and histories on the wire between clusters. Reading fails as INVALID. */
-@Internal(shared = true)
 public final class PeerEditCodec {
   private static final Logger LOG = LoggerFactory.getLogger(PeerEditCodec.class);
 

@@ -3,7 +3,6 @@ package org.mesohub.grpc;
 import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.proto.internal.v1.NodeInfoResponse;
 import org.mesohub.proto.internal.v1.ProbeResponse;
@@ -15,13 +14,11 @@ public interface PeerNode {
   Future<Info> info();
 
   /** Returns {@link #info} together with the node's health. */
-  @Internal(shared = true)
   default Future<NodeInfoResponse> report() {
     return info().map(NodeService::toProto);
   }
 
   /** Has the node connect to every port of another member. Finds nothing on an older release. */
-  @Internal(shared = true)
   default Future<ProbeResponse> probe(String memberId) {
     return Future.succeededFuture(ProbeResponse.getDefaultInstance());
   }
@@ -37,7 +34,6 @@ public interface PeerNode {
   Future<List<Rejected>> rejects(@Nullable String putId, int limit);
 
   /** Returns the node's next rejected rows; see {@link org.mesohub.store.RejectStore.Pages}. */
-  @Internal(shared = true)
   default Future<List<Rejected>> rejectsAfter(String key) {
     return Future.succeededFuture(List.of());
   }
@@ -46,7 +42,6 @@ public interface PeerNode {
   Future<Void> prepare();
 
   /** Has the leader confirm its leadership, and return its commit index for a follower's read. */
-  @Internal(shared = true)
   default Future<Long> readIndex() {
     return Future.failedFuture(
         ApiException.unavailable("cluster.followerReads is off on this node"));

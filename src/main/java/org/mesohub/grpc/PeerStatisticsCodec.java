@@ -4,7 +4,6 @@ import static org.mesohub.api.ApiException.invalid;
 
 import java.util.List;
 import java.util.Set;
-import org.mesohub.Internal;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.StatisticsPart;
 import org.mesohub.api.StatisticsSeries;
@@ -20,7 +19,6 @@ import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRow;
 
 /** The statistics that clusters compute for each other, to and from their messages. */
-@Internal(shared = true)
 public final class PeerStatisticsCodec {
   private PeerStatisticsCodec() {}
 

@@ -140,7 +140,6 @@ public final class PortGuard {
     connections.onRequestEnd(request, () -> calls.give(caller, 1));
   }
 
-  @Internal(shared = true)
   public long activeCalls() {
     return calls.taken();
   }
@@ -152,13 +151,11 @@ public final class PortGuard {
   }
 
   /** The number of calls in progress that are proxied to the leader. */
-  @Internal(shared = true)
   public long proxiedCalls() {
     return proxies.stream().mapToLong(Shares::taken).sum();
   }
 
   /** The memory of messages that have not arrived completely. */
-  @Internal(shared = true)
   public long unfinishedBytes() {
     return partialMessages.taken();
   }

@@ -130,7 +130,6 @@ public final class Principals implements Authenticator {
    * @param aliases the stored name of a network, by each of its other names
    * @param caughtUp whether this member has applied the recent entries
    */
-  @Internal(shared = true)
   public void follow(
       Supplier<StoredAccess> stored,
       Supplier<Map<String, String>> aliases,
@@ -141,13 +140,11 @@ public final class Principals implements Authenticator {
   }
 
   /** Requires a token from now on, even while none is known. */
-  @Internal(shared = true)
   public void neverOpen() {
     neverOpen = true;
   }
 
   /** Sets whether a trusted certificate gives a cluster without a token the right {@code peer}. */
-  @Internal(shared = true)
   public void allowCertificates(boolean allowed) {
     certificateAccess = allowed;
   }
@@ -193,31 +190,26 @@ public final class Principals implements Authenticator {
     return !neverOpen && current.hashedTokens.isEmpty() && current.anonymous == null;
   }
 
-  @Internal(shared = true)
   public boolean requiresTokens() {
     return !isOpen(rules());
   }
 
   /** Sets the rate limit for networks that were made public. */
-  @Internal(shared = true)
   public void limitVisitors(AddressLimiter limiter) {
     visitorLimit = limiter;
   }
 
   /** A caller without a token. */
-  @Internal(shared = true)
   public Principal visitor() {
     return authenticate(null);
   }
 
   /** The configured and stored tokens, with the rights that they have now. */
-  @Internal(shared = true)
   public List<TokenInfo> tokens() {
     return rules().hashedTokens.stream().map(HashedToken::info).toList();
   }
 
   /** The tokens of the configuration file, in the form in which tokens are stored. */
-  @Internal(shared = true)
   public List<TokenSetting> configuredTokens() {
     return rules().hashedTokens.stream()
         .filter(token -> token.origin().getConfigured())
@@ -230,20 +222,17 @@ public final class Principals implements Authenticator {
         .toList();
   }
 
-  @Internal(shared = true)
   public StoredAccess stored() {
     return rules().stored;
   }
 
   /** The clusters that are missing from {@link StoredAccess#tokenHolders}. */
-  @Internal(shared = true)
   public synchronized Set<String> unrecordedHolders() {
     rules();
     return Set.copyOf(unrecordedHolders);
   }
 
   /** Why a cluster's trusted certificate gives it no access; null if it does. */
-  @Internal(shared = true)
   public synchronized @Nullable String certificateRefusal(String cluster) {
     Rules current = rules();
     String refusal = current.stored.peerRefusal(cluster);
@@ -328,7 +317,6 @@ public final class Principals implements Authenticator {
   }
 
   /** Sets whether the metrics need a token. */
-  @Internal(shared = true)
   public void protectMetrics(boolean required) {
     metricsProtected = required;
   }
@@ -453,7 +441,6 @@ public final class Principals implements Authenticator {
   }
 
   /** The client of a connection, given its {@code X-Forwarded-For} headers. */
-  @Internal(shared = true)
   public String address(String connection, List<String> forwardedFor) {
     return rules.proxies.client(connection, forwardedFor);
   }
@@ -531,7 +518,6 @@ public final class Principals implements Authenticator {
   }
 
   /** Whether the limits of a cluster's peer tokens, if it has any, permit a network. */
-  @Internal(shared = true)
   public boolean permitsPeer(String cluster, String network) {
     return rules().hashedTokens.stream()
         .map(HashedToken::principal)
@@ -542,7 +528,6 @@ public final class Principals implements Authenticator {
   }
 
   /** The clusters that hold a token with the right {@code peer}, and some further rights. */
-  @Internal(shared = true)
   public Set<String> peerTokenHolders(Right... further) {
     return rules().hashedTokens.stream()
         .map(HashedToken::principal)
@@ -559,7 +544,6 @@ public final class Principals implements Authenticator {
    *
    * @param subscribers those that subscribe to its digests now, which may need no token
    */
-  @Internal(shared = true)
   public Set<String> readers(Set<String> subscribers) {
     Set<String> callers = peerTokenHolders();
     callers.addAll(subscribers);

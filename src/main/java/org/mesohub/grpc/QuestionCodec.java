@@ -2,7 +2,6 @@ package org.mesohub.grpc;
 
 import com.google.protobuf.Message;
 import java.time.ZoneId;
-import org.mesohub.Internal;
 import org.mesohub.analysis.CheckQuery;
 import org.mesohub.analysis.Owners;
 import org.mesohub.analysis.Question;
@@ -27,7 +26,6 @@ import org.mesohub.statistics.StatisticsOptions;
  * Converts questions to and from the requests of {@code mesohub.v1}, which are their serialized
  * form. Reading validates, and fails as INVALID with the field's name.
  */
-@Internal(shared = true)
 public final class QuestionCodec {
   private QuestionCodec() {}
 

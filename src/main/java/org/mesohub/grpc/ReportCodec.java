@@ -3,13 +3,11 @@ package org.mesohub.grpc;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import java.nio.charset.StandardCharsets;
-import org.mesohub.Internal;
 import org.mesohub.proto.v1.ClimateReport;
 import org.mesohub.report.Report;
 import org.mesohub.report.ReportJson;
 
 /** Converts between a report and its message through the JSON form, so the two cannot diverge. */
-@Internal(shared = true)
 public final class ReportCodec {
   private static final JsonFormat.Printer PRINTER =
       JsonFormat.printer().preservingProtoFieldNames().alwaysPrintFieldsWithNoPresence();

@@ -5,7 +5,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.mesohub.Internal;
 import org.mesohub.analysis.StationResults;
 import org.mesohub.analysis.StatisticsPage;
 import org.mesohub.api.ApiException;
@@ -23,7 +22,6 @@ import org.mesohub.quality.check.Event;
 import org.mesohub.report.SuspectTimes;
 
 /** The results that clusters compute for each other, to and from their message. */
-@Internal(shared = true)
 public final class ResultsCodec {
   private ResultsCodec() {}
 

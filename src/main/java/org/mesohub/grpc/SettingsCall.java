@@ -6,7 +6,6 @@ import io.vertx.core.Future;
 import io.vertx.grpc.server.Service;
 import java.util.List;
 import java.util.function.BiFunction;
-import org.mesohub.Internal;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.call.RawServiceBuilder;
 import org.mesohub.grpc.call.ServiceContext;
@@ -17,7 +16,6 @@ import org.mesohub.proto.v1.SettingsServiceGrpcService;
  *
  * @param handler gets the name of the administrator and the request
  */
-@Internal(shared = true)
 public record SettingsCall<T>(
     String method, Parser<T> parser, BiFunction<String, T, Future<Message>> handler) {
   static Service service(ServiceContext context, List<SettingsCall<?>> calls) {

@@ -3,11 +3,9 @@ package org.mesohub.grpc;
 import io.vertx.core.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.placement.Member;
 
 /** Spreads linearizable reads over the members. Callable from any thread; never blocks. */
-@Internal(shared = true)
 public interface SharedReads {
   /** Succeeds when this node has applied all that was committed before the call, and may read. */
   Future<?> barrier();

@@ -2,7 +2,6 @@ package org.mesohub.grpc;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -43,7 +42,6 @@ public final class StatisticsCodec {
   }
 
   /** A request with the options, but without their selection. */
-  @Internal(shared = true)
   public static StatsRequest.Builder request(StatisticsOptions options) {
     var request = StatsRequest.newBuilder();
     try {
@@ -66,7 +64,6 @@ public final class StatisticsCodec {
     return Character.toUpperCase(name.charAt(0)) + name.substring(1);
   }
 
-  @Internal(shared = true)
   public static StatsHeader.Column column(IndexColumn index) {
     return StatsHeader.Column.newBuilder()
         .setName(index.name())
@@ -76,7 +73,6 @@ public final class StatisticsCodec {
   }
 
   /** The columns of indices; empty unless all have a known kind, which releases to 0.3.0 omit. */
-  @Internal(shared = true)
   public static List<IndexColumn> indexColumns(StatsHeader header) {
     var columns = new ArrayList<IndexColumn>();
     for (StatsHeader.Column one : header.getColumnsList()) {

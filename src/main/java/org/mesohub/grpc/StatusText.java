@@ -12,27 +12,22 @@ import org.mesohub.notice.Notice;
 /** Decodes the status message ({@code grpc-message}) of a call, for clients. */
 public final class StatusText {
   /** Trailer of {@code PutFiles}: the position of the file that failed. No later one is stored. */
-  @Internal(shared = true)
   public static final String FAILED_FILE = "mesohub-failed-file";
 
   /** Trailer of INVALID_ARGUMENT: the request is valid, but its input or result is too large. */
-  @Internal(shared = true)
   public static final String TOO_LARGE = "mesohub-too-large";
 
   /** Trailer of a read that has only what leaves the organisation, as its request has asked. */
-  @Internal(shared = true)
   public static final String OUTSIDE = "mesohub-outside";
 
   private StatusText() {}
 
   /** The notice of a failed call; null if it has none. Call it after the response has ended. */
-  @Internal(shared = true)
   public static @Nullable Notice notice(GrpcClientResponse<?, ?> response) {
     return NoticeCodec.ofTrailer(trailer(response, NoticeCodec.TRAILER));
   }
 
   /** A trailer, which a response without messages has among its headers; null for none. */
-  @Internal(shared = true)
   public static @Nullable String trailer(GrpcClientResponse<?, ?> response, String name) {
     String value = response.trailers().get(name);
     return value == null ? response.headers().get(name) : value;

@@ -7,7 +7,6 @@ import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetSocket;
 import io.vertx.grpc.client.GrpcClientRequest;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.LinkEnd;
 import org.mesohub.proto.v1.LinkMessage;
@@ -16,7 +15,6 @@ import org.mesohub.proto.v1.LinkMessage;
  * A socket as one end of a tunnel connection: forwards what it reads to the other end, one buffer
  * at a time.
  */
-@Internal(shared = true)
 public final class TunnelSocket implements LinkEnd {
   private static final String ENDED = "the tunnelled connection is closed";
 

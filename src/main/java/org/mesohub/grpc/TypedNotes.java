@@ -2,7 +2,6 @@ package org.mesohub.grpc;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationEdit.ChangeCase;
@@ -14,7 +13,6 @@ import org.mesohub.station.Dismissal;
 import org.mesohub.station.Maintenance;
 
 /** Converts the fields of an edit for maintenance and dismissals to and from their stored notes. */
-@Internal(shared = true)
 public final class TypedNotes {
   private TypedNotes() {}
 

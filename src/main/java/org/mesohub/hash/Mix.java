@@ -1,9 +1,6 @@
 package org.mesohub.hash;
 
-import org.mesohub.Internal;
-
 /** Chains values into a hash of 64 bits, for data that no adversary chooses. */
-@Internal(shared = true)
 public final class Mix {
   private Mix() {}
 

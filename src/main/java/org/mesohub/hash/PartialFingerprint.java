@@ -1,10 +1,8 @@
 package org.mesohub.hash;
 
 import java.util.HexFormat;
-import org.mesohub.Internal;
 
 /** Marks the fingerprint of a day that describes only the networks which its reader may see. */
-@Internal(shared = true)
 public final class PartialFingerprint {
   private static final String PREFIX = "visible-";
 

@@ -3,7 +3,6 @@ package org.mesohub.hash;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import org.mesohub.Internal;
 
 /** SHA-256 without the checked exception of its lookup. */
 public final class Sha256 {
@@ -18,7 +17,6 @@ public final class Sha256 {
   }
 
   /** The hash of a text in UTF-8. */
-  @Internal(shared = true)
   public static byte[] of(String text) {
     return newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
   }

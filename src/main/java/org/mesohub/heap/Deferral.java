@@ -1,9 +1,6 @@
 package org.mesohub.heap;
 
-import org.mesohub.Internal;
-
 /** Postpones background work while the pool is full, for a limited time. Not thread-safe. */
-@Internal(shared = true)
 public final class Deferral {
   /** Short, because the runs that wait for compaction make scans larger. */
   static final long NANOS_MAX = 10_000_000_000L;

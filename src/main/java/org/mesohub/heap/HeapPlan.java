@@ -1,13 +1,11 @@
 package org.mesohub.heap;
 
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 
 /**
  * The uses of the heap, each with the fraction that it may take. The parts add up to one heap;
  * every other use is a ceiling within a part. docs/reference/heap.md is generated from them.
  */
-@Internal(shared = true)
 public enum HeapPlan {
   RESERVE(
       Kind.PART,

@@ -9,14 +9,12 @@ import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 
 /**
  * Keeps the sum of the pooled uses and the caches within {@link HeapPlan#POOL}. It reads the
  * accounts of uses that have their own; the others take a {@link Reservation}. Uses that ask at the
  * same moment may both be admitted, which the reserve absorbs. Thread-safe.
  */
-@Internal(shared = true)
 public final class HeapPool {
   /** Nodes in one process share its heap. */
   public static final HeapPool PROCESS = new HeapPool(HeapPlan.HEAP_BYTES);

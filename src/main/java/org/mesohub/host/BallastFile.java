@@ -8,7 +8,6 @@ import java.util.Random;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
-import org.mesohub.Internal;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.placement.Room;
 import org.mesohub.store.DiskSpace;
@@ -26,11 +25,9 @@ public final class BallastFile implements AutoCloseable {
   private static final String FILE = "spare";
 
   /** Many times what the log takes in the seconds until all nodes know. */
-  @Internal(shared = true)
   public static final int BYTES = 4 << 20;
 
   /** Free space below which the file is given up, bytes: less than the log may ask for at once. */
-  @Internal(shared = true)
   public static final long LOW_BYTES = 1 << 20;
 
   private static final int BLOCK_BYTES = 64 << 10;
@@ -68,7 +65,6 @@ public final class BallastFile implements AutoCloseable {
   }
 
   /** Releases an existing ballast file if the disk is full, so that the node can start. */
-  @Internal(shared = true)
   public static void releaseIfFull(Path data) {
     if (Files.isDirectory(data) && DiskSpace.of(data).usableBytes() < BYTES) {
       try (var spare = new BallastFile(data.resolve(FILE), () -> 0)) {

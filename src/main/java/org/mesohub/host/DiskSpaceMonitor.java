@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.ingest.Space;
 import org.mesohub.placement.Room;
 import org.mesohub.store.DatabaseSpace;
@@ -115,7 +114,6 @@ public final class DiskSpaceMonitor {
   }
 
   /** What the folder can take before the node is full, bytes: without the reserve. */
-  @Internal(shared = true)
   public synchronized long spareBytes() {
     return now().full() ? 0 : spareBytes;
   }

@@ -8,10 +8,8 @@ import java.net.NetworkInterface;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
-import org.mesohub.Internal;
 
 /** How this machine is known to others. The methods block. */
-@Internal(shared = true)
 public final class HostNames {
   private static final Path LINUX_NAME = Path.of("/proc/sys/kernel/hostname");
 

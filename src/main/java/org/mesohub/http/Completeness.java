@@ -20,11 +20,9 @@ public final class Completeness {
   public static final String HEADER = ResponseMetadata.INCOMPLETE;
 
   /** Header and trailer with the sentences of the warnings, such as the age of a copy. */
-  @Internal(shared = true)
   public static final String WARNING = "mesohub-warning";
 
   /** Header with all notices as a JSON array, as far as they fit. */
-  @Internal(shared = true)
   public static final String NOTICES = "mesohub-notices";
 
   /** Leaves room for the remedies within the length of a {@link Refusal}. */
@@ -95,7 +93,6 @@ public final class Completeness {
   }
 
   /** The value of {@link #WARNING}; empty for none. */
-  @Internal(shared = true)
   public String warning() {
     return NoticeHeaders.sentences(notices.warnings());
   }

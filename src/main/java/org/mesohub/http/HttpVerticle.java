@@ -7,7 +7,6 @@ import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.ext.web.Router;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.http.metadata.MetadataCaches;
 
 /**
@@ -47,7 +46,6 @@ public final class HttpVerticle extends VerticleBase implements Handler<HttpServ
   }
 
   /** A second router, which shares the metadata caches and counts no requests. After deployment. */
-  @Internal(shared = true)
   public Handler<HttpServerRequest> unmetered(Web other) {
     return HttpRoutes.router(vertx, readiness, null, other, caches);
   }

@@ -8,7 +8,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.query.InvalidQueryException;
@@ -17,7 +16,6 @@ import org.mesohub.web.erddap.DapText;
 /** Decides whether a client accepts a response that may lack rows of other clusters. */
 public final class PartialPolicy {
   /** The request header with the maximum age of a copy that may stand in for a peer. */
-  @Internal(shared = true)
   public static final String MAX_COPY_AGE = "mesohub-max-copy-age";
 
   private static final Pattern OPTION = Pattern.compile("\\.?([\\w-]+)=\"?(.*?)\"?");
@@ -56,14 +54,12 @@ public final class PartialPolicy {
   /**
    * The URL's {@code max-copy-age} or {@code .max-copy-age}, else the header's; null for neither.
    */
-  @Internal(shared = true)
   public static @Nullable Duration maxCopyAge(HttpServerRequest request) {
     String value = option(request.query(), "max-copy-age");
     return maxCopyAge(value.isEmpty() ? request.getHeader(MAX_COPY_AGE) : value);
   }
 
   /** Parses a value of {@link #MAX_COPY_AGE}. Fails as INVALID. */
-  @Internal(shared = true)
   public static @Nullable Duration maxCopyAge(@Nullable String value) {
     return value == null
         ? null

@@ -9,7 +9,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.concurrent.Futures;
 
 /**
@@ -47,7 +46,6 @@ public final class Readiness {
   }
 
   /** With a line for each service that is down, whether or not the node can do without it. */
-  @Internal(shared = true)
   public Readiness(Vertx vertx, Supplier<Future<Void>> probe, Supplier<List<String>> problems) {
     this.problems = problems;
     this.vertx = vertx;
@@ -60,7 +58,6 @@ public final class Readiness {
   }
 
   /** Fails the liveness check from now on: the node does not recover by itself. */
-  @Internal(shared = true)
   public void failLiveness(String reason) {
     fatal = reason;
   }

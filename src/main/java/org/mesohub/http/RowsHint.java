@@ -2,11 +2,9 @@ package org.mesohub.http;
 
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import org.mesohub.Internal;
 import org.mesohub.web.erddap.RowsUrl;
 
 /** Directs a request for rows at {@code /observations}, which only stores files, to their URL. */
-@Internal(shared = true)
 public final class RowsHint {
   private static final String UPLOADS = "/observations";
 

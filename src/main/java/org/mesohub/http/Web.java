@@ -47,9 +47,9 @@ public record Web(
     @Nullable ResultCache results,
     boolean partialAllowed,
     MapTiles mapTiles,
-    @Internal(shared = true) NetworkDescriptions networks,
-    @Internal(shared = true) Owners owners,
-    @Internal(shared = true) Supplier<SiteSetting> site) {
+    NetworkDescriptions networks,
+    Owners owners,
+    Supplier<SiteSetting> site) {
   /** The header in which a proxying node passes the client's address to the leader. */
   public static final String CALLER_HOST = "mesohub-host";
 
@@ -141,13 +141,11 @@ public record Web(
   }
 
   /** Starts with the services of a single node without peers, result cache or map tiles. */
-  @Internal(shared = true)
   public static Builder builder(NodeApi node, Access access, LongSupplier clockMicros) {
     return new Builder(new Web(node, access, clockMicros));
   }
 
   /** Sets the optional components of a {@link Web}, which documents them. */
-  @Internal(shared = true)
   public static final class Builder {
     private final Web base;
     private WebGuard guard;
@@ -253,7 +251,6 @@ public record Web(
     }
 
     /** The rights of a valid token, or of callers without one. */
-    @Internal(shared = true)
     default Set<Right> rights(@Nullable String token) {
       return Set.of(Right.READ);
     }
@@ -262,7 +259,6 @@ public record Web(
      * The networks that the metrics may name. Throws UNAUTHENTICATED or FORBIDDEN unless a token,
      * or none, may read the metrics.
      */
-    @Internal(shared = true)
     default Predicate<String> scrape(@Nullable String token) {
       return network -> true;
     }

@@ -15,7 +15,6 @@ import org.mesohub.statistics.Workspace;
 /** Limits the memory, disk space and streams of HTTP clients. One per node; thread-safe. */
 public final class WebGuard {
   /** Most concurrent event streams, and most Follow calls; each polls once a second. */
-  @Internal(shared = true)
   public static final int LISTENERS_MAX = 256;
 
   /** Most plots in progress; each buffers its rows. */
@@ -89,13 +88,11 @@ public final class WebGuard {
   }
 
   /** The open Follow calls, by caller. */
-  @Internal(shared = true)
   public Shares followers() {
     return followers;
   }
 
   /** The heap of the cached station lists of peers. */
-  @Internal(shared = true)
   public AtomicLong peerStationBytes() {
     return peerStationBytes;
   }
@@ -116,13 +113,11 @@ public final class WebGuard {
   }
 
   /** The number of plots in progress. */
-  @Internal(shared = true)
   public int activePlots() {
     return plots.taken();
   }
 
   /** The number of spool files that a response is writing or reading. */
-  @Internal(shared = true)
   public long heldFiles() {
     return spool.heldFiles();
   }

@@ -96,7 +96,6 @@ public final class Committer implements AutoCloseable {
   }
 
   /** Sets the lowest feature level of the voters, which decides what may share a commit. */
-  @Internal(shared = true)
   public void limitTo(IntSupplier votersFeatureLevel) {
     featureLevel = votersFeatureLevel;
   }

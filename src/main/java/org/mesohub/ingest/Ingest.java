@@ -122,11 +122,7 @@ public final class Ingest implements AutoCloseable {
    * @param profiles the producers' formats that are recognized
    */
   public record Settings(
-      Path spillFolder,
-      NetworkRules networks,
-      IngestLimits limits,
-      @Internal(shared = true) Profiles profiles) {
-    @Internal(shared = true)
+      Path spillFolder, NetworkRules networks, IngestLimits limits, Profiles profiles) {
     public Settings {}
 
     /** Creates settings with the built-in format profiles. */
@@ -229,7 +225,6 @@ public final class Ingest implements AutoCloseable {
   /**
    * @param stations the register that reads use, so that writes are compared with what readers see
    */
-  @Internal(shared = true)
   public Ingest(
       Vertx vertx,
       WorkerExecutor workers,
@@ -302,7 +297,6 @@ public final class Ingest implements AutoCloseable {
   }
 
   /** Sets the stations that the ids of puts are compared with. Call it once, before any put. */
-  @Internal(shared = true)
   public void compareIdsWith(StationDirectory directory) {
     stationSpellings =
         new StationSpellings(
@@ -317,7 +311,6 @@ public final class Ingest implements AutoCloseable {
   /**
    * Sets what readers know of answers and stored columns, and returns it. Call it before any put.
    */
-  @Internal(shared = true)
   public Answers answerFrom(RememberedAnswers store, StoredColumns columns) {
     remembered = store;
     committer.validateWith(store.records());
@@ -345,13 +338,11 @@ public final class Ingest implements AutoCloseable {
   }
 
   /** Call it after {@link #answerFrom}. */
-  @Internal(shared = true)
   public Sensors sensors() {
     return Objects.requireNonNull(sensors);
   }
 
   /** Returns the descriptions of the user's own format profiles, by name. */
-  @Internal(shared = true)
   public Map<String, String> profiles() {
     return settings.profiles.ownDescriptions();
   }
@@ -478,7 +469,6 @@ public final class Ingest implements AutoCloseable {
   }
 
   /** See {@link RepeatedValues#undone}. Blocks. */
-  @Internal(shared = true)
   public @Nullable VersionBatch undoneCorrections(VersionBatch taken) {
     try (Pins.Pinned pinned = pins.pin(catalogue::state)) {
       return new RepeatedValues(new StoredVersions(reverter.engine(), pinned.state()))
@@ -487,7 +477,6 @@ public final class Ingest implements AutoCloseable {
   }
 
   /** Whether the sensor records have the meaning that a curator has given to a stored value. */
-  @Internal(shared = true)
   public boolean isRecorded(StationKey station, FieldMeaning stored) {
     RememberedAnswers store = remembered;
     return store != null && store.records().has(station, stored);
@@ -549,7 +538,6 @@ public final class Ingest implements AutoCloseable {
         sensors);
   }
 
-  @Internal(shared = true)
   public StationEdits edits(Retrieval reads) {
     return new EditService(
         vertx,
@@ -563,13 +551,11 @@ public final class Ingest implements AutoCloseable {
   }
 
   /** The edits that were committed after a commit, for other clusters. Blocks. */
-  @Internal(shared = true)
   public List<Edit> editsAfter(long commit) {
     return new EditCopies(editWriter).after(commit);
   }
 
   /** Stores edits that another cluster has sent; false if some member cannot. Blocks. */
-  @Internal(shared = true)
   public boolean takeEdits(List<Edit> edits, String from) {
     return new EditCopies(editWriter).store(edits, from);
   }
@@ -589,13 +575,11 @@ public final class Ingest implements AutoCloseable {
   }
 
   /** Returns the number of large puts in progress, including retries that wait for them. */
-  @Internal(shared = true)
   public long largePuts() {
     return largePuts.inUse();
   }
 
   /** The heap that puts hold in rows, buffers and tables. Takes no lock. */
-  @Internal(shared = true)
   public long reservedBytes() {
     return memory.reservedBytes() + rowsInMemory.get() * IngestLimits.ROW_BYTES;
   }

@@ -64,7 +64,6 @@ public final class Leases {
   }
 
   /** The number of leased chunks. */
-  @Internal(shared = true)
   public synchronized int count() {
     return held.size();
   }
@@ -109,7 +108,6 @@ public final class Leases {
    * Runs work that proposes log entries, and then releases the leases on their chunks. If an entry
    * may still be applied, they stay leased until the node restarts and knows.
    */
-  @Internal(shared = true)
   public static <T extends @Nullable Object> T releaseAfter(Supplier<T> work, Runnable release) {
     boolean outcomeKnown = true;
     try {

@@ -24,8 +24,7 @@ public record NetworkRules(
     String defaultNetwork,
     Map<String, String> aliases,
     Map<String, String> licences,
-    @Internal(shared = true) Supplier<Map<String, String>> allAliases) {
-  @Internal(shared = true)
+    Supplier<Map<String, String>> allAliases) {
   public NetworkRules {
     aliases = Map.copyOf(aliases);
     licences = Map.copyOf(licences);
@@ -72,14 +71,12 @@ public record NetworkRules(
   }
 
   /** The rules with the present former names, whatever is renamed later. */
-  @Internal(shared = true)
   public NetworkRules fixed() {
     Map<String, String> now = allAliases.get();
     return new NetworkRules(defaultNetwork, aliases, licences, () -> now);
   }
 
   /** The rules for one request of another cluster, which has its own use for former names. */
-  @Internal(shared = true)
   public NetworkRules forPeer() {
     Map<String, String> atStart = allAliases.get();
     return new NetworkRules(
@@ -96,7 +93,6 @@ public record NetworkRules(
   }
 
   /** Fails as UNAVAILABLE if a network was renamed after a request had resolved its name. */
-  @Internal(shared = true)
   public static void requireCurrent(CatalogueState state, Set<String> networks) {
     String outdated = NameRegisters.outdated(state.registers(), networks);
     if (outdated != null) {

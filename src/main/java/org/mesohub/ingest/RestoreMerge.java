@@ -6,7 +6,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RestoreOverlay;
 import org.mesohub.catalog.RunBodies;
@@ -39,7 +38,6 @@ import org.mesohub.store.ChunkStore;
  * <p>The merge changes the cluster's commit numbers, so peers that replicate from it compare all
  * its rows again.
  */
-@Internal(shared = true)
 public final class RestoreMerge {
   private final QueryEngine engine;
   private final StationRegister stations;

@@ -187,7 +187,6 @@ public final class RunUpload {
   }
 
   /** Blocks while a leased chunk is being garbage-collected; UNAVAILABLE after a timeout. */
-  @Internal(shared = true)
   public static void awaitRemoval(Supplier<CatalogueState> catalogue, ChunkId id) {
     long deadline = System.nanoTime() + COLLECT_TIMEOUT_MS * 1_000_000;
     while (catalogue.get().condemned().contains(id)) {

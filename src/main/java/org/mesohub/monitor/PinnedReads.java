@@ -12,7 +12,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Isolation;
 import org.mesohub.api.NodeApi;
@@ -48,7 +47,6 @@ import org.slf4j.LoggerFactory;
  * @param errors classifies a failure
  * @param pin releases the state
  */
-@Internal(shared = true)
 public record PinnedReads(
     CatalogueState state,
     BiFunction<CatalogueState, Query, Answer> engine,

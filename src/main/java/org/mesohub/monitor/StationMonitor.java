@@ -22,7 +22,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.analysis.Owners;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
@@ -54,7 +53,6 @@ import org.slf4j.LoggerFactory;
  * The overview of stations. Each call brings its state up to a linearizable snapshot, and so fails
  * on a follower. Thread-safe.
  */
-@Internal(shared = true)
 public final class StationMonitor implements Overviews, AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(StationMonitor.class);
 
@@ -67,7 +65,6 @@ public final class StationMonitor implements Overviews, AutoCloseable {
   private static final long WORKER_IDLE_SECONDS = 30;
 
   /** What the monitor uses of a node. */
-  @Internal(shared = true)
   public interface Store {
     /** Completes when this node's state has every write that was acknowledged before the call. */
     Future<?> confirm();
@@ -95,7 +92,6 @@ public final class StationMonitor implements Overviews, AutoCloseable {
    * @param networks lists those with rows or records; blocks
    * @param bytes the heap that the state of the stations may take
    */
-  @Internal(shared = true)
   public record Capacity(Function<CatalogueState, Set<String>> networks, LongSupplier bytes) {}
 
   /** A board, and the networks that it lacks. */

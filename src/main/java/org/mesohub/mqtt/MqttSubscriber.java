@@ -11,7 +11,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
-import org.mesohub.Internal;
 import org.mesohub.api.NodeApi;
 import org.mesohub.config.MqttSettings;
 import org.mesohub.config.MqttSettings.Broker;
@@ -19,7 +18,6 @@ import org.mesohub.format.Answers;
 import org.mesohub.format.profile.Profiles;
 
 /** Keeps a session with each configured broker while this node leads. It starts without them. */
-@Internal(shared = true)
 public final class MqttSubscriber extends VerticleBase {
   private static final long TICK_MS = 200;
   private static final long DRAIN_POLL_MS = 20;

@@ -2,13 +2,11 @@ package org.mesohub.mqtt;
 
 import io.vertx.core.Future;
 import java.util.List;
-import org.mesohub.Internal;
 
 /**
  * Small replicated values by name, which a new leader takes over. Futures complete on the caller's
  * context.
  */
-@Internal(shared = true)
 public interface SessionStore {
   /** The latest value; empty if there is none. Fails on a node that does not lead. */
   Future<byte[]> read(String name);

@@ -10,7 +10,6 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import javax.management.JMException;
 import javax.management.ObjectName;
-import org.mesohub.Internal;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.node.jvm.JvmFlags;
 import org.slf4j.Logger;
@@ -19,7 +18,6 @@ import org.slf4j.LoggerFactory;
 /**
  * Settings and commands of HotSpot that save CPU and memory. A JVM that lacks one runs without it.
  */
-@Internal(shared = true)
 public final class Footprint {
   private static final Logger LOG = LoggerFactory.getLogger(Footprint.class);
 

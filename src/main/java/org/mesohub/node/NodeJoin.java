@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.Rosters;
 import org.mesohub.concurrent.NameResolution;
@@ -49,7 +48,6 @@ import org.slf4j.LoggerFactory;
  * then empty, and the invitation can be used again. After a kill, the same command resumes the
  * join. The methods block.
  */
-@Internal(shared = true)
 public final class NodeJoin implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(NodeJoin.class);
 

@@ -4,7 +4,6 @@ import com.github.luben.zstd.util.Native;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.mesohub.Internal;
 import org.mesohub.disk.NativeLibraries;
 import org.mesohub.host.BallastFile;
 import org.mesohub.placement.Room;
@@ -12,7 +11,6 @@ import org.mesohub.recovery.FolderAccess;
 import org.mesohub.store.DiskSpace;
 
 /** Separates a full disk and missing permissions from damage when a node starts. Blocks. */
-@Internal(shared = true)
 public final class StartupChecks {
   private StartupChecks() {}
 

@@ -15,7 +15,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.cluster.LogStop;
 import org.mesohub.config.ConfigException;
@@ -75,7 +74,6 @@ public final class Supervisor {
   }
 
   /** Supervises a node that can invite members, or has joined by an invitation. */
-  @Internal(shared = true)
   public Supervisor(ConfigSource source) throws ConfigException {
     ConfigSource.Loaded loaded = source.readForStart();
     this.config = loaded.config();
@@ -84,7 +82,6 @@ public final class Supervisor {
   }
 
   /** The configuration in effect. */
-  @Internal(shared = true)
   public NodeConfig config() {
     return config;
   }
@@ -152,7 +149,6 @@ public final class Supervisor {
   }
 
   /** Like {@link #reload(Path)}; returns whether the configuration is applied now. */
-  @Internal(shared = true)
   @SuppressWarnings("ReferenceEquality") // a failed reload returns its argument
   public synchronized boolean reload(ConfigSource source) {
     if (node == null || closed) {

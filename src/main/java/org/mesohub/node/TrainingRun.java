@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
-import org.mesohub.Internal;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.node.warmup.ElectionWarmup;
 import org.mesohub.node.warmup.JvmWarmup;
@@ -111,7 +110,6 @@ public final class TrainingRun {
   }
 
   /** Unused loopback ports. Avoids port 0, whose range the nodes' own connections also use. */
-  @Internal(shared = true)
   public static List<Integer> freePorts(int count) throws IOException {
     List<Integer> ports =
         ThreadLocalRandom.current()

@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Units;
@@ -15,7 +14,6 @@ import org.mesohub.observation.Wording;
  * A typed value in a {@link Notice}. A reader that knows the type can show it in its own units,
  * zone, labels and names of networks; any other uses its {@link #text}.
  */
-@Internal(shared = true)
 public sealed interface Argument {
   /** The value as a sentence of the command line has it. */
   String text();
@@ -54,11 +52,9 @@ public sealed interface Argument {
   }
 
   /** Text that is shown as it is, such as a name that the user has typed. */
-  @Internal(shared = true)
   record Text(String text) implements Argument {}
 
   /** A whole number without a unit. */
-  @Internal(shared = true)
   record Count(long value) implements Argument {
     @Override
     public String text() {
@@ -66,7 +62,6 @@ public sealed interface Argument {
     }
   }
 
-  @Internal(shared = true)
   record Station(StationKey key) implements Argument {
     @Override
     public String text() {
@@ -79,7 +74,6 @@ public sealed interface Argument {
     }
   }
 
-  @Internal(shared = true)
   record Network(String text) implements Argument {
     @Override
     public Argument mapNetworks(UnaryOperator<String> names) {
@@ -88,11 +82,9 @@ public sealed interface Argument {
   }
 
   /** A dictionary id, or the label of a column, such as {@code air_temperature[Cel]#1}. */
-  @Internal(shared = true)
   record Variable(String text) implements Argument {}
 
   /** A UCUM code. */
-  @Internal(shared = true)
   record Unit(String text) implements Argument {}
 
   /**
@@ -102,7 +94,6 @@ public sealed interface Argument {
    * @param variable the dictionary id, which decides the unit that a reader prefers
    * @param isDifference whether it converts without the offset of a temperature scale
    */
-  @Internal(shared = true)
   record Quantity(double value, String unit, String variable, boolean isDifference, String text)
       implements Argument {
     @Override
@@ -120,11 +111,9 @@ public sealed interface Argument {
   }
 
   /** An instant, in microseconds since 1970. */
-  @Internal(shared = true)
   record Time(long micros, String text) implements Argument {}
 
   /** Another notice, such as a refusal to which the name of its file is added. */
-  @Internal(shared = true)
   record Nested(Notice notice) implements Argument {
     @Override
     public String text() {
@@ -143,7 +132,6 @@ public sealed interface Argument {
   }
 
   /** A list, which is written with commas. */
-  @Internal(shared = true)
   record Many(List<Argument> items) implements Argument {
     @Override
     public String text() {

@@ -1,9 +1,6 @@
 package org.mesohub.notice;
 
-import org.mesohub.Internal;
-
 /** The notices of edits, reverts, alert rules, tokens and partners. */
-@Internal(shared = true)
 public enum ChangeCode implements Code {
   DAYS_IN_UTC(
       Severity.WARNING,

@@ -3,14 +3,12 @@ package org.mesohub.notice;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
-import org.mesohub.Internal;
 
 /**
  * A kind of {@link Notice}. The codes of one subject are the constants of an enum, which {@link
  * Codes} lists. Programs act on a released code and the names of its arguments, so those stay; its
  * wording may change.
  */
-@Internal(shared = true)
 public interface Code {
   String name();
 

@@ -6,10 +6,8 @@ import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 
 /** All tables of codes. */
-@Internal(shared = true)
 public final class Codes {
   public static final List<Code> ALL =
       Stream.<Code[]>of(

@@ -1,9 +1,6 @@
 package org.mesohub.notice;
 
-import org.mesohub.Internal;
-
 /** The failures on which a program acts, and the doubts about how a request was written. */
-@Internal(shared = true)
 public enum FailureCode implements Code {
   RANGE_ENDS_IN_1970(
       Severity.WARNING,

@@ -1,9 +1,6 @@
 package org.mesohub.notice;
 
-import org.mesohub.Internal;
-
 /** The findings of the checks, and the reasons for a state in the overview. */
-@Internal(shared = true)
 public enum FindingCode implements Code {
   FINDING(Severity.WARNING, "{fault}", Remedy.NONE),
   FINDING_WITH_EVIDENCE(Severity.WARNING, "{fault} ({evidence})", Remedy.NONE),

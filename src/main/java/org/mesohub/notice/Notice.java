@@ -6,7 +6,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import org.mesohub.Internal;
 import org.mesohub.observation.DisplayUnits;
 
 /**
@@ -16,7 +15,6 @@ import org.mesohub.observation.DisplayUnits;
  * @param field the option or field of the request that it concerns; empty for none
  * @param arguments by the names in the code's {@link Template}, in that order
  */
-@Internal(shared = true)
 public record Notice(Code code, Severity severity, String field, Map<String, Argument> arguments) {
   public Notice {
     arguments = Collections.unmodifiableMap(new LinkedHashMap<>(arguments));

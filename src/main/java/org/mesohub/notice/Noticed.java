@@ -2,10 +2,8 @@ package org.mesohub.notice;
 
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /** An exception whose message may be the text of a {@link Notice}. */
-@Internal(shared = true)
 public interface Noticed {
   /** Null if the message has no code. */
   @Nullable Notice notice();

@@ -1,9 +1,6 @@
 package org.mesohub.notice;
 
-import org.mesohub.Internal;
-
 /** The notices of puts and their previews. */
-@Internal(shared = true)
 public enum PutCode implements Code {
   IN_MEMBER(Severity.WARNING, "{members}: {notice}", Remedy.NONE),
   PROPOSAL_ACCEPTED(Severity.WARNING, "{reason}; accepted: {answer}", Remedy.NONE),

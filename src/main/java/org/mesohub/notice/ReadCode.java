@@ -4,10 +4,7 @@ import static org.mesohub.notice.Severity.ERROR;
 import static org.mesohub.notice.Severity.NOTE;
 import static org.mesohub.notice.Severity.WARNING;
 
-import org.mesohub.Internal;
-
 /** The notices of reads. */
-@Internal(shared = true)
 public enum ReadCode implements Code {
   /** A sentence without a code of its own, such as one from another release. */
   TEXT(NOTE, "{text}", Remedy.NONE),

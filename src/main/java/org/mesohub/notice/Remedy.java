@@ -1,12 +1,9 @@
 package org.mesohub.notice;
 
-import org.mesohub.Internal;
-
 /**
  * The next step after a notice, worded for each {@link Audience}. A wording may have the
  * placeholders of a {@link Code}'s pattern, and is empty where the reader can do nothing.
  */
-@Internal(shared = true)
 public record Remedy(String command, String url, String page) {
   public static final Remedy NONE = everywhere("");
 

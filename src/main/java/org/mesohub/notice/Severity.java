@@ -1,9 +1,6 @@
 package org.mesohub.notice;
 
-import org.mesohub.Internal;
-
 /** How much a notice matters to its reader. */
-@Internal(shared = true)
 public enum Severity {
   /** An assumption or a hint. The result is what the request asked for. */
   NOTE,

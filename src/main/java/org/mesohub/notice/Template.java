@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 
 /**
  * One row of a table of {@link Code}s.
@@ -14,7 +13,6 @@ import org.mesohub.Internal;
  *     command, flag or control: those belong in the remedy
  * @param names of the arguments, in the order in which the pattern and then the remedy use them
  */
-@Internal(shared = true)
 public record Template(Severity severity, String pattern, Remedy remedy, List<String> names) {
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{(\\w+)}");
 

@@ -10,7 +10,6 @@ import java.util.UUID;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -97,13 +96,11 @@ public final class LocalObjects implements ObjectApi {
   }
 
   /** The number of uploads in progress. */
-  @Internal(shared = true)
   public long activeUploads() {
     return uploads.count();
   }
 
   /** The blocks in memory that are being stored or were read ahead. */
-  @Internal(shared = true)
   public long heldBlocks() {
     return room.taken() + ahead.taken();
   }

@@ -8,13 +8,11 @@ import java.time.ZoneId;
 import java.time.format.DateTimeParseException;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * Assigns values to periods, for statistics and for rules of whole days. A value belongs to the
  * period that contains its instant. Times are microseconds since 1970.
  */
-@Internal(shared = true)
 public final class Assignment {
   /** Stands for no instant. */
   public static final long NONE = Long.MIN_VALUE;

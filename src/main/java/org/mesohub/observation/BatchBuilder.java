@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.Internal;
 
 /**
  * Fills a batch row by row. A cell that is not set is {@link CellState#ABSENT}. Not thread-safe;
@@ -81,7 +80,6 @@ public final class BatchBuilder {
   }
 
   /** Copies a cell of a vector; an absent one adds no column. */
-  @Internal(shared = true)
   public void copy(ColumnVector cells, int row) {
     if (cells.states()[row] != CellState.ABSENT) {
       columns.get(column(cells.column())).copy(rows - 1, cells, row);

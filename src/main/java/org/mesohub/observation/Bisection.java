@@ -1,10 +1,8 @@
 package org.mesohub.observation;
 
 import java.util.function.IntPredicate;
-import org.mesohub.Internal;
 
 /** Binary search over positions. Searches that run for each row have their own loops. */
-@Internal(shared = true)
 public final class Bisection {
   private Bisection() {}
 

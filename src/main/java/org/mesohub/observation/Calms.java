@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.Internal;
 
 /** A calm has no direction, although sources report one, usually 0. */
 public final class Calms {
@@ -26,7 +25,6 @@ public final class Calms {
    * and sensor. The first that has a value in a row decides. The nearest interval comes first,
    * because loggers sample the direction but average the speed.
    */
-  @Internal(shared = true)
   public static List<Column> speedsOf(Column direction, Collection<Column> columns) {
     if (!SPEEDS.containsKey(direction.variable())) {
       return List.of();
@@ -45,7 +43,6 @@ public final class Calms {
   }
 
   /** The {@link #speedsOf} the directions among some columns. */
-  @Internal(shared = true)
   public static List<Column> speedsOfAll(Collection<Column> some, Collection<Column> columns) {
     return some.stream()
         .flatMap(direction -> speedsOf(direction, columns).stream())

@@ -2,10 +2,8 @@ package org.mesohub.observation;
 
 import java.util.Map;
 import java.util.Set;
-import org.mesohub.Internal;
 
 /** The statistics over time (CF 7.3, appendix E) that the ids of variables imply. */
-@Internal(shared = true)
 public final class CellMethods {
   /** What the id of a statistic of another variable ends in, by method. */
   public static final Map<String, String> SUFFIXES =

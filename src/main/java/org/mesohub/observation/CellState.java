@@ -1,7 +1,5 @@
 package org.mesohub.observation;
 
-import org.mesohub.Internal;
-
 /**
  * The state byte of a cell: {@link #ABSENT}, {@link #MISSING}, or non-negative if a value is
  * present. For a decimal, the state is its number of digits after the point, plus {@link
@@ -51,7 +49,6 @@ public final class CellState {
   }
 
   /** Whether a row in {@code [from, to)} has a value. */
-  @Internal(shared = true)
   public static boolean anyPresent(byte[] states, int from, int to) {
     for (int row = from; row < to; row++) {
       if (states[row] >= 0) {

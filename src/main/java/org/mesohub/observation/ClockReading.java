@@ -1,14 +1,11 @@
 package org.mesohub.observation;
 
-import org.mesohub.Internal;
-
 /**
  * A node's clock, and what the node knows about the time from elsewhere.
  *
  * @param micros the clock, microseconds since 1970
  * @param loggedMicros the time of the last entry of the log
  */
-@Internal(shared = true)
 public record ClockReading(long micros, long loggedMicros) {
   /** A clock that was never set counts from 1970, 2000 or 2007. */
   public static final long EARLIEST_MICROS = Timestamps.parse("2010-01-01");

@@ -1,7 +1,6 @@
 package org.mesohub.observation;
 
 import java.util.Comparator;
-import org.mesohub.Internal;
 
 /**
  * The identity of a column: two values belong to the same column only when all of this is equal.
@@ -33,37 +32,30 @@ public record Column(
   }
 
   /** A text column of the first sensor at an unstated level. */
-  @Internal(shared = true)
   public static Column text(String variable) {
     return new Column(variable, "", 0, 0, "", ValueKind.TEXT);
   }
 
-  @Internal(shared = true)
   public Column withVariable(String other) {
     return new Column(other, level, sensor, intervalSeconds, unit, kind);
   }
 
-  @Internal(shared = true)
   public Column withLevel(String other) {
     return new Column(variable, other, sensor, intervalSeconds, unit, kind);
   }
 
-  @Internal(shared = true)
   public Column withSensor(int other) {
     return new Column(variable, level, other, intervalSeconds, unit, kind);
   }
 
-  @Internal(shared = true)
   public Column withInterval(int other) {
     return new Column(variable, level, sensor, other, unit, kind);
   }
 
-  @Internal(shared = true)
   public Column withUnit(String other) {
     return new Column(variable, level, sensor, intervalSeconds, other, kind);
   }
 
-  @Internal(shared = true)
   public Column withKind(ValueKind other) {
     return new Column(variable, level, sensor, intervalSeconds, unit, other);
   }

@@ -3,7 +3,6 @@ package org.mesohub.observation;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
-import org.mesohub.Internal;
 
 /**
  * The cells of one column while rows are added; those that are not set are {@link
@@ -62,7 +61,6 @@ public final class ColumnBuilder {
   }
 
   /** Gives the rows {@code from} to {@code to - 1} one text. */
-  @Internal(shared = true)
   public void text(int from, int to, String value) {
     text(from, value);
     Arrays.fill(ints, from + 1, to, ints[from]);
@@ -95,7 +93,6 @@ public final class ColumnBuilder {
   }
 
   /** Sets a cell to the one that a vector of the same column has. */
-  @Internal(shared = true)
   public void copy(int row, ColumnVector cells, int sourceRow) {
     byte state = cells.states()[sourceRow];
     if (state < 0) {

@@ -4,10 +4,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 
 /** Labels made of a column's identity, and back. */
-@Internal(shared = true)
 public final class ColumnLabels {
   /** variable[unit]@level#sensor/intervals!kind; the unit may itself hold brackets. */
   private static final Pattern LABEL =

@@ -1,7 +1,6 @@
 package org.mesohub.observation;
 
 import java.util.Arrays;
-import org.mesohub.Internal;
 
 /**
  * The cells of one column for the rows of one batch. Arrays are shared, not copied, and must not be
@@ -24,7 +23,6 @@ public sealed interface ColumnVector
   }
 
   /** The value of a numeric column at a row where it is present. */
-  @Internal(shared = true)
   default double doubleAt(int row) {
     return this instanceof Decimals decimals
         ? Decimal.toDouble(decimals.unscaled()[row], decimals.states()[row])
@@ -32,7 +30,6 @@ public sealed interface ColumnVector
   }
 
   /** Copies the first rows of a numeric column into arrays that the caller may change. */
-  @Internal(shared = true)
   default ColumnVector copyNumbers(int rows) {
     byte[] copied = Arrays.copyOf(states(), rows);
     return this instanceof Decimals decimals
@@ -57,7 +54,6 @@ public sealed interface ColumnVector
   @SuppressWarnings("ArrayRecordComponent")
   record Floats(Column column, int size, byte[] states, float[] values) implements ColumnVector {
     /** From the bits of each value, in the low half of a long. */
-    @Internal(shared = true)
     public static Floats ofBits(Column column, int size, byte[] states, long[] bits) {
       var values = new float[size];
       for (int row = 0; row < size; row++) {

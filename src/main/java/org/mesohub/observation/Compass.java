@@ -4,7 +4,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 
 /** Compass directions: which columns hold them, their mean, and their sectors. */
 public final class Compass {
@@ -50,7 +49,6 @@ public final class Compass {
    * Whether a column holds compass directions, which are averaged as vectors. A file's own column
    * in degrees does, unless its name is that of another quantity, such as {@code SigmaTheta}.
    */
-  @Internal(shared = true)
   public static boolean isDirection(Column column) {
     String name = column.variable();
     if (column.kind() == ValueKind.TEXT || !column.unit().equals("deg")) {
@@ -64,13 +62,11 @@ public final class Compass {
   }
 
   /** The eastward component of the unit vector that points to a direction. */
-  @Internal(shared = true)
   public static double east(double degrees) {
     return isWhole(degrees) ? SINES[(int) degrees] : Math.sin(Math.toRadians(degrees));
   }
 
   /** The northward component of the unit vector that points to a direction. */
-  @Internal(shared = true)
   public static double north(double degrees) {
     return isWhole(degrees) ? COSINES[(int) degrees] : Math.cos(Math.toRadians(degrees));
   }
@@ -87,7 +83,6 @@ public final class Compass {
    * @param count how many vectors were added
    * @return NaN if there are none, or if they cancel
    */
-  @Internal(shared = true)
   public static double mean(double east, double north, double count) {
     if (Math.hypot(east, north) <= NOISE * count) {
       return Double.NaN;

@@ -1,14 +1,12 @@
 package org.mesohub.observation;
 
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * Which correction of its report a row holds, where only the bulletin or the BUFR message says so:
  * 1 for {@code CCA} or the first update, 2 for the next. It is stored with the row, so that an
  * earlier version of the report that is put later cannot undo the correction.
  */
-@Internal(shared = true)
 public final class CorrectionNumber {
   /** A text column, because no statistic, check or plot applies to it. An original has no cell. */
   public static final Column COLUMN = Column.text("report_correction");

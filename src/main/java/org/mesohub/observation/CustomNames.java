@@ -2,10 +2,8 @@ package org.mesohub.observation;
 
 import java.text.Normalizer;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 
 /** The names under which a file's own columns are stored. */
-@Internal(shared = true)
 public final class CustomNames {
   private static final Pattern ACCENTS = Pattern.compile("\\p{M}+");
   private static final Pattern NO_NAME = Pattern.compile("[^\\p{L}0-9_]+");

@@ -2,7 +2,6 @@ package org.mesohub.observation;
 
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;
-import org.mesohub.Internal;
 
 /**
  * A UTC day.
@@ -14,7 +13,6 @@ public record Day(int epochDay) implements Comparable<Day> {
   public static final long MICROS = 86_400_000_000L;
 
   /** The date of a daily table's row, as {@code 2021-07-01}, if its time is not 00 UTC of it. */
-  @Internal(shared = true)
   public static final Column TABLE_DATE = Column.text("table_date");
 
   /** The day that holds an instant. */

@@ -3,7 +3,6 @@ package org.mesohub.observation;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
-import org.mesohub.Internal;
 
 /**
  * A decimal number as it is spelled: {@code unscaled * 10^-scale}. {@code 35.6} and {@code 35.60}
@@ -54,7 +53,6 @@ public record Decimal(long unscaled, int state) implements Comparable<Decimal> {
   }
 
   /** The product, rounded to the digits that a cell can hold. Throws if it is too large for one. */
-  @Internal(shared = true)
   public Decimal times(BigDecimal factor) {
     var product =
         BigDecimal.valueOf(unscaled, scale())

@@ -5,7 +5,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 
 /**
  * A unit system with a choice of the units of wind speeds and pressures.
@@ -13,7 +12,6 @@ import org.mesohub.Internal;
  * @param speedUnit a UCUM code
  * @param hasInchesOfMercury whether all pressures are in inHg, and not only the altimeter setting
  */
-@Internal(shared = true)
 public record DisplayUnits(UnitSystem system, String speedUnit, boolean hasInchesOfMercury) {
   /** The choices that pages and reports offer; the first is the default. */
   public static final List<String> NAMES =

@@ -2,10 +2,8 @@ package org.mesohub.observation;
 
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 
 /** Recognizes the METAR and SYNOP reports that omit their amount because it is zero. */
-@Internal(shared = true)
 public final class DryReports {
   /** The station type that always has a gauge; observers also type a zero for the letter. */
   private static final Pattern AUTOMATIC = Pattern.compile(" A[O0]2");

@@ -1,7 +1,6 @@
 package org.mesohub.observation;
 
 import java.math.BigDecimal;
-import org.mesohub.Internal;
 
 /**
  * How stored values were read: those of a column are the numbers under a heading, times a factor.
@@ -11,7 +10,6 @@ import org.mesohub.Internal;
  * @param unitCell the heading's cell in a row of units; may be empty
  * @param isCurated whether a curator has given the heading this meaning
  */
-@Internal(shared = true)
 public record FieldMeaning(
     Column column, String heading, String unitCell, BigDecimal factor, boolean isCurated) {
   /** The factor of a value whose heading alone is known. */

@@ -1,12 +1,9 @@
 package org.mesohub.observation;
 
-import org.mesohub.Internal;
-
 /**
  * The limit of plausible observation times: one day after the clock. A row beyond it comes from a
  * wrong clock. It is stored and read like any other, but is no station's latest row.
  */
-@Internal(shared = true)
 public final class Horizon {
   /** Requests within one step have equal ranges, and so share their results. */
   private static final long STEP_MICROS = 60_000_000L;

@@ -2,13 +2,11 @@ package org.mesohub.observation;
 
 import java.util.Locale;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 
 /**
  * Defines which variables are measured indoors. Only the name decides, so the rule holds for the
  * rows and copies of clusters of any release.
  */
-@Internal(shared = true)
 public final class Indoor {
   /** Begins the variables of consoles' indoor sensors, and of those that a sensor record marks. */
   public static final String PREFIX = "indoor_";

@@ -1,10 +1,8 @@
 package org.mesohub.observation;
 
 import java.util.List;
-import org.mesohub.Internal;
 
 /** The dictionary's variables for the minimum and maximum of another over an interval. */
-@Internal(shared = true)
 public final class IntervalExtremes {
   /** The local hour at which a day is usually coldest. */
   public static final int COLDEST_HOUR = 5;

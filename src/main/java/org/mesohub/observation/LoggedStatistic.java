@@ -7,7 +7,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * What a column outside the dictionary says about an instrument, by its name: {@code AirTC_Max} is
@@ -18,9 +17,7 @@ import org.mesohub.Internal;
  * @param level as {@link Column#level}; null if the name may mean any level and sensor, as {@code
  *     AirTC_2_Max} does
  */
-@Internal(shared = true)
 public record LoggedStatistic(String stem, Kind kind, String variable, @Nullable String level) {
-  @Internal(shared = true)
   public enum Kind {
     MAXIMUM,
     MINIMUM,

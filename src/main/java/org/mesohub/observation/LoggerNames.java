@@ -3,10 +3,8 @@ package org.mesohub.observation;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 
 /** The variables that the names of a logger's columns stand for. Names are in lower case. */
-@Internal(shared = true)
 public final class LoggerNames {
   private record Usual(Pattern name, String variable) {
     static Usual of(String name, String variable) {

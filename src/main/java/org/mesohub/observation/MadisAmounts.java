@@ -1,13 +1,11 @@
 package org.mesohub.observation;
 
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 
 /**
  * Recognizes the precipitation of MADIS whose period is unknown, which totals must leave out: an
  * amount without an interval whose flag is a bare letter of MADIS.
  */
-@Internal(shared = true)
 public final class MadisAmounts {
   /** The variable that holds the flags of amounts. */
   public static final String FLAGS = PlainNames.PRECIPITATION + VariableDictionary.FLAGS;

@@ -4,13 +4,11 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * How the values of a row version were read. A column has no entry if its format or its client has
  * defined it. Immutable.
  */
-@Internal(shared = true)
 public final class Meanings {
   /** Nothing is known, as of the rows that release 0.5.0 stored. */
   public static final Meanings NONE = new Meanings(List.of(), Kind.UNKNOWN);

@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import org.mesohub.Internal;
 
 /** Gives networks of rows the names that are stored. */
 public final class NetworkAliases {
@@ -26,7 +25,6 @@ public final class NetworkAliases {
   }
 
   /** The rows under other keys; the station dictionary keeps distinct keys. */
-  @Internal(shared = true)
   public static ObservationBatch rekey(ObservationBatch batch, UnaryOperator<StationKey> keys) {
     var place = new int[batch.stations().size()];
     Map<StationKey, Integer> places = new LinkedHashMap<>();

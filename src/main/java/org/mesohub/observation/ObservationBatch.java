@@ -2,7 +2,6 @@ package org.mesohub.observation;
 
 import java.util.List;
 import java.util.OptionalInt;
-import org.mesohub.Internal;
 
 /**
  * Observations held column by column: the unit that flows through readers, codec, queries and
@@ -38,7 +37,6 @@ public record ObservationBatch(
   }
 
   /** A batch with these keys and other columns. */
-  @Internal(shared = true)
   public ObservationBatch withColumns(List<ColumnVector> other) {
     return new ObservationBatch(rows, stations, station, timeMicros, other);
   }

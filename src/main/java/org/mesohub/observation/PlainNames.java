@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * Defines which stored columns the plain name of a variable stands for. In a row that has no value
@@ -20,16 +19,13 @@ public final class PlainNames {
   public static final String PRECIPITATION = "lwe_thickness_of_precipitation_amount";
   public static final String SINCE_LOCAL_MIDNIGHT = "precipitation_since_local_midnight";
 
-  @Internal(shared = true)
   public static final String GAUGE_TOTAL = "precipitation_gauge_total";
 
   public static final String SINCE_0000_UTC = "precipitation_since_0000_utc";
   public static final String RADIATION = "surface_downwelling_shortwave_flux_in_air";
 
-  @Internal(shared = true)
   public static final String RADIATION_TOTAL = "integral_wrt_time_of_" + RADIATION;
 
-  @Internal(shared = true)
   public static final String SUNSHINE = "duration_of_sunshine";
 
   public static final String DIRECT_RADIATION = "surface_direct_downwelling_shortwave_flux_in_air";
@@ -37,7 +33,6 @@ public final class PlainNames {
       "surface_diffuse_downwelling_shortwave_flux_in_air";
 
   /** A console's highest gust since its midnight. A query for gusts returns it too. */
-  @Internal(shared = true)
   public static final String DAILY_GUST = "max_daily_gust";
 
   /** Running totals. A query for amounts returns them too, but never under the amounts' name. */
@@ -83,7 +78,6 @@ public final class PlainNames {
   }
 
   /** Whether a query for a plain name returns the columns of a stored variable; also of flags. */
-  @Internal(shared = true)
   public static boolean selects(String name, String stored) {
     String flagged = flagged(stored);
     return flagged != null
@@ -99,7 +93,6 @@ public final class PlainNames {
    * counter it is that of amounts, which releases up to 0.3.0 filled with its readings and which
    * requests may still name.
    */
-  @Internal(shared = true)
   public static @Nullable Column listed(Column column) {
     return DAILY_COUNTERS.contains(column.variable())
         ? column.withVariable(PRECIPITATION).withInterval(0)
@@ -170,7 +163,6 @@ public final class PlainNames {
    * The dictionary's columns that a logger's own extreme also supplies: with its interval, and
    * plain.
    */
-  @Internal(shared = true)
   public static List<Column> extremes(Column own) {
     Column meant = LoggedStatistic.asExtreme(own);
     return meant.equals(own) ? List.of() : List.of(meant, meant.withInterval(0));

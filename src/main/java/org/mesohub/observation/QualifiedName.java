@@ -1,9 +1,6 @@
 package org.mesohub.observation;
 
-import org.mesohub.Internal;
-
 /** The name of a partner's network in this cluster: {@code valley@lab}. */
-@Internal(shared = true)
 public final class QualifiedName {
   /** What {@link #isPart} accepts, for messages. */
   public static final String PART_SYNTAX = "1 to 64 letters, digits, or . _ - / +";

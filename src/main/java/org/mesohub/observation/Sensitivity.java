@@ -1,13 +1,11 @@
 package org.mesohub.observation;
 
 import java.util.Objects;
-import org.mesohub.Internal;
 
 /**
  * What a variable may reveal. Only its name decides, so the answer is the same for the rows and
  * copies of clusters of any release.
  */
-@Internal(shared = true)
 public enum Sensitivity {
   /** Its meaning is known, and it is measured outdoors. */
   WEATHER,

@@ -5,7 +5,6 @@ import java.text.Normalizer;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * A station as the store knows it: station ids are unique only within their network.
@@ -32,7 +31,6 @@ public record StationKey(String network, String station) implements Comparable<S
    * name one station. Stored keys, tombstones and edits are compared literally, so an operation
    * that takes an id from outside applies to each of these forms, or to the one that is stored.
    */
-  @Internal(shared = true)
   public static List<String> unicodeForms(String id) {
     for (int i = 0; i < id.length(); i++) {
       if (id.charAt(i) > 127 && !isTooLong(id)) {
@@ -49,13 +47,11 @@ public record StationKey(String network, String station) implements Comparable<S
   }
 
   /** This key with each of the {@link #unicodeForms} of its id. */
-  @Internal(shared = true)
   public List<StationKey> forms() {
     return unicodeForms(station).stream().map(id -> new StationKey(network, id)).toList();
   }
 
   /** Whether an id is one of the {@link #unicodeForms} of this key's. */
-  @Internal(shared = true)
   public boolean hasId(String id) {
     return station.equals(id) || unicodeForms(station).contains(id);
   }

@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 
 /**
  * Parses times as people type them: {@code 2018-03-16}, {@code 20180316}, {@code 2018-03-16 22:15},
@@ -66,13 +65,11 @@ public final class TimeExpression {
   }
 
   /** Whether a text names a whole day, which {@link #micros} takes as a UTC day. */
-  @Internal(shared = true)
   public static boolean isDate(String text) {
     return DATE.matcher(text).matches() || daysFromToday(text).isPresent();
   }
 
   /** -1 for {@code yesterday}; empty unless the text is such a word. */
-  @Internal(shared = true)
   public static OptionalInt daysFromToday(String text) {
     Integer days = DAYS_FROM_TODAY.get(text.toLowerCase(Locale.ROOT));
     return days == null ? OptionalInt.empty() : OptionalInt.of(days);
@@ -89,7 +86,6 @@ public final class TimeExpression {
    * Parses the durations of all options and settings: {@code 250ms}, {@code 10min}, {@code 2
    * weeks}.
    */
-  @Internal(shared = true)
   public static Optional<Duration> duration(String text) {
     var parts = DURATION.matcher(text);
     // pandas means months by M and MS.
@@ -113,7 +109,6 @@ public final class TimeExpression {
    * Parses the zones of all options, settings and records: an IANA name, UTC, or an offset. An
    * offset without a sign is positive, because a URL turns a plus sign into a space.
    */
-  @Internal(shared = true)
   public static Optional<ZoneId> zone(String text) {
     String name = text.strip();
     try {

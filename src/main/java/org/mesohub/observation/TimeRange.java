@@ -1,7 +1,5 @@
 package org.mesohub.observation;
 
-import org.mesohub.Internal;
-
 /**
  * A half-open range of instants {@code [from, to)}; empty when {@code from >= to}.
  *
@@ -39,7 +37,6 @@ public record TimeRange(long fromMicros, long toMicros) {
   }
 
   /** The shortest range that contains both; an empty one adds nothing. */
-  @Internal(shared = true)
   public TimeRange span(TimeRange other) {
     if (isEmpty() || other.isEmpty()) {
       return other.isEmpty() ? this : other;

@@ -2,14 +2,12 @@ package org.mesohub.observation;
 
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * The number that stands for a trace of precipitation, snow or ice: more than nothing, and less
  * than any measurement. It is a code and not an amount, so a conversion replaces it by the code of
  * the other unit, and it adds nothing to a sum. Immutable.
  */
-@Internal(shared = true)
 public final class Trace {
   /** The code in every unit but metres of water or ice. */
   public static final Decimal CODE = new Decimal(1, 4);

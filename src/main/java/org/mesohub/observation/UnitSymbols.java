@@ -1,10 +1,8 @@
 package org.mesohub.observation;
 
 import java.util.Map;
-import org.mesohub.Internal;
 
 /** Units as people write them. */
-@Internal(shared = true)
 public final class UnitSymbols {
   /** UCUM codes that differ from the everyday symbol. */
   public static final Map<String, String> SYMBOLS =

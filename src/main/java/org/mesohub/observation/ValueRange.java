@@ -1,7 +1,5 @@
 package org.mesohub.observation;
 
-import org.mesohub.Internal;
-
 /**
  * What values of a variable are possible, a little beyond what was ever measured on Earth.
  *
@@ -18,7 +16,6 @@ public record ValueRange(double min, double max) {
    * The most precipitation that can fall in a time, in millimetres: an envelope of the world
    * records, such as 198 mm in 15 minutes, 1,825 mm in a day and 4,936 mm in four days.
    */
-  @Internal(shared = true)
   public static double precipitationMax(long seconds) {
     return envelope(seconds, 450, 2_000);
   }

@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import org.mesohub.Internal;
 
 /**
  * The variables this release knows, with the names that sources give them. Data: {@code
@@ -33,7 +32,6 @@ public final class VariableDictionary {
   private VariableDictionary() {}
 
   /** Whether a source's code is also an everyday word, which implies no unit by itself. */
-  @Internal(shared = true)
   public static boolean isWord(String code) {
     return WORDS.contains(code.toLowerCase(Locale.ROOT));
   }
@@ -44,7 +42,6 @@ public final class VariableDictionary {
   }
 
   /** By id, the names that people read; derived variables have one too. */
-  @Internal(shared = true)
   public static Map<String, String> everydayLabels() {
     return Collections.unmodifiableMap(TABLE.everydayLabels);
   }

@@ -3,14 +3,12 @@ package org.mesohub.observation;
 import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 
 /**
  * What a source's quality flag says of its value. A code alone is ambiguous: 1 is a pass in ISD and
  * a failure at Synoptic. A reader that knows the scheme therefore stores the verdict with the code,
  * as {@code failed:4}.
  */
-@Internal(shared = true)
 public enum Verdict {
   PASSED,
   FAILED,

@@ -1,7 +1,6 @@
 package org.mesohub.observation;
 
 import java.util.Set;
-import org.mesohub.Internal;
 
 /**
  * The rules of a format whose rows are decoded from reports that replace each other wholly, not
@@ -22,7 +21,6 @@ public interface WholeReports {
   boolean replaces(String later, String earlier);
 
   /** The same for reports whose rows may have a {@link CorrectionNumber}. */
-  @Internal(shared = true)
   default boolean replaces(
       String later, int laterCorrection, String earlier, int earlierCorrection) {
     return replaces(later, earlier);

@@ -3,10 +3,8 @@ package org.mesohub.observation;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import org.mesohub.Internal;
 
 /** Variables and values in everyday words and units, for text that people read. */
-@Internal(shared = true)
 public final class Wording {
 
   /** Programs read headings, so those of the other variables keep the words of their ids. */

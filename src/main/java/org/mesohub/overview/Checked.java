@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.StationKey;
@@ -28,7 +27,6 @@ import org.mesohub.quality.check.Reviews;
  * @param failure why the check failed; empty if it did not
  * @param partial whether possible neighbours were unavailable, so that it may lack findings
  */
-@Internal(shared = true)
 public record Checked(
     long version,
     long checkedMicros,

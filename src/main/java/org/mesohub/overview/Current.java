@@ -6,20 +6,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.quality.check.Housekeeping;
 import org.mesohub.query.VariableNames;
 
 /** The current values of a station. Immutable. */
-@Internal(shared = true)
 public final class Current {
 
   private final Value[] values;
   private final Index index;
 
   /** Makes the values of many stations; those with the same columns share their index. */
-  @Internal(shared = true)
   public static final class Factory {
     private final Map<List<Column>, Index> indexes = new HashMap<>();
 

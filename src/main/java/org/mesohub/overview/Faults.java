@@ -6,10 +6,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /** The phrases that say which current values of a station are unusable, with their sensors. */
-@Internal(shared = true)
 public final class Faults extends AbstractList<String> {
   /**
    * One sensor among those that a phrase names.
@@ -17,7 +15,6 @@ public final class Faults extends AbstractList<String> {
    * @param sensor its label, with its level and number
    * @param isFlagged whether a person has caused the fault, by a flag
    */
-  @Internal(shared = true)
   public record OfSensor(
       String variable, String sensor, String cause, boolean isFlagged, String phrase) {}
 

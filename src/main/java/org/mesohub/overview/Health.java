@@ -2,7 +2,6 @@ package org.mesohub.overview;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.StationKey;
@@ -26,7 +25,6 @@ import org.mesohub.station.GaugeRecord;
  * @param battery the column of its battery; null without a current value
  * @param noticedMicros the start of the newest event among the findings; 0 if none is known
  */
-@Internal(shared = true)
 public record Health(
     StationKey station,
     String name,

@@ -4,7 +4,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -25,7 +24,6 @@ import org.mesohub.statistics.StationZones;
  * @param variables the dictionary ids of its values
  * @param places the positions that its rows have, in time order
  */
-@Internal(shared = true)
 public record Listing(
     StationKey key,
     Description description,

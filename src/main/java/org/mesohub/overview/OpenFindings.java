@@ -3,12 +3,10 @@ package org.mesohub.overview;
 import java.util.AbstractList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.DisplayUnits;
 import org.mesohub.quality.check.Event;
 
 /** The phrases of a station's findings, with the events that the last of them describe. */
-@Internal(shared = true)
 public final class OpenFindings extends AbstractList<String> {
   private final List<String> faults;
   private final List<Event> events;

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.notice.FindingCode;
 import org.mesohub.notice.Notice;
 
@@ -18,7 +17,6 @@ import org.mesohub.notice.Notice;
  * @param cluster the name of the responding cluster; empty unless peers are included
  * @param incomplete the clusters whose stations are unavailable or missing
  */
-@Internal(shared = true)
 public record Overview(
     long timeMicros,
     List<Heading> headings,
@@ -29,7 +27,6 @@ public record Overview(
     List<Notice> typedNotices,
     String cluster,
     List<String> incomplete) {
-  @Internal(shared = true)
   public enum Kind {
     /** A String. */
     TEXT,
@@ -44,7 +41,6 @@ public record Overview(
   /**
    * @param unit a UCUM code; empty for none
    */
-  @Internal(shared = true)
   public record Heading(String name, Kind kind, String unit) {}
 
   /** For a request that would include other clusters if it were a query. */

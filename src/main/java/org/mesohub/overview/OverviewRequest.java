@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.TimeRange;
@@ -33,7 +32,6 @@ import org.mesohub.station.SearchWords;
  * @param anonymous whether peers must withhold what anonymous readers may not see
  * @param disclosures what the reader gets of each network
  */
-@Internal(shared = true)
 public record OverviewRequest(
     Selection selection,
     Set<State> states,

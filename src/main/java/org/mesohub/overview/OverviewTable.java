@@ -16,7 +16,6 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.notice.Argument;
 import org.mesohub.notice.FindingCode;
 import org.mesohub.notice.Notice;
@@ -36,7 +35,6 @@ import org.mesohub.query.VariableNames;
 import org.mesohub.station.SearchFold;
 
 /** Defines the columns of an overview, and filters, sorts and limits its rows. */
-@Internal(shared = true)
 public final class OverviewTable {
   private static final List<String> USUAL_VARIABLES =
       List.of(

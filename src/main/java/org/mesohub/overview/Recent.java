@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
@@ -24,7 +23,6 @@ import org.mesohub.query.VariableNames;
 import org.mesohub.statistics.time.Gaps;
 
 /** The times of a station's last reports, and the last number in each column. Not thread-safe. */
-@Internal(shared = true)
 public final class Recent {
   private static final String FLAGGED_BAD = "Flagged bad";
   private static final String FLAGGED_SUSPECT = "Flagged suspect";

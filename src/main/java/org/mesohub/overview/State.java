@@ -3,10 +3,8 @@ package org.mesohub.overview;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /** The state of a station. Where several apply, the order is maintenance, silent, suspect, late. */
-@Internal(shared = true)
 public enum State {
   OK,
   LATE,

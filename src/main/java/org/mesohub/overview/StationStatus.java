@@ -3,7 +3,6 @@ package org.mesohub.overview;
 import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.quality.check.Event;
 import org.mesohub.station.GaugeRecord;
@@ -19,7 +18,6 @@ import org.mesohub.station.Maintenance;
  * @param cluster the peer at which it reports; empty for this cluster
  * @param maintenanceEndMicros see {@link Maintenance#endMicros}
  */
-@Internal(shared = true)
 public record StationStatus(
     Status status,
     State state,

@@ -3,7 +3,6 @@ package org.mesohub.overview;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.StationPositions;
 import org.mesohub.station.Description;
@@ -23,7 +22,6 @@ import org.mesohub.station.RecordHistory;
  * @param changed the version of its last change
  * @param revised the version of its last change that did more than append rows
  */
-@Internal(shared = true)
 public record Status(
     Listing listing,
     long lastMicros,

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
@@ -34,7 +33,6 @@ import org.mesohub.statistics.precipitation.Reports;
  * The extremes and the rain of a station's local day. They are those of the daily summary. Later
  * rows update them only where the outcome is certain; otherwise they become stale. Not thread-safe.
  */
-@Internal(shared = true)
 public final class Today {
   static final String TEMPERATURE = "air_temperature";
   static final String DOUBTFUL_RAIN = "Today's rain has a step that may be a fault";
@@ -43,7 +41,6 @@ public final class Today {
   private static final List<String> EXTREMES = Subject.extremes(TEMPERATURE);
 
   /** What one request for statistics computes. */
-  @Internal(shared = true)
   public enum Part {
     EXTREMES(SUMMARY, List.of("min", "max")),
     RAIN(Subject.PRECIPITATION, List.of("sum", "trace"));
@@ -72,7 +69,6 @@ public final class Today {
    *
    * @param trace whether all of the rain was traces, which add nothing to it
    */
-  @Internal(shared = true)
   public record Figures(
       ZoneId zone,
       double min,

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -22,7 +21,6 @@ import org.mesohub.query.ValueMark;
  * @param reports the rows that had a measurement, usable or not
  * @param marks by row, the marks of its values
  */
-@Internal(shared = true)
 public record UsableRows(
     ObservationBatch batch, BitSet reports, NavigableMap<Integer, Map<Column, ValueMark>> marks) {
   /** Takes a result of {@link Quality#MARK}, since one of REMOVE hides which rows were empty. */

@@ -4,7 +4,6 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -14,7 +13,6 @@ import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 
 /** A number that a station has reported, in the unit of its column. */
-@Internal(shared = true)
 public record Value(Column column, long timeMicros, Decimal number) {
   /** Of the columns of a variable, the main sensor at the usual height comes first. */
   static final Comparator<Column> PREFERENCE =

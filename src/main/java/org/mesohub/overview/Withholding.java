@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.station.Disclosure;
 import org.mesohub.station.Disclosures;
 import org.mesohub.station.RecordHistory;
@@ -14,7 +13,6 @@ import org.mesohub.station.RecordHistory;
  * Describes stations as if they had only what a reader gets of them. Each method returns its
  * argument if nothing of it is withheld. Not thread-safe.
  */
-@Internal(shared = true)
 public final class Withholding {
   private final Disclosures disclosures;
   private final Map<String, Map<String, Boolean>> shownByNetwork = new HashMap<>();

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.mesohub.Internal;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -47,13 +46,11 @@ public final class Membership {
   }
 
   /** Sets the changes of address that were made offline and are not committed yet. */
-  @Internal(shared = true)
   public void moveBy(UnaryOperator<Roster> pending) {
     moves = pending;
   }
 
   /** Returns a roster with the uncommitted changes of address. */
-  @Internal(shared = true)
   public Roster moved(Roster roster) {
     return moves.apply(roster);
   }

@@ -1,7 +1,6 @@
 package org.mesohub.placement;
 
 import java.util.Optional;
-import org.mesohub.Internal;
 
 /**
  * The high and low watermarks of a node's disk use. The gap between them (hysteresis) keeps a node
@@ -79,7 +78,6 @@ public record Room(long capacityBytes, boolean full, String why) {
   }
 
   /** What a node that has room can store before {@link #after} finds it full, bytes. */
-  @Internal(shared = true)
   public long spareBytes(long usedBytes, long diskFreeBytes, long diskBytes) {
     long ofCapacity = capacityBytes - reserve(capacityBytes) - usedBytes;
     return Math.max(0, Math.min(ofCapacity, diskFreeBytes - diskReserve(diskBytes)));

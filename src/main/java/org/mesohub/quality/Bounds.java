@@ -1,14 +1,11 @@
 package org.mesohub.quality;
 
-import org.mesohub.Internal;
-
 /**
  * Bounds on the values of some cells.
  *
  * @param error how far the true bounds may lie from these
  * @param attained whether some value lies at each bound
  */
-@Internal(shared = true)
 public record Bounds(double min, double max, double error, boolean attained) {
   static final Bounds UNKNOWN =
       new Bounds(Double.NEGATIVE_INFINITY, Double.POSITIVE_INFINITY, 0, false);

@@ -6,7 +6,6 @@ import java.time.DateTimeException;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Compass;
 import org.mesohub.observation.StationKey;
@@ -21,7 +20,6 @@ import org.mesohub.station.Edit;
 import org.mesohub.station.Identifiers;
 
 /** Validates edits of clients and of peers. Throws {@link IllegalArgumentException}. */
-@Internal(shared = true)
 public final class EditCheck {
   public static final int TEXT_BYTES_MAX = 1_024;
   public static final int ATTRIBUTES_MAX = 256;

@@ -5,14 +5,12 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.function.Predicate;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 
 /** Describes how two adjustments of one station combine, for warnings. */
-@Internal(shared = true)
 public final class Overlaps {
   private static final int WARNINGS_MAX = 10;
 

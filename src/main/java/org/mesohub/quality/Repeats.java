@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
@@ -16,10 +15,8 @@ import org.mesohub.station.Edit;
  * only if one cluster made them for different variables or periods, as the steps of a drift.
  * Otherwise they are one correction that was entered twice, and count once. Not thread-safe.
  */
-@Internal(shared = true)
 public final class Repeats {
   /** What distinguishes adjustments with an equal effect. */
-  @Internal(shared = true)
   public record Entry(String cluster, Target target, TimeRange period) {
     public static Entry of(Edit edit) {
       return new Entry(
@@ -33,7 +30,6 @@ public final class Repeats {
   }
 
   /** Receives the positions {@code from} to {@code to - 1}. */
-  @Internal(shared = true)
   public interface Part {
     void accept(long from, long to);
   }

@@ -9,7 +9,6 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.CellState;
@@ -26,7 +25,6 @@ import org.mesohub.station.Edit;
 import org.mesohub.station.EditScope;
 
 /** The rules that apply to the rows of one batch. Immutable. */
-@Internal(shared = true)
 public final class RuleCoverage {
   public static final RuleCoverage NONE = new RuleCoverage(0, List.of(), false, column -> row -> 0);
 
@@ -293,7 +291,6 @@ public final class RuleCoverage {
   }
 
   /** Sees the rows {@code from} to {@code to - 1} after each of their adjustments. */
-  @Internal(shared = true)
   public interface Step {
     void accept(ColumnVector cells, int from, int to);
   }
@@ -374,7 +371,6 @@ public final class RuleCoverage {
   }
 
   /** Rows with a flag. */
-  @Internal(shared = true)
   public record Flagged(int from, int to, Grade grade) {}
 
   /** The flags of a column. Where they overlap, the later one applies. */

@@ -4,7 +4,6 @@ import java.time.LocalDate;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
@@ -20,7 +19,6 @@ import org.mesohub.station.Edit;
  * <p>The column {@code table_date} alone cannot decide the day of a summary, because the tables of
  * loggers lack it.
  */
-@Internal(shared = true)
 public final class RulePeriod {
   private static final long MINUTE = 60_000_000L;
   private static final long HOUR = 60 * MINUTE;

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
-import org.mesohub.Internal;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
@@ -29,7 +28,6 @@ import org.mesohub.station.StoredId;
  * Some of the flags and adjustments in force, under every id of their stations. Selections share
  * one index. Immutable.
  */
-@Internal(shared = true)
 public final class Rules {
   public static final Rules NONE = of(Ledger.EMPTY);
 

@@ -10,7 +10,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Calms;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.IntervalExtremes;
@@ -31,7 +30,6 @@ import org.mesohub.station.Change;
  * @param shifts whether the rule is an offset or a rotation, which leaves deviations and sums over
  *     time alone
  */
-@Internal(shared = true)
 public record Target(
     String variable, @Nullable String level, int sensor, int intervalSeconds, boolean shifts) {
   /** Every number but the position. */

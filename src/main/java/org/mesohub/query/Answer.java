@@ -1,7 +1,6 @@
 package org.mesohub.query;
 
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * A blocking cursor over the result batches of a query, pulled by one thread at a time. Pulling
@@ -11,7 +10,6 @@ public interface Answer extends AutoCloseable {
   AnswerHeader header();
 
   /** Before the first batch, lets the only consumer of the rows take summaries instead of some. */
-  @Internal(shared = true)
   default void offerSummaries(DaySummaries.Reader reader) {}
 
   /** The next batch of 1 to 8,192 rows, null at the end. */

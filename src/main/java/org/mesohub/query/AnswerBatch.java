@@ -3,7 +3,6 @@ package org.mesohub.query;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -115,13 +114,11 @@ public record AnswerBatch(
   }
 
   /** The rows at some positions, in the order given. */
-  @Internal(shared = true)
   public AnswerBatch gather(int[] picks) {
     return ResultBatches.gather(this, picks);
   }
 
   /** The same rows with some columns, which include its own. */
-  @Internal(shared = true)
   public AnswerBatch alignedWith(List<Column> columns) {
     List<Column> own = rows.columns().stream().map(ColumnVector::column).toList();
     return own.equals(columns)

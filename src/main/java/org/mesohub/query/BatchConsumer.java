@@ -3,7 +3,6 @@ package org.mesohub.query;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * An encoder of batches that may have nothing to send for one, as while it aggregates. A stream may
@@ -18,7 +17,6 @@ public interface BatchConsumer<T> extends Function<AnswerBatch, T> {
    *
    * @param step thread-safe, as a consumer may defer it to other threads
    */
-  @Internal(shared = true)
   default Function<AnswerBatch, T> after(UnaryOperator<AnswerBatch> step) {
     return compose(step);
   }
@@ -26,7 +24,6 @@ public interface BatchConsumer<T> extends Function<AnswerBatch, T> {
   /**
    * Null if it needs all rows. A stream that changes or inspects rows hides this by wrapping it.
    */
-  @Internal(shared = true)
   default DaySummaries.@Nullable Reader summaries() {
     return null;
   }

@@ -199,7 +199,6 @@ public final class Channels {
    *
    * @param stored the columns of the quantity
    */
-  @Internal(shared = true)
   public static List<Column> inUnits(
       Column quantity, List<Column> stored, Function<Variable, String> unit) {
     var shown = new ArrayList<Column>();
@@ -214,13 +213,11 @@ public final class Channels {
   }
 
   /** Whether a stored column supplies the values of a target. */
-  @Internal(shared = true)
   public static boolean feeds(Column source, Column target) {
     return isOf(source, target) && Units.convertible(source.unit(), target.unit());
   }
 
   /** Whether two columns have the same quantity, in any units. */
-  @Internal(shared = true)
   public static boolean isOf(Column source, Column target) {
     return source.variable().equals(target.variable())
         && source.level().equals(target.level())
@@ -246,7 +243,6 @@ public final class Channels {
    * As {@link #apply}, with more digits, for a reader that rounds the values: 17 kt are 8.745556
    * m/s, which 8.75 would turn into 8.8.
    */
-  @Internal(shared = true)
   public ObservationBatch applyPrecisely(ObservationBatch rows) {
     List<ColumnVector> vectors =
         rows.columns().stream().map(cells -> padded(cells, rows.rows())).toList();

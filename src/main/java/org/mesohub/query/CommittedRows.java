@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
@@ -56,7 +55,6 @@ public final class CommittedRows implements AutoCloseable {
   }
 
   /** The same with only the cells that the other cluster may have. */
-  @Internal(shared = true)
   public CommittedRows(
       QueryEngine engine, CatalogueState at, Day day, Span span, DisclosedVersions disclosed) {
     this.span = span;

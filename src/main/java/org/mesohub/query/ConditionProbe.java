@@ -5,7 +5,6 @@ import java.math.MathContext;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
@@ -18,7 +17,6 @@ import org.mesohub.query.filter.VariableResolver;
 import org.mesohub.query.result.BatchHits;
 
 /** Evaluates a condition on the rows of a result, as a query with that condition would. */
-@Internal(shared = true)
 public final class ConditionProbe {
   /** A value as text, with its unit, which may be empty. */
   public record Value(String text, String unit) {}

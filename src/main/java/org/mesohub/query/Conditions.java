@@ -7,7 +7,6 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.notice.Argument;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
@@ -34,7 +33,6 @@ import org.mesohub.query.filter.VariableResolver;
  * The engine and other clusters never apply the third rule: {@link #inUnits} does, once, where a
  * client's request enters. Clusters of all releases therefore agree on a forwarded condition.
  */
-@Internal(shared = true)
 public final class Conditions {
   /** Sources whose names are codes for a variable in one unit; the others' names are words. */
   private static final Set<String> CODED = Set.of("mesowest", "mesowest-dat", "iem", "oklahoma");

@@ -1,18 +1,15 @@
 package org.mesohub.query;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.query.tile.PackedColumns;
 
 /**
  * What is stored of one series in a period: some texts, and columns of numbers. Columns are packed
  * as deltas, so a constant or steadily rising one takes a few bytes.
  */
-@Internal(shared = true)
 @SuppressWarnings("ArrayRecordComponent")
 public record DayBlock(List<String> texts, byte[] packed) {
   /** Columns of any lengths. Integers are below 2^61 in magnitude; doubles keep every bit. */
-  @Internal(shared = true)
   public record Columns(long[][] integers, double[][] doubles) {}
 
   public static DayBlock of(List<String> texts, long[][] integers, double[]... doubles) {

@@ -1,12 +1,10 @@
 package org.mesohub.query;
 
 import java.util.Arrays;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 
 /** Collects ascending UTC days as a column of a {@link DayBlock}: the start and end of each run. */
-@Internal(shared = true)
 public final class DaySet {
   private long[] bounds = new long[2];
   private int size;

@@ -2,7 +2,6 @@ package org.mesohub.query;
 
 import java.util.List;
 import java.util.Map;
-import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
@@ -13,13 +12,11 @@ import org.mesohub.observation.TimeRange;
  * Defines the content of stored daily summaries. The engine keeps a file for each recipe and
  * period, and knows for which days it is valid. Thread-safe.
  */
-@Internal(shared = true)
 public interface DaySummaries {
   /** A block stands in for the rows of a day if those of so many days around it are unchanged. */
   int MARGIN_DAYS = 6;
 
   /** A variable and the options that its summary depends on, which the engine only compares. */
-  @Internal(shared = true)
   record Recipe(List<String> words) {}
 
   /** Files of another revision are not read. */
@@ -38,7 +35,6 @@ public interface DaySummaries {
   Recorder recorder(CatalogueState at, Recipe recipe, TimeRange range, List<Column> header);
 
   /** Summarizes rows, each station's in time order. May throw {@link InvalidQueryException}. */
-  @Internal(shared = true)
   interface Recorder {
     void add(ObservationBatch rows);
 
@@ -55,11 +51,9 @@ public interface DaySummaries {
    * @param days whole UTC days
    * @param gaugeRules the cell of {@link GaugeRules#COLUMN} that each of them would have
    */
-  @Internal(shared = true)
   record Skipped(StationKey station, TimeRange days, String gaugeRules) {}
 
   /** A consumer of rows that can take summaries instead. Called between its batches. */
-  @Internal(shared = true)
   interface Reader {
     /** Those that together replace the rows of a query; empty if it needs the rows. */
     List<Recipe> recipes(Query query);

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Journal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -29,10 +28,8 @@ import org.mesohub.station.Disclosures;
  *
  * @param onMove learns of each withheld value that a correction has moved out of a shown column
  */
-@Internal(shared = true)
 public record DisclosedVersions(Disclosures disclosures, Consumer<Move> onMove) {
   /** The new variable of a value, and the commit of its correction. */
-  @Internal(shared = true)
   public record Move(String network, String variable, long commit) {}
 
   public static final DisclosedVersions WHOLE =

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.Target;
 import org.mesohub.station.Change;
@@ -23,7 +22,6 @@ import org.mesohub.station.StoredId;
  * @param rules in their order; for a joined station, those of the instrument
  * @param instrument the one that the row is from; null unless the station has several
  */
-@Internal(shared = true)
 public record GaugeCell(List<Rule> rules, @Nullable Instrument instrument) {
   public static final GaugeCell EMPTY = new GaugeCell(List.of(), null);
 
@@ -31,7 +29,6 @@ public record GaugeCell(List<Rule> rules, @Nullable Instrument instrument) {
   private static final String INSTRUMENT = "(gauge) ";
 
   /** A flag or a gain. */
-  @Internal(shared = true)
   public sealed interface Rule {
     Target target();
 
@@ -51,7 +48,6 @@ public record GaugeCell(List<Rule> rules, @Nullable Instrument instrument) {
    *
    * @param sinceMicros when the id began to mean this gauge
    */
-  @Internal(shared = true)
   public record Instrument(long sinceMicros, String id) {
     /** Times are ordered by their digits: all releases must choose the same gauge. */
     private static final Comparator<Instrument> PREFERENCE =

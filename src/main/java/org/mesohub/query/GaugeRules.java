@@ -15,7 +15,6 @@ import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
@@ -41,7 +40,6 @@ import org.mesohub.station.Edit;
  * travel in {@link #COLUMN}, and thus come from the cluster and the snapshot of their rows.
  * Immutable.
  */
-@Internal(shared = true)
 public final class GaugeRules {
   /**
    * In a result {@link RuleMode#WITHOUT_BAD}: the rules of the station's gauges in the range of the

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 
@@ -19,7 +18,6 @@ import org.mesohub.observation.TimeRange;
  * @param always stations that are inside at all times
  * @param moved stations that are inside during some periods only; an entry overrides {@code always}
  */
-@Internal(shared = true)
 public record InsideStations(Set<StationKey> always, Map<StationKey, List<TimeRange>> moved) {
   public static final InsideStations NONE = of(Set.of());
 

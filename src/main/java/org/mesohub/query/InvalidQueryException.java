@@ -1,7 +1,6 @@
 package org.mesohub.query;
 
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.Noticed;
 
@@ -19,7 +18,6 @@ public final class InvalidQueryException extends RuntimeException implements Not
     this(message, false, null);
   }
 
-  @Internal(shared = true)
   public InvalidQueryException(Notice notice) {
     this(notice.text(), false, notice);
   }
@@ -35,12 +33,10 @@ public final class InvalidQueryException extends RuntimeException implements Not
     return new InvalidQueryException(message, true, null);
   }
 
-  @Internal(shared = true)
   public static InvalidQueryException tooLarge(Notice notice) {
     return new InvalidQueryException(notice.text(), true, notice);
   }
 
-  @Internal(shared = true)
   @Override
   public @Nullable Notice notice() {
     return notice;

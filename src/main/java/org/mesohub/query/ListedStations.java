@@ -2,7 +2,6 @@ package org.mesohub.query;
 
 import java.util.List;
 import java.util.Set;
-import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -28,7 +27,6 @@ public interface ListedStations {
    * When the stations were inside a box, by the records after a commit. The range only selects the
    * spellings of networks.
    */
-  @Internal(shared = true)
   default InsideStations periodsInside(
       CatalogueState at, long commit, BoundingBox box, TimeRange range) {
     return InsideStations.of(inside(at, box, range));
@@ -38,26 +36,22 @@ public interface ListedStations {
    * The moves that prevail over coordinates in the rows of a selection, by the records after a
    * commit. Equal moves have equal ids in all clusters. May block on storage.
    */
-  @Internal(shared = true)
   default List<Edit> moves(
       CatalogueState at, long commit, Selection selection, StoredStations rows) {
     return List.of();
   }
 
   /** False only if {@link #moves} would return none at once; never blocks. */
-  @Internal(shared = true)
   default boolean mayHaveMoves(CatalogueState at) {
     return false;
   }
 
   /** The records of a station, by its current id; may block on storage. */
-  @Internal(shared = true)
   default RecordHistory history(CatalogueState at, StationKey station) {
     return RecordHistory.NONE;
   }
 
   /** The networks of the stations that have records in force; may block on storage. */
-  @Internal(shared = true)
   default Set<String> recordedNetworks(CatalogueState at) {
     return Set.of();
   }

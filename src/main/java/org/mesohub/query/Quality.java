@@ -1,7 +1,6 @@
 package org.mesohub.query;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 
 /** What becomes of values that fail a check, in an answer; what is stored stays as it is. */
@@ -23,17 +22,14 @@ public enum Quality {
    * The column that a result has last if an adjustment may apply to it, whatever its quality: the
    * labels of a row's adjusted values.
    */
-  @Internal(shared = true)
   public static final Column ADJUSTED = Column.text("adjusted");
 
   /** Whether the result of a query for these variables has {@link #FAILED_CHECKS}. */
-  @Internal(shared = true)
   public boolean marks(List<String> variables) {
     return this == MARK || (this == REMOVE && variables.contains(FAILED_CHECKS.variable()));
   }
 
   /** The variables of a query without the name of a column that the checks add. */
-  @Internal(shared = true)
   public List<String> stored(List<String> variables) {
     return marks(variables)
         ? variables.stream().filter(name -> !name.equals(FAILED_CHECKS.variable())).toList()

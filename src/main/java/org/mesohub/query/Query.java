@@ -36,7 +36,7 @@ public record Query(
     @Nullable VersionRead versions,
     ScanHint hint,
     boolean deletions,
-    @Internal(shared = true) RuleMode rules) {
+    RuleMode rules) {
   @Internal
   public Query {}
 
@@ -171,13 +171,11 @@ public record Query(
   }
 
   /** Returns a copy, with the same hint, of the rows that also lie in a range. */
-  @Internal(shared = true)
   public Query within(TimeRange range) {
     return selecting(selection.withRange(selection.range().intersect(range)));
   }
 
   /** Returns a copy, with the same hint, of other rows. */
-  @Internal(shared = true)
   public Query selecting(Selection other) {
     return toBuilder().selection(other).hint(hint).build();
   }
@@ -275,7 +273,6 @@ public record Query(
       return this;
     }
 
-    @Internal(shared = true)
     public Builder rules(RuleMode rules) {
       this.rules = rules;
       return this;

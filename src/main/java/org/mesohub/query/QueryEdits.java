@@ -31,7 +31,6 @@ import org.mesohub.station.NamedStations;
 import org.mesohub.station.Renames;
 
 /** Selects the rules, renames and withdrawals that clusters exchange for a query. */
-@Internal(shared = true)
 public final class QueryEdits {
   /** The most that a response carries; they fit into one message. */
   public static final int EDITS_MAX = 25_000;

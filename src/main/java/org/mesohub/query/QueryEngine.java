@@ -10,7 +10,6 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.Column;
@@ -71,7 +70,6 @@ public final class QueryEngine {
   }
 
   /** An engine for a cluster whose name, and those of its networks, may change. */
-  @Internal(shared = true)
   public QueryEngine(
       ChunkSource chunks,
       Supplier<VersionRank> rank,
@@ -87,7 +85,6 @@ public final class QueryEngine {
   }
 
   /** A view of this engine that reports the days and chunks of its scans. */
-  @Internal(shared = true)
   public QueryEngine counting(ObjLongConsumer<ReadProfile.Count> counts) {
     return new QueryEngine(scans.counting(new ScanCounter(counts)), summaries);
   }
@@ -98,7 +95,6 @@ public final class QueryEngine {
   }
 
   /** An engine that searches for latest rows only within the stations' periods of record. */
-  @Internal(shared = true)
   public QueryEngine withStations(StoredStations stored) {
     return new QueryEngine(scans.withStations(stored), summaries);
   }
@@ -108,7 +104,6 @@ public final class QueryEngine {
    *
    * @param schedule receives the source of the work that keeps them current
    */
-  @Internal(shared = true)
   public QueryEngine withSummaries(DaySummaries content, Consumer<TileStore.Maintainer> schedule) {
     var keeper =
         new SummaryKeeper(Objects.requireNonNull(scans.series()).files(), content, this::open);
@@ -159,19 +154,16 @@ public final class QueryEngine {
   }
 
   /** The {@link ListedStations#moves} that can change the result of a query. */
-  @Internal(shared = true)
   public List<Edit> moves(CatalogueState at, Query query) {
     return scans.moves(at, query);
   }
 
   /** As {@link ListedStations#history}. */
-  @Internal(shared = true)
   public RecordHistory history(CatalogueState at, StationKey station) {
     return scans.listed().history(at, station);
   }
 
   /** As {@link ListedStations#recordedNetworks}. */
-  @Internal(shared = true)
   public Set<String> recordedNetworks(CatalogueState at) {
     return scans.listed().recordedNetworks(at);
   }
@@ -199,13 +191,11 @@ public final class QueryEngine {
   }
 
   /** The number of keys that a query returns, whatever its limit. */
-  @Internal(shared = true)
   public long count(CatalogueState at, Query query) {
     return new RowRead(scans, at).count(query, RenamedIds.of(at, query));
   }
 
   /** Whether a selection includes a renamed station. */
-  @Internal(shared = true)
   public static boolean coversRenamed(CatalogueState at, Selection selection) {
     return !RenamedIds.of(at, Query.of(selection)).isEmpty();
   }
@@ -264,13 +254,11 @@ public final class QueryEngine {
   }
 
   /** Versions without those that are deleted. */
-  @Internal(shared = true)
   public VersionCursor existing(CatalogueState at, VersionCursor versions) {
     return storedReads().existing(at, versions);
   }
 
   /** The commit that a read as of a commit sees; 0 asks for the newest. Throws as {@link #open}. */
-  @Internal(shared = true)
   public static long commit(CatalogueState at, long asOfCommit) {
     return Scans.commit(at, asOfCommit);
   }

@@ -2,7 +2,6 @@ package org.mesohub.query;
 
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.query.aggregate.TimeKey;
 
@@ -13,7 +12,6 @@ import org.mesohub.query.aggregate.TimeKey;
  * @param ties which of equally ranked rows are better
  * @param buckets groups rows by time as well; null for no such groups
  */
-@Internal(shared = true)
 public record Ranking(
     Measure measure,
     boolean minimum,

@@ -5,14 +5,12 @@ import java.util.StringJoiner;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * Counts what reads did: those of one request, or all of a node. Thread-safe.
  *
  * <p>The counts cover all networks, so a caller with a limited scope gets only the durations.
  */
-@Internal(shared = true)
 public final class ReadProfile {
   /** The name of the HTTP header and the gRPC trailer that carry {@link #serverTiming}. */
   public static final String HEADER = "server-timing";

@@ -5,7 +5,6 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -17,7 +16,6 @@ import org.mesohub.observation.TimeRange;
  * @param stations tests the current id of a station; null accepts all
  * @param values unless empty, they imply the conditions of their query and replace them
  */
-@Internal(shared = true)
 public record RowTests(
     String name, @Nullable Predicate<StationKey> stations, List<Interval> values) {
 

@@ -1,9 +1,6 @@
 package org.mesohub.query;
 
-import org.mesohub.Internal;
-
 /** What flags and adjustments do to a result. */
-@Internal(shared = true)
 public enum RuleMode {
   /** Values are adjusted, and flags count as the query's {@link Quality} says. */
   APPLY,

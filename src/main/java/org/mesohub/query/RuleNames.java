@@ -2,7 +2,6 @@ package org.mesohub.query;
 
 import java.util.List;
 import java.util.Optional;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.VariableDictionary;
@@ -11,7 +10,6 @@ import org.mesohub.query.filter.CommonNames;
 import org.mesohub.query.filter.VariableResolver;
 
 /** Resolves the variable of a flag or an adjustment by the names that queries accept. */
-@Internal(shared = true)
 public final class RuleNames {
   private RuleNames() {}
 

@@ -30,7 +30,6 @@ public sealed interface ScanHint {
   }
 
   /** This hint without its {@link Filtered#tests}. */
-  @Internal(shared = true)
   default ScanHint unfiltered() {
     return this instanceof Filtered filtered ? filtered.rows() : this;
   }
@@ -39,14 +38,12 @@ public sealed interface ScanHint {
    * Only the rows that pass some tests are needed, as another hint describes them. A scan that uses
    * the other hint applies the tests first. Only for a query of current rows.
    */
-  @Internal(shared = true)
   record Filtered(RowTests tests, ScanHint rows) implements ScanHint {}
 
   /**
    * Only the best rows of each group are needed: in key order, or as {@link #BY_STATION} if groups
    * are stations.
    */
-  @Internal(shared = true)
   record Best(Ranking ranking) implements ScanHint {}
 
   /**
@@ -55,7 +52,6 @@ public sealed interface ScanHint {
    * @param byStation whether those must be rows of its station
    * @param cutsMicros ascending times; rows on different sides of one count as different
    */
-  @Internal(shared = true)
   record Distinct(boolean byStation, List<Long> cutsMicros) implements ScanHint {}
 
   /** The order of a result that has all rows. */
@@ -64,7 +60,6 @@ public sealed interface ScanHint {
     STATIONS,
 
     /** As {@link #STATIONS}, and {@link IntervalExtremes} over less than a day are not needed. */
-    @Internal(shared = true)
     STATIONS_WITHOUT_SHORT_EXTREMES
   }
 
@@ -104,13 +99,12 @@ public sealed interface ScanHint {
       String interval,
       Supplier<TimeKey> buckets,
       long stepMicros,
-      @Internal(shared = true) boolean byStation,
-      @Internal(shared = true) boolean marksAdjusted)
+      boolean byStation,
+      boolean marksAdjusted)
       implements ScanHint {
     /** The variable of all its columns, which their sensor numbers distinguish. */
     private static final String VARIABLE = "(partial sums)";
 
-    @Internal(shared = true)
     public Sums {}
 
     /** By station. */
@@ -135,13 +129,11 @@ public sealed interface ScanHint {
     }
 
     /** A copy with {@link #marksAdjusted}. */
-    @Internal(shared = true)
     public Sums markingAdjusted() {
       return new Sums(quantities, interval, buckets, stepMicros, byStation, true);
     }
 
     /** Whether a column is among the {@link #columns} of any sums. */
-    @Internal(shared = true)
     public static boolean isSum(Column column) {
       return column.variable().equals(VARIABLE);
     }

@@ -8,7 +8,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -41,7 +40,6 @@ public record Selection(
   }
 
   /** Its networks, or else those of its stations if each names one; empty for any network. */
-  @Internal(shared = true)
   public Set<String> namedNetworks() {
     if (!networks.isEmpty()) {
       return networks;
@@ -52,7 +50,6 @@ public record Selection(
   }
 
   /** Returns a copy with other names for its networks and for those of its stations. */
-  @Internal(shared = true)
   public Selection mapNetworks(UnaryOperator<String> names) {
     return new Selection(
         range,
@@ -65,24 +62,20 @@ public record Selection(
   }
 
   /** Returns a copy with other stations. */
-  @Internal(shared = true)
   public Selection withStations(List<StationSelector> others) {
     return new Selection(range, others, networks, bbox, where);
   }
 
   /** Returns a copy with other networks. */
-  @Internal(shared = true)
   public Selection withNetworks(Set<String> others) {
     return new Selection(range, stations, others, bbox, where);
   }
 
-  @Internal(shared = true)
   public Selection withRange(TimeRange other) {
     return new Selection(other, stations, networks, bbox, where);
   }
 
   /** Returns a copy that names its ids in each Unicode form; itself if they have no other. */
-  @Internal(shared = true)
   public Selection withUnicodeForms() {
     var all = new LinkedHashSet<>(stations);
     boolean added = false;
@@ -95,7 +88,6 @@ public record Selection(
   }
 
   /** Returns a copy that names every id of the renamed stations that it names by one. */
-  @Internal(shared = true)
   public Selection withAllIds(Renames renames) {
     return withIds(renames, renames::idsOf);
   }
@@ -116,14 +108,12 @@ public record Selection(
    * Returns a copy that names every id under which its stations have rows stored. It may then also
    * cover rows of other stations, under released ids.
    */
-  @Internal(shared = true)
   public Selection withStoredIds(Renames renames) {
     return withIds(
         renames, station -> renames.storedIds(station).stream().map(StoredId::id).toList());
   }
 
   /** The current ids of the renamed stations that it covers by any of their ids, ascending. */
-  @Internal(shared = true)
   public List<StationKey> renamed(Renames renames) {
     if (renames.isEmpty()) {
       return List.of();

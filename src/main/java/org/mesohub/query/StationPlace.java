@@ -3,7 +3,6 @@ package org.mesohub.query;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.station.Located;
 
 /**
@@ -14,11 +13,7 @@ import org.mesohub.station.Located;
  * @param longitude degrees east
  * @param elevation metres as decimal text, of the first row there that has it; else empty
  */
-public record StationPlace(
-    long sinceMicros,
-    double latitude,
-    double longitude,
-    @Internal(shared = true) String elevation) {
+public record StationPlace(long sinceMicros, double latitude, double longitude, String elevation) {
   /**
    * Degrees by which a station must have moved: networks tell positions to two decimals, and each
    * other's stations with another rounding.
@@ -28,7 +23,6 @@ public record StationPlace(
   /** Places remembered of a station: one on wheels or at sea has more, and they say little. */
   static final int PLACES_MAX = 20;
 
-  @Internal(shared = true)
   public StationPlace {}
 
   /** Without an elevation. */
@@ -68,7 +62,6 @@ public record StationPlace(
    *
    * @param b put later: it corrects what is of the same time
    */
-  @Internal(shared = true)
   public static List<StationPlace> merged(List<StationPlace> a, List<StationPlace> b) {
     if (a.isEmpty() || b.isEmpty()) {
       return a.isEmpty() ? b : a;

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change.Describe;
@@ -29,7 +28,6 @@ import org.mesohub.station.RecordHistory;
  *
  * @param places the positions that rows have, in time order
  */
-@Internal(shared = true)
 public record StationPositions(RecordHistory recorded, List<StationPlace> places) {
   /**
    * A time with one record and one place.
@@ -37,7 +35,6 @@ public record StationPositions(RecordHistory recorded, List<StationPlace> places
    * @param position only its coordinates count
    * @param move what replaces the coordinates in rows; null if they stay
    */
-  @Internal(shared = true)
   public record Stay(
       TimeRange range, Period record, Description position, @Nullable Describe move) {}
 

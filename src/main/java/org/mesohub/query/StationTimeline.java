@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueRange;
@@ -32,7 +31,6 @@ import org.mesohub.station.RecordHistory;
  * @param selected the periods that a request concerns, in time order; at first all
  * @param unplaced the positions of rows without coordinates: the recorded ones, else the station's
  */
-@Internal(shared = true)
 public record StationTimeline(
     RecordHistory history, List<Period> selected, RecordHistory unplaced) {
   /** Of a station of which nothing is known. */

@@ -62,7 +62,6 @@ public final class StoredStations {
   private static final int UNSUMMED_ROWS_MAX = 2 * ChunkLimits.ROWS_MAX;
 
   /** The heap of a station with rows in the summaries, the directory and the lists made of it. */
-  @Internal(shared = true)
   public static final int STATION_BYTES = 1_536;
 
   private static final long LISTED_MAX = HeapPlan.STATIONS.bytes() / STATION_BYTES;
@@ -132,7 +131,6 @@ public final class StoredStations {
    * @param stationsMax more stations are not {@linkplain #prepare prepared}, and their total is not
    *     kept
    */
-  @Internal(shared = true)
   public StoredStations(
       ChunkSource chunks,
       ConcurrentMap<Object, ChunkStations> kept,
@@ -181,7 +179,6 @@ public final class StoredStations {
   }
 
   /** The failure of a list of stations that the heap plan has no room for. */
-  @Internal(shared = true)
   public static InvalidQueryException tooMany() {
     return InvalidQueryException.tooLarge(
         ReadCode.LIST_TOO_LARGE.of(
@@ -190,7 +187,6 @@ public final class StoredStations {
   }
 
   /** One summary for all ids of each selected station, by its current id, as of a commit. */
-  @Internal(shared = true)
   public Map<StationKey, StationSummary> byCurrentId(
       CatalogueState state,
       long commit,
@@ -244,7 +240,6 @@ public final class StoredStations {
   }
 
   /** The summaries of each chunk of some runs, with deleted rows; null if they have many rows. */
-  @Internal(shared = true)
   public @Nullable List<StationSummary> ifSmall(Collection<RunRef> runs) {
     var found = new ArrayList<StationSummary>();
     long rows = 0;
@@ -372,7 +367,6 @@ public final class StoredStations {
    * @param stop ends the work with a {@link CancellationException}; what was summed is kept
    * @return false if there are too many stations
    */
-  @Internal(shared = true)
   public boolean prepare(CatalogueState state, BooleanSupplier stop) {
     boolean fits;
     try {
@@ -397,7 +391,6 @@ public final class StoredStations {
    *
    * @param unreadable takes the failure to read a manifest; may rethrow it
    */
-  @Internal(shared = true)
   public void save(CatalogueState state, Consumer<RuntimeException> unreadable) {
     if (!segments.isEmpty() || !saved.isEmpty()) {
       List<Entry> entries = listing.of(state, ALL, (failure, days) -> unreadable.accept(failure));

@@ -5,7 +5,6 @@ import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
@@ -29,13 +28,11 @@ public record StoredVersions(QueryEngine engine, CatalogueState at) {
   }
 
   /** The same, including the deleted ones. */
-  @Internal(shared = true)
   public VersionCursor withDeleted(SortedSet<RowKey> keys) {
     return engine.storedReads().allVersions(at, KeyScope.of(SortedKeys.of(keys)));
   }
 
   /** The versions of the keys of a selection, under the ids that they are stored with. */
-  @Internal(shared = true)
   public VersionCursor of(Selection keys) {
     return engine.existing(at, engine.storedReads().allVersions(at, KeyScope.of(keys)));
   }
@@ -79,7 +76,6 @@ public record StoredVersions(QueryEngine engine, CatalogueState at) {
   }
 
   /** Reads rows under the other ids of their stations; null if no station is renamed. */
-  @Internal(shared = true)
   public RenamedRows.@Nullable Source renamed() {
     return RenamedVersions.of(engine, at);
   }

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.ToIntFunction;
-import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.Column;
@@ -39,7 +38,6 @@ public final class Suggestions {
   private Suggestions() {}
 
   /** The notice for an unknown name, with the nearest of the dictionary and of some columns. */
-  @Internal(shared = true)
   public static Notice unknownVariable(String name, List<Column> stored) {
     var known = new LinkedHashSet<String>();
     VariableDictionary.mesowest().forEach(c -> known.add(VariableDictionary.label(c)));
@@ -75,7 +73,6 @@ public final class Suggestions {
   /**
    * As {@link #nearest}, among the names of which a text is a {@link #isMisspelling misspelling}.
    */
-  @Internal(shared = true)
   public static List<String> similar(String text, Collection<String> known) {
     return nearest(text, known.stream().filter(name -> isMisspelling(text, name)).toList());
   }
@@ -83,13 +80,11 @@ public final class Suggestions {
   /**
    * The name with the fewest edits from a text, if those are at most 2, or a third of its length.
    */
-  @Internal(shared = true)
   public static Optional<String> closest(String text, Collection<String> known) {
     return closest(text, known, Math.max(2, text.length() / 3));
   }
 
   /** The first of the names with the fewest edits from a text, if those are within a limit. */
-  @Internal(shared = true)
   public static Optional<String> closest(String text, Collection<String> known, int editsMax) {
     String lower = text.toLowerCase(Locale.ROOT);
     ToIntFunction<String> edits = name -> editDistance(lower, name.toLowerCase(Locale.ROOT));
@@ -120,7 +115,6 @@ public final class Suggestions {
   }
 
   /** Whether a text extends or abbreviates a name, or is one or two edits from it, case aside. */
-  @Internal(shared = true)
   public static boolean isMisspelling(String text, String name) {
     String given = fold(text);
     String right = fold(name);

@@ -2,13 +2,11 @@ package org.mesohub.query;
 
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * Storage for summaries of stations, which are derived from chunks and may disappear at any time. A
  * name always stands for the same content. Thread-safe; no method fails, and all may block.
  */
-@Internal(shared = true)
 public interface SummaryStore {
   /** Stores nothing. */
   SummaryStore NONE =

@@ -1,6 +1,5 @@
 package org.mesohub.query;
 
-import org.mesohub.Internal;
 import org.mesohub.heap.HeapPlan;
 
 /**
@@ -26,7 +25,6 @@ public record TileSettings(
     int windowCells,
     long cacheBytes) {
   /** The heap that a build takes. */
-  @Internal(shared = true)
   public static final int HEAP_BYTES_PER_ROW = 24;
 
   public static TileSettings of(String release, long heapBytes, long cacheBytes) {

@@ -5,7 +5,6 @@ import java.io.OutputStream;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
-import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.TimeRange;
 
@@ -23,29 +22,24 @@ public interface TileStore {
   void discard(String file, IOException cause);
 
   /** A live view of the names of all files. */
-  @Internal(shared = true)
   default Set<String> files() {
     return Set.of();
   }
 
   /** Creates or replaces a file atomically. For one thread at a time. */
-  @Internal(shared = true)
   default void write(String file, Content content) throws IOException {
     throw new IOException("this store cannot write " + file);
   }
 
   /** Names the source of the work that keeps the files current. The store decides when it runs. */
-  @Internal(shared = true)
   default void maintainWith(Maintainer maintainer) {}
 
   /** Writes the bytes of a file. */
-  @Internal(shared = true)
   interface Content {
     void writeTo(OutputStream out) throws IOException;
   }
 
   /** Keeps the files current. */
-  @Internal(shared = true)
   interface Maintainer {
     /** Follows the node's catalogue, whose states must come in order. May block briefly. */
     void observe(CatalogueState at) throws IOException;
@@ -55,7 +49,6 @@ public interface TileStore {
   }
 
   /** The build of one period from one state, which must be pinned while it runs. */
-  @Internal(shared = true)
   interface Job {
     TimeRange period();
 

@@ -5,7 +5,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.TreeSet;
-import org.mesohub.Internal;
 import org.mesohub.notice.Argument;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
@@ -19,7 +18,6 @@ import org.mesohub.query.aggregate.RunBounds;
  * Finds the values that a result lacks because an adjustment cannot be applied to them, and
  * collects the first few for a notice. Not thread-safe.
  */
-@Internal(shared = true)
 public final class Unadjustable {
   /** The cause and the next step, for messages. */
   public static final String CAUSE =
@@ -28,7 +26,6 @@ public final class Unadjustable {
   private static final int NAMED_MAX = 10;
 
   /** Receives one value. */
-  @Internal(shared = true)
   public interface Visitor {
     void visit(StationKey station, long timeMicros, String label);
   }

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.UnitSystem;
@@ -63,7 +62,6 @@ public record UnitChoice(@Nullable UnitSystem system, Map<String, String> byVari
   }
 
   /** Spells out a name such as {@code english-mph}, which earlier releases do not know. */
-  @Internal(shared = true)
   public static String portable(String text) {
     String name = text.split(",", 2)[0];
     DisplayUnits units = DisplayUnits.parse(name).orElse(null);
@@ -110,7 +108,6 @@ public record UnitChoice(@Nullable UnitSystem system, Map<String, String> byVari
   }
 
   /** The column of the answer that a stored one goes to. */
-  @Internal(shared = true)
   public Column target(Column column) {
     String chosen = byVariable.get(column.variable());
     String unit = chosen == null ? usual(column) : chosen;
@@ -138,7 +135,6 @@ public record UnitChoice(@Nullable UnitSystem system, Map<String, String> byVari
   }
 
   /** A text that {@link #parse} reads as this choice. */
-  @Internal(shared = true)
   public String text() {
     var parts =
         new ArrayList<>(

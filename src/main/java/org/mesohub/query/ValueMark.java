@@ -2,14 +2,12 @@ package org.mesohub.query;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.mesohub.Internal;
 
 /**
  * One entry of a cell of {@link Quality#FAILED_CHECKS}, such as {@code TMPF:range,bad}.
  *
  * @param label of the value's column
  */
-@Internal(shared = true)
 public record ValueMark(String label, List<String> words) {
   public static final String RANGE = "range";
   public static final String SOURCE = "source";

@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.ValueKind;
@@ -30,7 +29,6 @@ public final class VariableNames {
    * The variables that a common name such as {@code rain} or {@code temp} stands for, the principal
    * one first; empty for any other name.
    */
-  @Internal(shared = true)
   public static List<String> common(String name) {
     return CommonNames.variables(name);
   }
@@ -59,7 +57,6 @@ public final class VariableNames {
    * A name that {@link #of} has written, for people: {@code precipitation, 1 h}. Any other text,
    * and a variable that has no label, keeps its spelling.
    */
-  @Internal(shared = true)
   public static String label(String name) {
     Matcher parts = PARTS.matcher(name);
     if (!parts.matches() || !VariableDictionary.everydayLabels().containsKey(parts.group(1))) {

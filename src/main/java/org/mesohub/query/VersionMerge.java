@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
@@ -174,7 +173,6 @@ public final class VersionMerge implements RowMerge {
    * Whether rules, moves or renames may make a station's rows differ from those of any single
    * cluster.
    */
-  @Internal(shared = true)
   public boolean isEdited(StationKey station) {
     var selector = new StationSelector(station.network(), station.station());
     return renames.renamed().contains(station)

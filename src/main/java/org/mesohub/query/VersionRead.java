@@ -49,12 +49,10 @@ public record VersionRead(List<Days> unfiltered) {
   public record Context(
       List<Tombstone> deletions,
       Set<StationKey> listed,
-      @Internal(shared = true) Map<StationKey, List<TimeRange>> moved,
-      @Internal(shared = true) List<Edit> edits) {
-    @Internal(shared = true)
+      Map<StationKey, List<TimeRange>> moved,
+      List<Edit> edits) {
     public static final Context NONE = new Context(List.of(), Set.of());
 
-    @Internal(shared = true)
     public Context {}
 
     /** Without dated records and edits. */
@@ -67,12 +65,10 @@ public record VersionRead(List<Days> unfiltered) {
       this(deletions, inside.always(), inside.moved(), List.of());
     }
 
-    @Internal(shared = true)
     public InsideStations inside() {
       return new InsideStations(listed, moved);
     }
 
-    @Internal(shared = true)
     public Context with(List<Edit> others) {
       return new Context(deletions, listed, moved, others);
     }
@@ -94,7 +90,6 @@ public record VersionRead(List<Days> unfiltered) {
       return networks.isEmpty() ? this : filtered(networks::contains);
     }
 
-    @Internal(shared = true)
     public Context filtered(Predicate<String> networks) {
       InsideStations inside = inside().ofNetworks(networks);
       return new Context(

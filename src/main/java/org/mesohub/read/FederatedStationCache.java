@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi.StationInfo;
@@ -18,7 +17,6 @@ import org.mesohub.routing.Scope;
  * peers' confirmed versions; one listing is in flight at a time. Each user records the outcomes of
  * the peers in its own context. Thread-safe.
  */
-@Internal(shared = true)
 public final class FederatedStationCache {
   /** Retention and sharing rules change a peer's list without a commit. */
   static final long AGE_MAX_NANOS = 60_000_000_000L;

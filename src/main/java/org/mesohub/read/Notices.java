@@ -10,7 +10,6 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.notice.Notice;
@@ -20,7 +19,6 @@ import org.mesohub.notice.Severity;
  * What a request has to say beside its result: the failures and warnings of peers, and its own
  * notices. Thread-safe.
  */
-@Internal(shared = true)
 public final class Notices {
   private final Consumer<List<PeerOutcome>> onFailure;
   private final Map<String, PeerOutcome> peers = new TreeMap<>();

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.notice.ReadCode;
@@ -16,7 +15,6 @@ import org.mesohub.routing.Scope;
 import org.mesohub.station.RecordHistory;
 
 /** Finds the histories that partners have recorded for their stations. */
-@Internal(shared = true)
 public final class PartnerHistories {
   private PartnerHistories() {}
 

@@ -8,7 +8,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.access.NetworkView;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.FederationApi;
@@ -20,7 +19,6 @@ import org.mesohub.routing.Grant;
 /**
  * What other clusters last announced, within the networks that a caller may see. Makes no request.
  */
-@Internal(shared = true)
 public final class PeerStations {
   /** Half of the stations that a peer accepts in one request. */
   private static final int NAMES_MAX = 5_000;

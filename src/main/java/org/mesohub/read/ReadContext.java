@@ -14,7 +14,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.access.NetworkView;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
@@ -66,7 +65,6 @@ import org.mesohub.store.RejectStore.Rejected;
  * <p>Methods that return a context return a view of the same snapshot. Thread-safe; futures are as
  * those of {@link NodeApi}.
  */
-@Internal(shared = true)
 public final class ReadContext {
   private final Snapshot snapshot;
   private final Caller caller;

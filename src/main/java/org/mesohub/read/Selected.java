@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
@@ -21,7 +20,6 @@ import org.mesohub.query.Selection;
  * @param stations those of this cluster that it names, as they were last listed
  * @param namesPartners whether it names a network or a station of a partner
  */
-@Internal(shared = true)
 public record Selected(
     Selection asked,
     Map<String, Set<String>> ownIds,

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.notice.Argument;
 import org.mesohub.notice.Notice;
@@ -21,7 +20,6 @@ import org.mesohub.routing.Scope;
 /**
  * Makes the notices for names that select nothing, with the nearest names that the caller may see.
  */
-@Internal(shared = true)
 public final class UnknownNames {
   /** The cost of a comparison grows with the name, and no stored NETWORK/ID is longer than this. */
   private static final int COMPARED_MAX = 2 * StationKey.ID_BYTES_MAX + 1;

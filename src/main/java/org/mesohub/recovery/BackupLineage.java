@@ -1,7 +1,6 @@
 package org.mesohub.recovery;
 
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Retention;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.proto.internal.v1.CommitRecord;
@@ -10,7 +9,6 @@ import org.mesohub.proto.internal.v1.CommitRecord;
  * Relates a catalogue to earlier backups by their commit journals. A record has its commit's time
  * in microseconds, so it identifies the commit even if a recovery has reused its number.
  */
-@Internal(shared = true)
 public final class BackupLineage {
   /** How a catalogue relates to a backup. */
   public enum Relation {

@@ -5,7 +5,6 @@ import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.mesohub.Internal;
 import org.mesohub.disk.Platform;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,7 +16,6 @@ import org.slf4j.LoggerFactory;
  * <p>The mark is an empty file with the boot id in its name. It needs no sync, because it must last
  * only as long as that cache. The methods block.
  */
-@Internal(shared = true)
 public final class DiskFailure {
   private static final Logger LOG = LoggerFactory.getLogger(DiskFailure.class);
 

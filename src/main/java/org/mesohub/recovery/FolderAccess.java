@@ -7,13 +7,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 
 /**
  * Checks that this process may use a data folder. The log and the store take a file that they
  * cannot open for a lost or damaged one, so this runs before them.
  */
-@Internal(shared = true)
 public final class FolderAccess {
   /** The file that records where the store is. */
   public static final String STORE_LOCATION = "store-location";

@@ -9,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Properties;
-import org.mesohub.Internal;
 import org.mesohub.disk.DurableFile;
 import org.mesohub.disk.Platform;
 
@@ -28,13 +27,11 @@ public record FolderOwner(String cluster, String node) {
   private static final int FORMAT = 1;
 
   /** Whether a cluster id has the form of those that a node generates. */
-  @Internal(shared = true)
   public static boolean isGenerated(String id) {
     return id.matches("[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}");
   }
 
   /** Whether a configured id can only be a name for this cluster, which the log has to confirm. */
-  @Internal(shared = true)
   public boolean mayBeNamed(String configured) {
     return isGenerated(cluster) && !isGenerated(configured);
   }

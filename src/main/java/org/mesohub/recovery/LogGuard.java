@@ -14,7 +14,6 @@ import java.util.concurrent.CompletionException;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueImage;
 import org.mesohub.cluster.CatalogueMachine;
@@ -75,7 +74,6 @@ public final class LogGuard implements AutoCloseable {
   }
 
   /** The same, with checkpoints in the newest format that the voters' feature level allows. */
-  @Internal(shared = true)
   public Future<Void> start(@Nullable LongSupplier freshAsOfMicros, IntSupplier featureLevel) {
     marks = new CommitMarkWriter(data, mark().orElse(null), machine::image, freshAsOfMicros);
     var started =

@@ -19,7 +19,6 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.disk.Platform;
 
 /**
@@ -28,7 +27,6 @@ import org.mesohub.disk.Platform;
  * folder meanwhile, so entries are addressed through open directories and no link is followed. Does
  * nothing for other users. Blocks.
  */
-@Internal(shared = true)
 public final class OwnerGuard implements Closeable {
   private static final String ROOT = "root";
 

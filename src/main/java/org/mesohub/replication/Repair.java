@@ -21,7 +21,6 @@ import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Placement;
@@ -156,7 +155,6 @@ public final class Repair {
   }
 
   /** Slows copying down while clients wait for puts or results. */
-  @Internal(shared = true)
   public void yieldTo(BooleanSupplier clients) {
     clientsWait = clients;
   }
@@ -185,7 +183,6 @@ public final class Repair {
   }
 
   /** The distinct sets of members on which the round that just ended left a chunk. */
-  @Internal(shared = true)
   public Set<Set<String>> replicaSets() {
     return Set.copyOf(replicaSets);
   }

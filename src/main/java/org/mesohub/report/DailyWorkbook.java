@@ -16,7 +16,6 @@ import org.dhatim.fastexcel.StyleSetter;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.UnitSymbols;
@@ -33,7 +32,6 @@ import org.mesohub.statistics.index.IndexRequest;
  * Writes the high, low and rain of each station and day, as rows arrive. Texts are never formulas.
  * Used by one thread at a time.
  */
-@Internal(shared = true)
 public final class DailyWorkbook {
   public static final List<String> INDICES = List.of("TX", "TN", "RR");
 

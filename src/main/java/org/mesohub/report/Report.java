@@ -6,7 +6,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.station.Edit;
@@ -24,7 +23,6 @@ import org.mesohub.statistics.StatisticsRow;
  * @param summaries small tables of the whole period
  * @param details tables with a row for each day or month
  */
-@Internal(shared = true)
 public record Report(
     String station,
     List<String> heading,
@@ -44,7 +42,6 @@ public record Report(
    * @param notices of the statistics
    * @param findings sentences on what the checks find in the period, and nobody has reviewed
    */
-  @Internal(shared = true)
   public record Provenance(
       ReportStation site,
       NetworkDescription network,
@@ -60,11 +57,9 @@ public record Report(
    *
    * @param figures by index; without those that the station never has
    */
-  @Internal(shared = true)
   public record Period(String label, int days, Map<String, Value> figures) {}
 
   /** A figure of one period. Its unit is a UCUM code, and an unknown number is null. */
-  @Internal(shared = true)
   public record Value(
       String unit,
       @Nullable Double value,
@@ -74,13 +69,11 @@ public record Report(
       boolean hasTrace,
       boolean isIncomplete) {}
 
-  @Internal(shared = true)
   public record Row(List<Cell> cells) {}
 
   /**
    * @param footer rows that summarize the others
    */
-  @Internal(shared = true)
   public record Table(String title, List<Heading> headings, List<Row> body, List<Row> footer) {
     public List<List<Cell>> rows() {
       return Stream.concat(body.stream(), footer.stream()).map(Row::cells).toList();
@@ -104,7 +97,6 @@ public record Report(
   /**
    * @param group shared with neighbouring columns; may be empty
    */
-  @Internal(shared = true)
   public record Heading(String group, String name) {}
 
   /**
@@ -112,7 +104,6 @@ public record Report(
    * @param unit the UCUM code of a figure; empty for other cells
    * @param isRecord whether no year has exceeded it
    */
-  @Internal(shared = true)
   public record Cell(String text, @Nullable Double number, String unit, boolean isRecord) {
     static final Cell EMPTY = of("");
 
@@ -125,7 +116,6 @@ public record Report(
     }
   }
 
-  @Internal(shared = true)
   public record Note(String topic, String text) {}
 
   /**

@@ -5,10 +5,8 @@ import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.Strictness;
 import java.nio.charset.StandardCharsets;
-import org.mesohub.Internal;
 
 /** The JSON form of a report, in UTF-8: its components with names in snake case. */
-@Internal(shared = true)
 public final class ReportJson {
   public static final String MEDIA_TYPE = "application/json";
 

@@ -9,7 +9,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.Noticed;
 import org.mesohub.notice.Severity;
@@ -25,7 +24,6 @@ import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.index.IndexRequest;
 
 /** The options of a report as users write them. Empty texts choose the defaults. */
-@Internal(shared = true)
 public record ReportRequest(
     String station,
     String month,
@@ -49,7 +47,6 @@ public record ReportRequest(
   }
 
   /** The station is unknown, or has no values in the period. */
-  @Internal(shared = true)
   public static final class NoDataException extends RuntimeException implements Noticed {
     private static final long serialVersionUID = 1;
 

@@ -1,6 +1,5 @@
 package org.mesohub.report;
 
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Selection;
@@ -13,7 +12,6 @@ import org.mesohub.station.Located;
  *
  * @param rows the span of its rows
  */
-@Internal(shared = true)
 public record ReportStation(
     StationKey key, Description description, TimeRange rows, StationTimeline timeline)
     implements Located {

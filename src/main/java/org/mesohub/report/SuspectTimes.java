@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.mesohub.Internal;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -18,7 +17,6 @@ import org.mesohub.query.ValueMark;
 import org.mesohub.statistics.time.Micros;
 
 /** When temperature and rain are flagged as suspect. Used by one thread at a time. */
-@Internal(shared = true)
 public final class SuspectTimes {
   /** No whole day fits between values this close, so they share a span. */
   private static final long GAP_MAX = 22 * Micros.HOUR;
@@ -26,7 +24,6 @@ public final class SuspectTimes {
   private record Sensor(StationKey station, boolean isRain) {}
 
   /** Times with suspect values; both bounds are inclusive. */
-  @Internal(shared = true)
   public record Span(StationKey station, boolean isRain, long fromMicros, long toMicros) {}
 
   /** The last time of each span, by its first. */

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 
 /** Waiting for futures on worker threads, where waiting is allowed. */
@@ -40,7 +39,6 @@ public final class Blocking {
   }
 
   /** Like {@link #await(Future, long, String)}, for a call that enforces its own deadline. */
-  @Internal(shared = true)
   public static <T> T await(Future<T> future, String what) {
     return await(future, Long.MAX_VALUE, what);
   }

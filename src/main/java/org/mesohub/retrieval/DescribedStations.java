@@ -13,7 +13,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.StationDescription;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -33,7 +32,6 @@ import org.mesohub.station.Stamp;
  * Matches descriptions and edits to stations, whatever the letter case of their networks and by any
  * of their ids. Stored keys keep their spelling. Immutable.
  */
-@Internal(shared = true)
 public final class DescribedStations {
   /** The source of a station that only commands have described. */
   private static final String EDITED = "(edited)";

@@ -6,7 +6,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 
 /**
@@ -92,7 +91,6 @@ public final class Pins {
   }
 
   /** How long the oldest pin has been held; 0 without pins. */
-  @Internal(shared = true)
   public long oldestAgeNanos() {
     long now = clockNanos.getAsLong();
     return open.stream().mapToLong(pin -> now - pin.sinceNanos).reduce(0, Math::max);

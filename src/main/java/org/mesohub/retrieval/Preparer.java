@@ -14,7 +14,6 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.heap.HeapPlan;
@@ -25,10 +24,8 @@ import org.slf4j.LoggerFactory;
  * Derives what reads need from the catalogue, on a background thread. It defers to a bulk load and
  * is throttled while clients wait, but neither stops it for good. Thread-safe.
  */
-@Internal(shared = true)
 public final class Preparer implements AutoCloseable {
   /** Derived data that follows the catalogue. */
-  @Internal(shared = true)
   public interface Step {
     /** Whether work is left. Called from any thread; must not block. */
     boolean isDue(CatalogueState at);
@@ -50,7 +47,6 @@ public final class Preparer implements AutoCloseable {
    *
    * @param isCurrent whether its catalogue has caught up with the log
    */
-  @Internal(shared = true)
   public record Activity(
       BooleanSupplier isCurrent, BooleanSupplier putsRun, BooleanSupplier queriesRun) {}
 

@@ -10,7 +10,6 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.mesohub.Internal;
 import org.mesohub.admission.RelayTurns;
 import org.mesohub.admission.Turns;
 import org.mesohub.api.AnswerStream;
@@ -59,7 +58,6 @@ public final class Retrieval {
   }
 
   /** Creates a read path with a custom read barrier in place of the leader's ReadIndex. */
-  @Internal(shared = true)
   public Retrieval(
       CatalogueLog catalogue,
       QueryEngine engine,
@@ -124,13 +122,11 @@ public final class Retrieval {
   }
 
   /** See {@link NodeApi#withRules}. */
-  @Internal(shared = true)
   public Retrieval withRules(List<Edit> rules) {
     return new Retrieval(this, turns, freshness, caller, () -> states.get().withGuests(rules));
   }
 
   /** A view whose reads all see the present state, which stays pinned until {@code done}. */
-  @Internal(shared = true)
   public Future<Retrieval> snapshot(CompletionStage<?> done) {
     return freshness
         .get()
@@ -157,7 +153,6 @@ public final class Retrieval {
   }
 
   /** What the reads of all clients have done; the node's own reads are not counted. */
-  @Internal(shared = true)
   public ReadProfile totals() {
     return totals;
   }

@@ -18,7 +18,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.NodeApi.ListedPlace;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.NodeApi.StationInfo;
@@ -162,7 +161,6 @@ public final class StationDirectory {
     this(chunks, register, SummaryStore.NONE);
   }
 
-  @Internal(shared = true)
   public StationDirectory(ChunkSource chunks, StationRegister register, SummaryStore saved) {
     this.register = register;
     Cache<Object, ChunkStations> summaries =
@@ -182,19 +180,16 @@ public final class StationDirectory {
   }
 
   /** The stations that have rows, under their stored ids. */
-  @Internal(shared = true)
   public StoredStations stored() {
     return stored;
   }
 
   /** An estimate of the heap of the station records and of the list of all stations. */
-  @Internal(shared = true)
   public long heapBytes() {
     return register.heapBytes() + listBytes;
   }
 
   /** The networks with a station whose network name is among {@code names}; blocks. */
-  @Internal(shared = true)
   public Set<String> networksListedAs(CatalogueState state, Set<String> names) {
     DescribedStations described = register.described(state);
     return described.keys().stream()
@@ -208,7 +203,6 @@ public final class StationDirectory {
   }
 
   /** The networks that have rows or records; blocks. */
-  @Internal(shared = true)
   public Set<String> networks(CatalogueState state) {
     var networks = new TreeSet<String>();
     state.days().values().forEach(day -> networks.addAll(day.networks()));
@@ -246,14 +240,12 @@ public final class StationDirectory {
   }
 
   /** The last list of all stations, however old; empty if there is none. Does not block. */
-  @Internal(shared = true)
   public List<StationInfo> lastListed() {
     Listing known = last;
     return known == null ? List.of() : known.stations;
   }
 
   /** See {@code NodeApi.knownStations}. Does not block. */
-  @Internal(shared = true)
   public List<StationInfo> known(CatalogueState state, Selection selection) {
     Listing known = last;
     return known != null && known.isPartOf(state)
@@ -262,7 +254,6 @@ public final class StationDirectory {
   }
 
   /** As {@link #list}, by the rows and records of a commit. */
-  @Internal(shared = true)
   public List<StationInfo> listAsOf(CatalogueState state, Selection selection, long commit) {
     if (QueryEngine.commit(state, commit) == state.commit()) {
       return list(state, selection);
@@ -347,7 +338,6 @@ public final class StationDirectory {
   }
 
   /** The heap that the plan has left for the state of stations; small networks always have room. */
-  @Internal(shared = true)
   public long spareBytes() {
     return Math.max(spareBytes(heapBytes()), HeapPlan.STATIONS.bytes() * 5 / 16);
   }

@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.concurrent.CancellationException;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.store.StoreException;
@@ -13,7 +12,6 @@ import org.mesohub.store.StoreException;
  * Keeps the {@link StationDirectory} and the manifests of an archive ready for the next request,
  * and the saved summaries in step with the catalogue.
  */
-@Internal(shared = true)
 public final class StationPreparation implements Preparer.Step {
   /** Fewer rows are read quickly enough on demand. */
   static final long ROWS_MIN = 100_000;

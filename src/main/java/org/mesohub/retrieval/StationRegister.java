@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.EditBatch;
 import org.mesohub.catalog.Edits;
@@ -101,7 +100,6 @@ public final class StationRegister implements ListedStations {
     this(store, () -> restricted);
   }
 
-  @Internal(shared = true)
   public StationRegister(ChunkStore store, Supplier<Set<String>> restricted) {
     this.store = store;
     this.restricted = restricted;
@@ -148,7 +146,6 @@ public final class StationRegister implements ListedStations {
    *
    * @param dropped the number of stored edits that the same commit removes
    */
-  @Internal(shared = true)
   public void requireRoom(CatalogueState state, List<Edit> added, long dropped) {
     inlineBytes = inlineBytes(state.edits());
     long more = bytesAdded(List.of(), added);
@@ -177,7 +174,6 @@ public final class StationRegister implements ListedStations {
   }
 
   /** The stations of a pinned state; blocks. */
-  @Internal(shared = true)
   public DescribedStations described(CatalogueState state) {
     return state.stationPages().isEmpty() && state.edits().isEmpty()
         ? NONE_DESCRIBED
@@ -195,7 +191,6 @@ public final class StationRegister implements ListedStations {
   }
 
   @Override
-  @Internal(shared = true)
   public InsideStations periodsInside(
       CatalogueState at, long commit, BoundingBox box, TimeRange range) {
     if (at.stationPages().isEmpty() && at.edits().isEmpty()) {
@@ -210,20 +205,17 @@ public final class StationRegister implements ListedStations {
   }
 
   @Override
-  @Internal(shared = true)
   public List<Edit> moves(
       CatalogueState at, long commit, Selection selection, StoredStations rows) {
     return index(at, commit).moves.moves(at, commit, selection, rows);
   }
 
   @Override
-  @Internal(shared = true)
   public RecordHistory history(CatalogueState at, StationKey station) {
     return described(at).history(station);
   }
 
   @Override
-  @Internal(shared = true)
   public Set<String> recordedNetworks(CatalogueState at) {
     var networks = new HashSet<String>();
     described(at).keys().forEach(key -> networks.add(key.network()));
@@ -231,7 +223,6 @@ public final class StationRegister implements ListedStations {
   }
 
   @Override
-  @Internal(shared = true)
   public boolean mayHaveMoves(CatalogueState at) {
     if (at.edits().isEmpty()) {
       return false;

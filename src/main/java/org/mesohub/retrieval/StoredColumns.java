@@ -14,7 +14,6 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.DayEntry;
 import org.mesohub.catalog.RunRef;
@@ -39,7 +38,6 @@ import org.mesohub.store.StoreException;
  * <p>Nothing is persisted, so after a start the first search for an absent column visits all days
  * of the network.
  */
-@Internal(shared = true)
 public final class StoredColumns {
   private static final int FINDINGS_MAX = 10_000;
 

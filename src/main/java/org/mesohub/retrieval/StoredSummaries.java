@@ -2,7 +2,6 @@ package org.mesohub.retrieval;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.api.NodeApi;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Column;
@@ -24,7 +23,6 @@ import org.mesohub.statistics.index.IndexRequest;
  *
  * @param release of this node, since any may change a check or a rule of the summary
  */
-@Internal(shared = true)
 public record StoredSummaries(
     StationDirectory directory, StationPreparation listing, String release)
     implements DaySummaries {

@@ -15,7 +15,6 @@ import java.util.zip.Deflater;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.disk.Platform;
 import org.mesohub.query.SummaryStore;
 import org.slf4j.Logger;
@@ -25,7 +24,6 @@ import org.slf4j.LoggerFactory;
  * Summaries of stations as gzip files. They are neither synced nor renamed into place, because
  * gzip's CRC and length reveal a torn file, and a lost one is rebuilt.
  */
-@Internal(shared = true)
 public final class SummaryFolder implements SummaryStore {
   private static final Logger LOG = LoggerFactory.getLogger(SummaryFolder.class);
   private static final Pattern NAME =

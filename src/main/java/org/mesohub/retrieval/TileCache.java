@@ -12,7 +12,6 @@ import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.mesohub.Internal;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.concurrent.Backoff;
 import org.mesohub.concurrent.Threads;
@@ -104,12 +103,10 @@ public final class TileCache implements TileStore, AutoCloseable {
   }
 
   /** The step that builds the files. */
-  @Internal(shared = true)
   public Preparer.Step preparation() {
     return schedule;
   }
 
-  @Internal(shared = true)
   @Override
   public void maintainWith(Maintainer maintainer) {
     if (bytesMax > 0) {
@@ -118,13 +115,11 @@ public final class TileCache implements TileStore, AutoCloseable {
   }
 
   /** The step that builds the daily summaries, whose patches must not delay those of tiles. */
-  @Internal(shared = true)
   public Preparer.Step summarization() {
     return summaries;
   }
 
   /** As {@link #maintainWith}, for the daily summaries. */
-  @Internal(shared = true)
   public void summarizeWith(Maintainer maintainer) {
     if (bytesMax > 0) {
       summaries.attach(maintainer, this::load);
@@ -182,7 +177,6 @@ public final class TileCache implements TileStore, AutoCloseable {
     return bytesMax == 0 ? -1 : folder.size(file);
   }
 
-  @Internal(shared = true)
   @Override
   public Set<String> files() {
     return folder.names();
@@ -193,7 +187,6 @@ public final class TileCache implements TileStore, AutoCloseable {
     return folder.read(file, position, length);
   }
 
-  @Internal(shared = true)
   @Override
   public void write(String file, Content content) throws IOException {
     if (!files().contains(file) && folder.bytes() >= OVERRUN_MAX * budget()) {

@@ -1,7 +1,6 @@
 package org.mesohub.routing;
 
 import java.util.SortedSet;
-import org.mesohub.Internal;
 
 /**
  * The identity of a cluster and the networks that it owns, as it announces them beside its digest.
@@ -12,12 +11,7 @@ import org.mesohub.Internal;
  * @param owned networks that the cluster claims to own
  * @param skippedCommits how many commit numbers its restores have skipped
  */
-public record About(
-    String cluster,
-    String identity,
-    SortedSet<String> owned,
-    @Internal(shared = true) long skippedCommits) {
-  @Internal(shared = true)
+public record About(String cluster, String identity, SortedSet<String> owned, long skippedCommits) {
   public About {}
 
   /** Of a cluster that was never restored. */

@@ -9,7 +9,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.mesohub.Internal;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.station.Disclosure;
 import org.mesohub.station.Disclosures;
@@ -26,7 +25,6 @@ import org.mesohub.station.Disclosures;
  * @param transit whether peers that are not partners read through this cluster
  * @param chosen what everybody outside the organisation gets of the networks that it may read
  */
-@Internal(shared = true)
 public record AccessRules(
     Sharing policy,
     Map<String, Map<String, Set<Grant>>> partners,

@@ -5,7 +5,6 @@ import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * A replication filter: the networks and days whose rows one cluster replicates to another.
@@ -49,7 +48,6 @@ public record Choice(
   }
 
   /** This filter for some networks only; null if it has none of them. */
-  @Internal(shared = true)
   public @Nullable Choice within(Collection<String> candidates) {
     var both = new TreeSet<>(candidates.stream().filter(this::has).toList());
     return both.isEmpty() ? null : new Choice(both, closed, firstDay, lastDay);

@@ -6,7 +6,6 @@ import java.util.Collections;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.zip.CRC32C;
-import org.mesohub.Internal;
 
 /**
  * The summary of its holdings that a cluster publishes to peers.
@@ -58,7 +57,6 @@ public record Digest(
   }
 
   /** Returns a copy of the same version and range of days with other holdings. */
-  @Internal(shared = true)
   public Digest holding(SortedSet<String> names, DayFilter days, boolean hasObjects) {
     return new Digest(
         cluster, generation, version, completeToMicros, firstDay, lastDay, names, days, hasObjects);

@@ -1,9 +1,6 @@
 package org.mesohub.routing;
 
-import org.mesohub.Internal;
-
 /** What a share allows besides reading by the peer's authenticated users. */
-@Internal(shared = true)
 public enum Grant {
   /** Passing the network on to other clusters. */
   FORWARD,

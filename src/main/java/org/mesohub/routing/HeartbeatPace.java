@@ -2,13 +2,11 @@ package org.mesohub.routing;
 
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * Decides when a digest stream sends an update. A stream is quiet while its subscriber sends no
  * requests. Times are those of {@link System#nanoTime}. Not thread-safe.
  */
-@Internal(shared = true)
 public final class HeartbeatPace {
   /** The time without a request after which a stream becomes quiet. */
   public static final Duration QUIET_AFTER = Duration.ofSeconds(40);

@@ -11,7 +11,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 
@@ -29,7 +28,6 @@ import org.mesohub.observation.StationKey;
  *     each with the networks that it holds jointly with this cluster
  * @param use what a request has chosen for this link
  */
-@Internal(shared = true)
 public record LinkNames(
     String peer,
     @Nullable Set<String> joint,

@@ -7,7 +7,6 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.QualifiedName;
 
 /**
@@ -17,7 +16,6 @@ import org.mesohub.observation.QualifiedName;
  * @param denied the networks that a policy withholds
  * @param owners the clusters whose qualified networks are withheld, except the {@code granted} ones
  */
-@Internal(shared = true)
 public record NetworkAccess(
     @Nullable SortedSet<String> only,
     SortedSet<String> denied,

@@ -3,7 +3,6 @@ package org.mesohub.routing;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.hash.Sha256;
 import org.mesohub.station.Disclosures;
 
@@ -36,7 +35,6 @@ public record PassCursor(long commit, long round, int nextDay, long takerCommit,
     }
 
     /** Of a filter whose rows and edits are sent only as far as they are disclosed. */
-    @Internal(shared = true)
     public static ChoiceId of(Choice choice, Disclosures disclosed) {
       String terms = disclosed.isWhole() ? "" : " " + disclosed.byNetwork();
       byte[] text = (choice + terms).getBytes(StandardCharsets.UTF_8);

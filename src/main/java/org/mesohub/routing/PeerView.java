@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * An immutable snapshot of this node's knowledge of a peer's holdings.
@@ -47,7 +46,6 @@ public record PeerView(
   }
 
   /** The view of the peer alone, or of one downstream cluster; without a digest for any other. */
-  @Internal(shared = true)
   public PeerView of(String cluster) {
     return cluster.equals(peer)
         ? new PeerView(peer, digest, version, confirmedNanos)
@@ -59,7 +57,6 @@ public record PeerView(
   }
 
   /** Returns a copy in which the digests of some clusters are stale. */
-  @Internal(shared = true)
   public PeerView expired(Predicate<String> clusters, long nowNanos) {
     return new PeerView(
         peer,
@@ -107,7 +104,6 @@ public record PeerView(
   }
 
   /** Returns a copy whose digests do not list the given networks. */
-  @Internal(shared = true)
   public PeerView withoutNetworks(SortedSet<String> networks) {
     return new PeerView(
         peer,

@@ -3,7 +3,6 @@ package org.mesohub.routing;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 
 /**
@@ -12,7 +11,6 @@ import org.mesohub.observation.TimeRange;
  *
  * @param names the new name of each network
  */
-@Internal(shared = true)
 public record RenamedFilter(
     DayFilter filter, int firstDay, int lastDay, boolean objects, Map<String, String> names) {
   /** Whether {@link #build} is fast enough for an event loop. */

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.BinaryOperator;
-import org.mesohub.Internal;
 import org.mesohub.observation.QualifiedName;
 
 /**
@@ -18,7 +17,6 @@ import org.mesohub.observation.QualifiedName;
  * @param links by peer; a link that is absent carries all that it offers, and reaches no partner
  * @param bypassed the peers whose own link is down and not needed, while a hub reaches them
  */
-@Internal(shared = true)
 public record Routes(Map<String, Use> links, Set<String> bypassed) {
   public static final Routes NONE = new Routes(Map.of(), Set.of());
 

@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.mesohub.Internal;
 
 /**
  * The routing header of a forwarded query: its id, path, hop limit and call budget. It ensures that
@@ -26,7 +25,7 @@ public record Ticket(
     Set<String> asked,
     int hopsLeft,
     int callsLeft,
-    @Internal(shared = true) Routes routes) {
+    Routes routes) {
   public static final int PATH_MAX = 16;
 
   /** Maximum number of calls that one query may cause. */
@@ -39,7 +38,6 @@ public record Ticket(
   public static final String ANONYMOUS = "(anonymous)";
 
   /** Among {@link #asked}, marks a request that no client has made, which statistics omit. */
-  @Internal(shared = true)
   public static final String BACKGROUND = "(background)";
 
   /** Creates a header whose routes are not chosen yet. */
@@ -53,7 +51,6 @@ public record Ticket(
     this(requestId, origin, path, asked, hopsLeft, callsLeft, Routes.NONE);
   }
 
-  @Internal(shared = true)
   public Ticket {
     path = List.copyOf(path);
     asked = Set.copyOf(asked);
@@ -114,7 +111,6 @@ public record Ticket(
   }
 
   /** Returns a copy by which no cluster queries the given ones. */
-  @Internal(shared = true)
   public Ticket skipping(Collection<String> clusters) {
     var skipped = new HashSet<>(asked);
     skipped.addAll(clusters);
@@ -122,7 +118,6 @@ public record Ticket(
         requestId, origin, path, skipped, hopsLeft, callsLeft, routes.skipping(clusters));
   }
 
-  @Internal(shared = true)
   public Ticket with(Routes chosen) {
     return new Ticket(requestId, origin, path, asked, hopsLeft, callsLeft, chosen);
   }

@@ -1,13 +1,11 @@
 package org.mesohub.routing;
 
 import java.util.Arrays;
-import org.mesohub.Internal;
 
 /**
  * Tells whether a connection carries more than the heartbeats of a quiet link, so that it is probed
  * often only then. Times are those of {@link System#nanoTime}. Not thread-safe.
  */
-@Internal(shared = true)
 public final class Traffic {
   /** More than one heartbeat needs, and half of those that a stream in use sends in the window. */
   private static final int MESSAGES = 10;

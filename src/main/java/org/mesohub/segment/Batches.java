@@ -193,7 +193,6 @@ public final class Batches {
   }
 
   /** The rows with some cells absent, which are given by column and row. */
-  @Internal(shared = true)
   public static ObservationBatch withoutCells(
       ObservationBatch batch, Function<Column, IntPredicate> absent) {
     var columns = new ArrayList<ColumnVector>();

@@ -2,7 +2,6 @@ package org.mesohub.segment;
 
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.CellLimitException;
 import org.mesohub.segment.chunk.ChunkWriter;
 import org.mesohub.segment.chunk.RowBuffer;
@@ -83,7 +82,6 @@ public final class ChunkEncoder {
    * Whether full chunks will probably exceed the size limit. Their halves are then encoded first,
    * and kept if together they are about that large, which saves encoding the whole.
    */
-  @Internal(shared = true)
   public void expectHalves(boolean expected) {
     expectsHalves = expected;
   }

@@ -1,7 +1,6 @@
 package org.mesohub.segment;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.diff.ConflictScan;
 
@@ -12,7 +11,6 @@ import org.mesohub.segment.diff.ConflictScan;
  * @param lost the values that those rows replace, as lines of text with their key. The list ends
  *     once it is longer than {@link #LINES_MAX}.
  */
-@Internal(shared = true)
 public record Conflicts(long rows, String example, List<String> lost) {
   public static final Conflicts NONE = new Conflicts(0, "", List.of());
 

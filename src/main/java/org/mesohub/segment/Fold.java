@@ -6,7 +6,6 @@ import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -135,7 +134,6 @@ public final class Fold {
   }
 
   /** The positions of the versions that some tombstones do not hide. */
-  @Internal(shared = true)
   public static BitSet visible(VersionBatch versions, List<Tombstone> tombstones) {
     int[] rows = new Visibility(Long.MAX_VALUE, tombstones).rows(versions);
     var visible = new BitSet();

@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.Meanings;
@@ -18,7 +17,6 @@ import org.mesohub.segment.codec.ByteWriter;
  * index of each origin's. An entry names its column by position, and the entries of columns that
  * the rows lack are left out.
  */
-@Internal(shared = true)
 public final class MeaningsCodec {
   private static final int TEXT_BYTES_MAX = 1 << 20;
   private static final int FACTOR_BYTES_MAX = 256;

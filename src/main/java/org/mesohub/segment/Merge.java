@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -67,7 +66,6 @@ public final class Merge implements VersionCursor {
    *
    * @throws org.mesohub.observation.CellLimitException when they are too large to be held
    */
-  @Internal(shared = true)
   public static void checkKey(RowKey key, int versions, int columns, long textBytes) {
     MergeStep.checkKey(MergeStep.cells(versions, columns) + textBytes / CellLimits.CELL_BYTES, key);
   }

@@ -1,6 +1,5 @@
 package org.mesohub.segment;
 
-import org.mesohub.Internal;
 import org.mesohub.observation.Meanings;
 
 /**
@@ -25,8 +24,7 @@ public record Origin(
     long originTimeMicros,
     String source,
     String licence,
-    @Internal(shared = true) Meanings meanings) {
-  @Internal(shared = true)
+    Meanings meanings) {
   public Origin {}
 
   /** An origin that does not say how its values were read. */
@@ -72,7 +70,6 @@ public record Origin(
   }
 
   /** This origin for a copy that a new commit of this cluster introduces. */
-  @Internal(shared = true)
   public Origin recommitted() {
     return stamped(OWN, cluster, originCommit, originTimeMicros);
   }
@@ -82,18 +79,15 @@ public record Origin(
    *
    * @param timeMicros by which they rank; 0 for the time of that commit
    */
-  @Internal(shared = true)
   public Origin rewritten(long timeMicros) {
     return stamped(OWN, "", OWN, timeMicros);
   }
 
   /** The same source, licence and meanings, in another commit. */
-  @Internal(shared = true)
   public Origin stamped(long local, String ofCluster, long commitThere, long timeMicros) {
     return new Origin(local, ofCluster, commitThere, timeMicros, source, licence, meanings);
   }
 
-  @Internal(shared = true)
   public Origin with(Meanings other) {
     return new Origin(commit, cluster, originCommit, originTimeMicros, source, licence, other);
   }

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.diff.DiffState;
 import org.mesohub.segment.diff.StoredJoin;
@@ -30,9 +29,7 @@ public final class PutDiff {
    * @param corrected rows that change a stored one
    * @param extended those of the corrected rows that only add cells to it
    */
-  public record Counts(
-      long stored, long unchanged, long corrected, @Internal(shared = true) long extended) {
-    @Internal(shared = true)
+  public record Counts(long stored, long unchanged, long corrected, long extended) {
     public Counts {}
 
     public Counts(long stored, long unchanged, long corrected) {
@@ -61,7 +58,6 @@ public final class PutDiff {
      * Limits the extended rows to those of an earlier diff of the same rows. A row still corrects a
      * value that this diff was made to ignore.
      */
-    @Internal(shared = true)
     public Result extendingAtMost(Result earlier) {
       List<Counts> limited = new ArrayList<>();
       for (int put = 0; put < counts.size(); put++) {

@@ -11,7 +11,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -22,10 +21,8 @@ import org.mesohub.segment.diff.ColumnMatcher;
  * The rows that a renamed station has stored under several ids. A revert resolves their versions
  * together, so that a value which it restores under one id does not outrank a later one of another.
  */
-@Internal(shared = true)
 public final class RenamedRows {
   /** Reads the other ids of renamed stations. */
-  @Internal(shared = true)
   public interface Source {
     /**
      * All versions of some rows of renamed stations, under all their ids and in key order; null if

@@ -10,7 +10,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.FieldMeaning;
@@ -23,7 +22,6 @@ import org.mesohub.segment.vector.KeyGroups;
  * already there. A logical view has such an <i>implied</i> version when it has the put but lacks a
  * version that the put repeated.
  */
-@Internal(shared = true)
 public final class RepeatedCells {
   /**
    * The row that a put had for a stored key.
@@ -33,7 +31,6 @@ public final class RepeatedCells {
    * @param after whether it is in effect with it
    * @param keep called if the revert depends on the row; false if the row cannot be kept
    */
-  @Internal(shared = true)
   public record Repeat(
       Origin origin,
       boolean changed,

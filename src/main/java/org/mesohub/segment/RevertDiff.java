@@ -9,7 +9,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.segment.merge.Visibility;
 import org.mesohub.segment.vector.KeyGroups;
 
@@ -51,8 +50,7 @@ public final class RevertDiff {
       boolean hides,
       Counts counts,
       Set<String> networks,
-      @Internal(shared = true) long addedKeys) {
-    @Internal(shared = true)
+      long addedKeys) {
     public Result {}
 
     public Result(
@@ -83,7 +81,6 @@ public final class RevertDiff {
    * @param after equal to {@code before} to correct only the precedence between joined ids
    * @param renamed null if no station is renamed
    */
-  @Internal(shared = true)
   public RevertDiff(
       List<Tombstone> physical,
       List<Tombstone> before,
@@ -159,7 +156,6 @@ public final class RevertDiff {
   }
 
   /** For each row that keeps repeated cells, passes the sources of those puts to {@code kept}. */
-  @Internal(shared = true)
   public Result apply(VersionBatch stored, List<Tombstone> added, Consumer<Set<String>> kept) {
     RepeatedCells views = views(stored);
     VersionBatch batch = views.batch;

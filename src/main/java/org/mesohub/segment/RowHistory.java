@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -15,10 +14,8 @@ import org.mesohub.observation.QuantityIndex;
 import org.mesohub.segment.diff.StatedCell;
 
 /** What sources have said about one row of a station, under any of its ids. For one thread. */
-@Internal(shared = true)
 public final class RowHistory {
   /** Versions with resolved origins, of which several histories take some. */
-  @Internal(shared = true)
   public static final class Versions {
     private final VersionBatch batch;
     private final QuantityIndex quantities;
@@ -36,7 +33,6 @@ public final class RowHistory {
    * @param origin with the commit that the put made or followed
    * @param hasCommit whether the put has changed other cells
    */
-  @Internal(shared = true)
   public record Confirmation(Origin origin, boolean hasCommit, Predicate<Column> columns) {}
 
   private record Version(Versions of, int row, Origin origin, boolean isDeleted) {

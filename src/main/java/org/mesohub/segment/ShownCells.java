@@ -3,13 +3,11 @@ package org.mesohub.segment;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.segment.vector.KeyGroups;
 
 /** Stored versions, and for each key and column the version whose cell a reader sees. */
-@Internal(shared = true)
 public final class ShownCells {
   /** In place of a version or a column. */
   public static final int NONE = -1;

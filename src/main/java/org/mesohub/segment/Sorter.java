@@ -2,7 +2,6 @@ package org.mesohub.segment;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.segment.vector.ColumnGather;
@@ -33,7 +32,6 @@ public final class Sorter {
   }
 
   /** Sorts the {@link #concat} of batches, and copies their cells only once. */
-  @Internal(shared = true)
   public static Sorted sort(List<ObservationBatch> batches, Origin origin) {
     if (batches.size() == 1) {
       return sort(batches.get(0), origin);

@@ -13,7 +13,6 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -81,14 +80,12 @@ public final class SourceRemoval {
    * Makes restored values under some ids rank like the cells that they replace, and not above later
    * puts under the station's other ids.
    */
-  @Internal(shared = true)
   public SourceRemoval withRenamed(Set<StationKey> ids) {
     renamed = ids;
     return this;
   }
 
   /** Makes the source's versions of other commits count as another source's. */
-  @Internal(shared = true)
   public SourceRemoval withCommits(LongPredicate replaced) {
     commits = replaced;
     return this;

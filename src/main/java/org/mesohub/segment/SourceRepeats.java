@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
-import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -24,7 +23,6 @@ import org.mesohub.segment.merge.SupersedingColumns;
  * Takes out of incoming rows the cells that would undo a correction or a deletion, although their
  * source only repeats itself; see {@link RepeatRule}. For one thread.
  */
-@Internal(shared = true)
 public final class SourceRepeats {
   /**
    * What the rule has found in one put.
@@ -35,7 +33,6 @@ public final class SourceRepeats {
    * @param undone cells that go back to a value which another source had corrected
    * @param dropped rows that have no cell left
    */
-  @Internal(shared = true)
   public record Counts(long corrected, long deleted, long returned, long undone, long dropped) {
     public static final Counts NONE = new Counts(0, 0, 0, 0, 0);
 
@@ -50,7 +47,6 @@ public final class SourceRepeats {
   }
 
   /** What a put may undo by repeating itself. */
-  @Internal(shared = true)
   public enum Undoes {
     NOTHING,
     DELETIONS,

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -15,7 +14,6 @@ import org.mesohub.segment.diff.StatedCell;
  * Finds the corrections that were stored after their time, and that a source has meanwhile undone
  * by repeating itself; see {@link RepeatRule}. For one thread.
  */
-@Internal(shared = true)
 public final class UndoneCells {
   private final VersionBatch late;
   private final UnaryOperator<String> names;

@@ -1,7 +1,6 @@
 package org.mesohub.segment;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.observation.ObservationBatch;
 
 /**
@@ -15,7 +14,6 @@ import org.mesohub.observation.ObservationBatch;
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record VersionBatch(ObservationBatch rows, List<Origin> origins, int[] origin) {
-  @Internal(shared = true)
   public Origin originAt(int row) {
     return origins.get(origin[row]);
   }

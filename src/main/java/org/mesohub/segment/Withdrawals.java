@@ -36,7 +36,6 @@ public record Withdrawals(
     @Internal boolean hasNumberedCorrections) {
   public static final Withdrawals NONE = new Withdrawals(Map.of(), null, false);
 
-  @Internal(shared = true)
   public Withdrawals {
     moves =
         moves.entrySet().stream()

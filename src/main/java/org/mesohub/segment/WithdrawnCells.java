@@ -6,7 +6,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -18,7 +17,6 @@ import org.mesohub.segment.vector.KeyGroups;
  * cell's source and origin time. The mark therefore ranks directly above the cell, and below the
  * later cells of other sources. It voids all that its source had said about the cell until then.
  */
-@Internal(shared = true)
 public final class WithdrawnCells {
   private final VersionBatch versions;
   private final List<ColumnVector> columns;

@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.access.AddressLimiter;
 import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
@@ -41,7 +40,6 @@ import org.slf4j.LoggerFactory;
  * stores one row of the station that its key selects, and can do nothing else. No part of a request
  * is logged or quoted, as any may hold a key.
  */
-@Internal(shared = true)
 public final class ConsoleListener extends VerticleBase {
   private static final Logger LOG = LoggerFactory.getLogger(ConsoleListener.class);
 

@@ -3,7 +3,6 @@ package org.mesohub.service;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.access.NetworkView;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
@@ -20,7 +19,6 @@ import org.mesohub.retrieval.Blocking;
 import org.mesohub.settings.Partner;
 
 /** Lists who can read which networks, by the rules that admit their requests. Blocks. */
-@Internal(shared = true)
 public record AccessList(
     Principals principals, NodeApi local, FederationApi federation, ClusterName name) {
   private static final long TIMEOUT_MS = 30_000;

@@ -2,7 +2,6 @@ package org.mesohub.service;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.mesohub.Internal;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.notice.Notice;
 import org.mesohub.proto.v1.ResumeAccessRequest;
@@ -10,7 +9,6 @@ import org.mesohub.settings.PausedAccess;
 import org.mesohub.settings.Settings;
 
 /** Confirms the access that a restore has brought back paused. Blocks. */
-@Internal(shared = true)
 public record AccessResumption(
     Settings settings, CatalogueLog catalogue, Supplier<String> awaitMembers) {
 

@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.NameRegisters;
@@ -32,7 +31,6 @@ import org.slf4j.LoggerFactory;
  * Names a cluster whose id was generated. The id stays that of its Raft group and its store.
  * Thread-safe.
  */
-@Internal(shared = true)
 public record ClusterName(
     String id, NodeConfig config, CatalogueLog catalogue, Settings settings, PeerRegistry peers) {
   private static final Logger LOG = LoggerFactory.getLogger(ClusterName.class);

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.NodeApi;
 import org.mesohub.cluster.CatalogueLog;
@@ -25,7 +24,6 @@ import org.mesohub.station.Disclosure;
  *
  * @param federated lists the stations of partners too
  */
-@Internal(shared = true)
 public record DisclosureChoices(
     Settings settings,
     CatalogueLog catalogue,

@@ -9,7 +9,6 @@ import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Commits;
 import org.mesohub.api.NetworkScope;
@@ -34,7 +33,6 @@ import org.slf4j.LoggerFactory;
  * until an administrator has seen it. Each step can be repeated, so a new leader finishes what
  * another began.
  */
-@Internal(shared = true)
 public final class DisclosureUpgrade {
   private static final Logger LOG = LoggerFactory.getLogger(DisclosureUpgrade.class);
 

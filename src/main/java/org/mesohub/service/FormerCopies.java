@@ -3,7 +3,6 @@ package org.mesohub.service;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
-import org.mesohub.Internal;
 import org.mesohub.catalog.NetworkRename;
 import org.mesohub.catalog.Registers;
 import org.mesohub.cluster.CatalogueLog;
@@ -20,7 +19,6 @@ import org.mesohub.upkeep.Upkeep;
  * another cluster has taken its name. The copied rules and deletions would falsify its rows, and
  * its new deletions could remove rows that only the copy still has. The methods block.
  */
-@Internal(shared = true)
 public record FormerCopies(CatalogueLog catalogue, Upkeep upkeep) {
 
   /**

@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.config.HostPort;
@@ -46,7 +45,6 @@ import org.mesohub.settings.Settings;
  *
  * @param members supplies the public addresses of the members that can lead; none on a single node
  */
-@Internal(shared = true)
 public record Inviter(
     NodeConfig config,
     Settings settings,

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.forward.InviterClient;
@@ -32,7 +31,6 @@ import org.mesohub.tls.PinnedKey;
  * Joins a cluster by its invitation. Nothing is stored until the inviter has accepted a dry run.
  * The own key is stored before the invitation is redeemed, so an interrupted join can be repeated.
  */
-@Internal(shared = true)
 public record Joiner(
     Vertx vertx,
     Settings settings,

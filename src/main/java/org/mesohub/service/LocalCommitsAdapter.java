@@ -12,7 +12,6 @@ import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.CatalogueState;
@@ -48,10 +47,9 @@ public record LocalCommitsAdapter(
     Ingest ingest,
     BooleanSupplier leading,
     IntSupplier featureLevel,
-    @Internal(shared = true) Consumer<String> archive)
+    Consumer<String> archive)
     implements LocalCommits {
 
-  @Internal(shared = true)
   public LocalCommitsAdapter {}
 
   /** Of a node that archives no copies. */
@@ -68,7 +66,6 @@ public record LocalCommitsAdapter(
   }
 
   @Override
-  @Internal(shared = true)
   public void archiveCopies(String partner) {
     withApiErrors(
         () -> {
@@ -78,13 +75,11 @@ public record LocalCommitsAdapter(
   }
 
   @Override
-  @Internal(shared = true)
   public boolean guardsCopies() {
     return featureLevel.getAsInt() >= Snapshots.WITH_PUBLIC_EDITS;
   }
 
   @Override
-  @Internal(shared = true)
   public void withhold(String network, List<String> variables) {
     Registers registers = catalogue.state().registers();
     Disclosure present =
@@ -181,13 +176,11 @@ public record LocalCommitsAdapter(
   }
 
   @Override
-  @Internal(shared = true)
   public @Nullable VersionBatch undoneCorrections(VersionBatch taken) {
     return withApiErrors(() -> Optional.ofNullable(ingest.undoneCorrections(taken))).orElse(null);
   }
 
   @Override
-  @Internal(shared = true)
   public boolean isRecorded(StationKey station, FieldMeaning stored) {
     return ingest.isRecorded(station, stored);
   }

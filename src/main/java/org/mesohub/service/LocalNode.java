@@ -19,7 +19,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Backups;
@@ -228,7 +227,6 @@ public final class LocalNode implements NodeApi {
     this(parts, self, Overviews.NONE);
   }
 
-  @Internal(shared = true)
   public LocalNode(Parts parts, Self self, Overviews overviews) {
     this(
         parts,
@@ -400,7 +398,6 @@ public final class LocalNode implements NodeApi {
         state -> unnamed.filter(selection, parts.stations.list(state, canonical(selection))));
   }
 
-  @Internal(shared = true)
   @Override
   public Future<List<StationInfo>> knownStations(Selection selection) {
     return translated(
@@ -408,7 +405,6 @@ public final class LocalNode implements NodeApi {
             state -> unnamed.filter(selection, parts.stations.known(state, canonical(selection)))));
   }
 
-  @Internal(shared = true)
   @Override
   public Future<List<StationInfo>> stationsAsOf(Selection selection, long commit) {
     return listed(
@@ -434,7 +430,6 @@ public final class LocalNode implements NodeApi {
   }
 
   @Override
-  @Internal(shared = true)
   public Future<Set<String>> networksListedAs(Set<String> names) {
     return translated(
         parts.retrieval.pinned(state -> parts.stations.networksListedAs(state, names)));
@@ -461,7 +456,6 @@ public final class LocalNode implements NodeApi {
   }
 
   @Override
-  @Internal(shared = true)
   public Future<Boolean> hasPut(PutOptions.Token token, List<String> principals) {
     return translated(
         parts
@@ -530,7 +524,6 @@ public final class LocalNode implements NodeApi {
   }
 
   @Override
-  @Internal(shared = true)
   public Future<NodeApi> snapshot(CompletionStage<?> done) {
     // The snapshot knows its networks by the names that they have now.
     return resolved(
@@ -545,7 +538,6 @@ public final class LocalNode implements NodeApi {
   }
 
   @Override
-  @Internal(shared = true)
   public NodeApi withRules(List<Edit> rules) {
     return with(parts.reading(parts.retrieval.withRules(rules)));
   }
@@ -591,13 +583,11 @@ public final class LocalNode implements NodeApi {
   }
 
   @Override
-  @Internal(shared = true)
   public StationEdits edits() {
     return parts.ingest.edits(parts.retrieval);
   }
 
   @Override
-  @Internal(shared = true)
   public Overviews overviews() {
     return overviews;
   }
@@ -613,7 +603,6 @@ public final class LocalNode implements NodeApi {
   }
 
   @Override
-  @Internal(shared = true)
   public Map<String, String> profiles() {
     return parts.ingest.profiles();
   }

@@ -10,7 +10,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.KnownHoldings;
@@ -42,7 +41,6 @@ import org.mesohub.settings.StoredDisclosures;
 import org.mesohub.upkeep.Upkeep;
 
 /** Renames networks, unless that would merge, duplicate or disclose rows. Thread-safe. */
-@Internal(shared = true)
 public record NetworkRenames(
     NodeConfig config,
     Supplier<Names> names,

@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.access.Audit;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ClusterApi;
@@ -51,7 +50,6 @@ import org.slf4j.LoggerFactory;
  * Issues invitations to new members, and takes them through their join. The methods block; call
  * them on the leader.
  */
-@Internal(shared = true)
 public final class NodeInviter {
   private static final Logger LOG = LoggerFactory.getLogger(NodeInviter.class);
   private static final Duration VALIDITY = Duration.ofDays(1);

@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
@@ -22,7 +21,6 @@ import org.mesohub.settings.Settings;
  *
  * @param configured tests whether the configuration file has a pull from a peer
  */
-@Internal(shared = true)
 public record PeerCopies(
     Settings settings, FederationApi federation, Predicate<String> configured) {
   /** Serves {@code SettingsService.Copy}; blocks. */

@@ -5,7 +5,6 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntSupplier;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerSettings;
 import org.mesohub.api.SharedPeers;
@@ -29,7 +28,6 @@ import org.slf4j.LoggerFactory;
  * <p>Removed peers and token holders are recorded in plain registers and not as settings, so that a
  * cluster without settings keeps its feature level.
  */
-@Internal(shared = true)
 public final class PeerCredentials implements SharedPeers {
   private static final Logger LOG = LoggerFactory.getLogger(PeerCredentials.class);
   private static final ByteString PRESENT = ByteString.copyFromUtf8("1");

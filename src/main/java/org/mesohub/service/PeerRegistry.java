@@ -18,7 +18,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.PeerSettings;
@@ -97,7 +96,6 @@ public final class PeerRegistry implements SharedPeers {
     this(vertx, catalogue, () -> cluster, configured, featureLevel);
   }
 
-  @Internal(shared = true)
   public PeerRegistry(
       Vertx vertx,
       CatalogueLog catalogue,
@@ -147,7 +145,6 @@ public final class PeerRegistry implements SharedPeers {
   }
 
   /** The current table; the same instance while it is unchanged. */
-  @Internal(shared = true)
   public PeerTable table() {
     return table.get();
   }
@@ -157,7 +154,6 @@ public final class PeerRegistry implements SharedPeers {
    *
    * @param inFile the configured peers
    */
-  @Internal(shared = true)
   public Optional<NodeConfig.Peer> connection(PeerTable.Entry entry, List<NodeConfig.Peer> inFile) {
     return entry.connection() == Connection.CONFIGURED
         ? inFile.stream().filter(peer -> peer.cluster().equals(entry.cluster())).findFirst()

@@ -16,7 +16,6 @@ import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
@@ -41,7 +40,6 @@ import org.mesohub.settings.Settings;
 import org.mesohub.station.Disclosure;
 
 /** Changes what partners may read. Thread-safe; its methods block. */
-@Internal(shared = true)
 public record PeerShares(
     Settings settings,
     PeerRegistry registry,

@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.concurrent.Backoff;
 import org.mesohub.forward.InviterClient;
@@ -25,7 +24,6 @@ import org.slf4j.LoggerFactory;
  * Tells inviters that this cluster has removed them, however late they can be reached. An inviter
  * cannot tell a removal from an outage, and would keep the last grants for its copies.
  */
-@Internal(shared = true)
 public final class PendingRemovals {
   /** By the name of the inviter. */
   static final Settings.Kind<PendingRemoval> KIND =

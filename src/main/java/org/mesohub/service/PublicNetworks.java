@@ -3,7 +3,6 @@ package org.mesohub.service;
 import static org.mesohub.api.ApiException.invalid;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.grpc.Principal;
 import org.mesohub.notice.Notice;
@@ -17,7 +16,6 @@ import org.mesohub.settings.StoredAccess;
 import org.mesohub.station.Disclosure;
 
 /** Makes single networks readable without a token, and private again. Blocks. */
-@Internal(shared = true)
 public record PublicNetworks(DisclosureChoices choices) {
   private static final List<Settings.Kind<NameSetting>> KINDS =
       List.of(

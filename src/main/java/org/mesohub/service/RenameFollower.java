@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.OwnerRenames;
@@ -43,7 +42,6 @@ import org.slf4j.LoggerFactory;
  * <p>Translating the new name to the old one instead would make the clusters disagree on the name
  * forever.
  */
-@Internal(shared = true)
 public final class RenameFollower {
   private static final Logger LOG = LoggerFactory.getLogger(RenameFollower.class);
   private static final long POLL_MS = 200;

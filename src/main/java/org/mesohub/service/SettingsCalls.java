@@ -9,7 +9,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.mesohub.Internal;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.grpc.SettingsCall;
 import org.mesohub.notice.Notice;
@@ -21,7 +20,6 @@ import org.mesohub.retrieval.ApiErrors;
  * Collects the handlers of {@code mesohub.v1.SettingsService} before the ports open. They run on
  * workers and may block.
  */
-@Internal(shared = true)
 public final class SettingsCalls {
   private final Vertx vertx;
   private final List<SettingsCall<?>> calls = new CopyOnWriteArrayList<>();

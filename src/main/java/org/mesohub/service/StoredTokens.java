@@ -14,7 +14,6 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 import org.mesohub.api.NodeApi;
@@ -45,7 +44,6 @@ import org.mesohub.settings.StoredAccess;
  * @param node resolves the names of networks
  * @param awaitMembers waits until a change is in force, and returns a note on members that lack it
  */
-@Internal(shared = true)
 public record StoredTokens(
     Settings settings,
     Principals principals,

@@ -14,7 +14,6 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.SensorRecord;
@@ -27,7 +26,6 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.v1.RememberedAnswer;
 
 /** Selects and combines the lines of {@code columns : detected} mappings. */
-@Internal(shared = true)
 public final class AnswerLines {
   static final Pattern POSITION = Pattern.compile("\\$[1-9][0-9]{0,4}");
 

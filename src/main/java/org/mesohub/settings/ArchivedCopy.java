@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Registers;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
@@ -22,7 +21,6 @@ import org.mesohub.routing.Sharing;
  * @param network the owner's name for the network; empty if it was too long to keep
  * @param commit this cluster's last commit before the copy was archived
  */
-@Internal(shared = true)
 public record ArchivedCopy(String network, long commit, String owner) {
   private static final String INFIX = ".old";
   private static final Pattern NAME =

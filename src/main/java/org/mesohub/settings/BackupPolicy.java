@@ -6,7 +6,6 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * How a kind of setting is backed up. In a restore, the target's own value of a setting prevails.
@@ -15,11 +14,9 @@ import org.mesohub.Internal;
  * @param name what an operator calls one setting, given its key and value
  * @param secrets null if the settings have no plain secret
  */
-@Internal(shared = true)
 public record BackupPolicy<T>(
     Part part, String label, BiFunction<String, T, String> name, @Nullable Secrets<T> secrets) {
 
-  @Internal(shared = true)
   public enum Part {
     /** Belongs to the machines of one cluster, or is valid only for a short time. */
     NONE,
@@ -37,7 +34,6 @@ public record BackupPolicy<T>(
    * @param removal returns a value without them; null if nothing remains of it
    * @param omission a line for the operator, in which {@code %s} stands for the names
    */
-  @Internal(shared = true)
   public record Secrets<T>(Function<T, @Nullable T> removal, String omission) {}
 
   public static <T> BackupPolicy<T> never() {

@@ -2,13 +2,11 @@ package org.mesohub.settings;
 
 import java.util.Optional;
 import java.util.function.Supplier;
-import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.ClusterKey;
 import org.mesohub.tls.Certified;
 import org.mesohub.tls.PinnedKey;
 
 /** The key of this cluster, which all members share. Thread-safe. */
-@Internal(shared = true)
 public final class ClusterKeys {
   public static final Settings.Kind<ClusterKey> KIND = kind("key", BackupPolicy.Part.ACCESS);
 

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.Registers;
 import org.mesohub.catalog.Snapshots;
@@ -27,7 +26,6 @@ import org.mesohub.proto.internal.v1.StoredConfiguration;
  * register, so it is stored in parts, and takes effect with the setting that names them.
  * Thread-safe.
  */
-@Internal(shared = true)
 public final class ConfigurationLog {
   /** During a change the registers hold two configurations, besides all other settings. */
   static final int BYTES_MAX = Registers.BYTES_MAX / 4;

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.FieldChanges;
 import org.mesohub.format.Recall;
 import org.mesohub.format.SensorRecord;
@@ -19,7 +18,6 @@ import org.mesohub.observation.TimeRange;
  * Puts what curators have said over the recorded readings of a table. The table is planned by the
  * meaning that its stations have now; rows of other times and stations differ by {@link #changes}.
  */
-@Internal(shared = true)
 public final class CuratedReading implements Recall {
   private final List<SensorRecord> sensors;
   private final FieldChanges changes;

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Registers;
 import org.mesohub.proto.internal.v1.CopyGuard;
 import org.mesohub.proto.internal.v1.SetRegister;
@@ -18,7 +17,6 @@ import org.mesohub.station.Disclosures;
  * What this cluster's readers get of its copies of partners' networks. A guard stays for ever, so
  * it outlasts the share and the partnership. A copy without one is read whole. Thread-safe.
  */
-@Internal(shared = true)
 public final class GuardedCopies implements Supplier<Disclosures> {
   /** Prefix of the registers of the guards; the name of the copy follows. */
   public static final String PREFIX = "copy-guard/";

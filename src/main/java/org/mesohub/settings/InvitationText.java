@@ -6,7 +6,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.zip.CRC32;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.notice.ChangeCode;
 import org.mesohub.proto.v1.Invitation;
@@ -16,7 +15,6 @@ import org.mesohub.proto.v1.Invitation;
  *
  * @param kind the command group that issues and redeems it
  */
-@Internal(shared = true)
 public record InvitationText(String kind) {
   public static final InvitationText PEER = new InvitationText("peer");
   public static final InvitationText NODE = new InvitationText("node");

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.Registers;
 import org.mesohub.observation.QualifiedName;
@@ -24,7 +23,6 @@ import org.mesohub.observation.QualifiedName;
  *     restricted, for results that were read before a rename.
  * @param owned (network, cluster) pairs written {@code network + "\t" + cluster}
  */
-@Internal(shared = true)
 public record Names(
     String cluster,
     Map<String, String> aliases,

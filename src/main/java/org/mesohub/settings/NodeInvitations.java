@@ -1,10 +1,8 @@
 package org.mesohub.settings;
 
-import org.mesohub.Internal;
 import org.mesohub.proto.internal.v1.NodeInvitation;
 
 /** The stored invitations of members. */
-@Internal(shared = true)
 public final class NodeInvitations {
   /** By node id. */
   public static final Settings.Kind<NodeInvitation> KIND =

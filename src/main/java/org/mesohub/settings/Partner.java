@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.catalog.NetworkRename;
 import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.proto.v1.NetworkShare;
@@ -23,7 +22,6 @@ import org.mesohub.routing.Grant;
  * @param shares the networks that it may read
  * @param copies its networks of which this cluster keeps a copy
  */
-@Internal(shared = true)
 public record Partner(Map<String, Set<Grant>> shares, Set<String> copies) {
   /** By cluster name; includes invitations that are not redeemed yet. */
   public static final Settings.Kind<PartnerSetting> KIND =

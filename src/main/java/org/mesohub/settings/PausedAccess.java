@@ -6,14 +6,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import org.mesohub.Internal;
 import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.Registers;
 import org.mesohub.proto.internal.v1.NameSetting;
 import org.mesohub.proto.internal.v1.PartnerSetting;
 
 /** The access that a restore has brought back, and that waits for an administrator. */
-@Internal(shared = true)
 public final class PausedAccess {
   private PausedAccess() {}
 

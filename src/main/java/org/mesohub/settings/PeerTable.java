@@ -18,7 +18,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Registers;
 import org.mesohub.proto.internal.v1.PartnerSetting;
 import org.mesohub.routing.AccessRules;
@@ -30,7 +29,6 @@ import org.mesohub.routing.AccessRules;
  * @param entries by cluster name: the configured peers in their order, then the added ones, then
  *     the others
  */
-@Internal(shared = true)
 public record PeerTable(Map<String, Entry> entries) {
   public static final PeerTable EMPTY = new PeerTable(Map.of());
 

@@ -12,7 +12,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.format.FieldChanges;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.observation.TimeRange;
@@ -25,7 +24,6 @@ import org.mesohub.proto.v1.RememberedAnswer;
  *
  * @param current the present id of a station
  */
-@Internal(shared = true)
 public record RecordedTable(
     RememberedAnswer answer, StoredSensors stored, UnaryOperator<String> current) {
   /** Further stations follow the records by their stored columns. */
@@ -44,7 +42,6 @@ public record RecordedTable(
    *
    * @param stored what is known of its making
    */
-  @Internal(shared = true)
   public record Made(FieldChanges.Change change, StoredSensors.Change stored) {}
 
   public String id() {

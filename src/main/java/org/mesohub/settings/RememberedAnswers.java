@@ -12,7 +12,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.format.table.mapping.ColumnMapping;
@@ -25,7 +24,6 @@ import org.mesohub.proto.v1.RememberedAnswer;
  * The replicated answers about columns, by network and set of headings. A single heading is a field
  * of senders. Thread-safe; changes block, and are made on the leader.
  */
-@Internal(shared = true)
 public final class RememberedAnswers {
   public static final Settings.Kind<RememberedAnswer> KIND =
       new Settings.Kind<>(

@@ -18,7 +18,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.Registers;
 import org.mesohub.format.ColumnText;
@@ -40,7 +39,6 @@ import org.mesohub.proto.v1.RememberedAnswer;
  * The replicated sensor records. They share the registers of the remembered answers for the same
  * headings. Thread-safe; changes block, and are made on the leader.
  */
-@Internal(shared = true)
 public final class SensorStore implements SensorRecords {
   private static final int BYTES_MAX = 2 << 20;
   private static final int NETWORK_BYTES_MAX = 512 << 10;
@@ -343,7 +341,6 @@ public final class SensorStore implements SensorRecords {
    * @param sources a pattern of those whose values it corrects; empty for all
    * @param storesMeanings whether values are stored with their meanings from now on
    */
-  @Internal(shared = true)
   public record Said(
       String station,
       List<SensorRecord> sensors,

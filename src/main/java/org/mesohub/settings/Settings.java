@@ -14,7 +14,6 @@ import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.Registers;
 import org.mesohub.catalog.Snapshots;
@@ -25,7 +24,6 @@ import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.proto.v1.AlertDefinition;
 
 /** Changes the settings in the replicated log. Thread-safe. */
-@Internal(shared = true)
 public final class Settings {
   public static final Kind<AlertDefinition> ALERT_RULES =
       new Kind<>(

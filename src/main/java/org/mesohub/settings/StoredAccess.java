@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Registers;
 import org.mesohub.proto.internal.v1.NameSetting;
 import org.mesohub.proto.internal.v1.TokenSetting;
@@ -22,7 +21,6 @@ import org.mesohub.proto.internal.v1.TokenSetting;
  * @param tokenHolders the clusters that have had a token with the right {@code peer}
  * @param published the public networks, by the names that they had when they were made so
  */
-@Internal(shared = true)
 public record StoredAccess(
     List<TokenSetting> tokens,
     Map<String, String> invited,

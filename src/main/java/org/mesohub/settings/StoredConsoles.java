@@ -12,7 +12,6 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.catalog.CatalogueState;
@@ -24,7 +23,6 @@ import org.mesohub.proto.v1.CreateConsoleResponse;
 import org.mesohub.station.Renames;
 
 /** The replicated keys of consoles. Thread-safe; changes block, and are made on the leader. */
-@Internal(shared = true)
 public final class StoredConsoles {
   /** By the hash of the key, with the ids that the station had at its creation. */
   public static final Settings.Kind<ConsoleInfo> KIND =
@@ -46,7 +44,6 @@ public final class StoredConsoles {
   private static final int KEYS_MAX = 4_000;
 
   /** The id under which a console's reports are stored, and the principal of their commits. */
-  @Internal(shared = true)
   public record Writer(StationKey station, String principal) {}
 
   private final Settings settings;

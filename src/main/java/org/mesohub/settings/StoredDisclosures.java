@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 import org.mesohub.catalog.Registers;
 import org.mesohub.proto.v1.NetworkDisclosure;
 import org.mesohub.proto.v1.NetworkShare;
@@ -14,7 +13,6 @@ import org.mesohub.station.Disclosure;
 import org.mesohub.station.Disclosures;
 
 /** What this cluster has chosen to show outside its organisation. */
-@Internal(shared = true)
 public final class StoredDisclosures {
   /** By the name that a network had at its last choice. */
   public static final Settings.Kind<NetworkDisclosure> KIND =

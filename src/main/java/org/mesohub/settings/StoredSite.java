@@ -2,7 +2,6 @@ package org.mesohub.settings;
 
 import java.time.ZoneId;
 import java.util.Optional;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.Registers;
 import org.mesohub.notice.Notice;
@@ -10,7 +9,6 @@ import org.mesohub.observation.DisplayUnits;
 import org.mesohub.proto.v1.SiteSetting;
 
 /** The name, the default units and the zone of the web pages. */
-@Internal(shared = true)
 public final class StoredSite {
   public static final Settings.Kind<SiteSetting> KIND =
       new Settings.Kind<>(

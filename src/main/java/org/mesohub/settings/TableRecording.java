@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.format.ColumnText;
 import org.mesohub.format.SensorRecord;
 import org.mesohub.format.SensorRecord.Basis;
@@ -24,7 +23,6 @@ import org.mesohub.proto.internal.v1.StoredSensors;
  * Adds the reading of one put to the records of its table. The put creates the records that are
  * missing, and replaces only those that nothing bears out.
  */
-@Internal(shared = true)
 public final class TableRecording {
   private static final int OWN_FACTORS_MAX = 20;
 
@@ -40,7 +38,6 @@ public final class TableRecording {
    * @param hasMeanings whether the values were stored with their meanings
    * @param isStored whether the stations have values in a column
    */
-  @Internal(shared = true)
   public record Put(
       SensorRecords.TableKey table,
       String id,

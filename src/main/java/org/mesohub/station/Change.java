@@ -5,12 +5,10 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Assignment;
 import org.mesohub.station.Description.Field;
 
 /** What an {@link Edit} does. */
-@Internal(shared = true)
 public sealed interface Change {
   /** The name of its kind in messages and requests: {@code describe}, {@code flag}. */
   default String kind() {
@@ -18,11 +16,9 @@ public sealed interface Change {
   }
 
   /** A change of a station's {@link RecordHistory}. */
-  @Internal(shared = true)
   sealed interface Entry extends Change {}
 
   /** A change of the values that reads return. */
-  @Internal(shared = true)
   sealed interface Rule extends Change {
     /** The columns that it covers, as {@code quality.Target} writes them. */
     String variable();
@@ -67,7 +63,6 @@ public sealed interface Change {
    * @param keepsHistory whether a field that varies over time is only filled in where it is
    *     unknown, so that a station list without dates cannot undo a move
    */
-  @Internal(shared = true)
   record Describe(
       Description values,
       Set<Field> cleared,
@@ -101,7 +96,6 @@ public sealed interface Change {
    *
    * @param height metres above ground as decimal text; empty if unknown
    */
-  @Internal(shared = true)
   record Sensor(String variable, String height, String model, String serial) implements Entry {
     boolean isRemoval() {
       return height.isEmpty() && model.isEmpty() && serial.isEmpty();
@@ -117,15 +111,12 @@ public sealed interface Change {
     }
   }
 
-  @Internal(shared = true)
   record Note(String text) implements Entry {}
 
   /** Discards the fields, sensors and notes so far. */
-  @Internal(shared = true)
   record Remove() implements Entry {}
 
   /** A change of which station an id means, see {@link Renames}. */
-  @Internal(shared = true)
   sealed interface Identity extends Change {}
 
   /**
@@ -133,7 +124,6 @@ public sealed interface Change {
    *
    * @param join null unless another station had that id
    */
-  @Internal(shared = true)
   record Rename(String id, @Nullable Join join) implements Identity {
     public Rename(String id) {
       this(id, null);
@@ -141,11 +131,9 @@ public sealed interface Change {
   }
 
   /** Frees a former id: the rows under it from a time on are those of a new station. */
-  @Internal(shared = true)
   record Release(long fromMicros) implements Identity {}
 
   /** A person's verdict on values. */
-  @Internal(shared = true)
   enum Grade {
     GOOD,
     SUSPECT,
@@ -157,14 +145,12 @@ public sealed interface Change {
     }
   }
 
-  @Internal(shared = true)
   record Flag(String variable, Grade grade, String daysZone) implements Rule {
     public Flag(String variable, Grade grade) {
       this(variable, grade, "");
     }
   }
 
-  @Internal(shared = true)
   enum Operation {
     OFFSET,
     GAIN,
@@ -181,7 +167,6 @@ public sealed interface Change {
    *
    * @param unit of an offset; empty for the other operations, and for columns without a unit
    */
-  @Internal(shared = true)
   record Adjust(
       String variable, Operation operation, BigDecimal amount, String unit, String daysZone)
       implements Rule {
@@ -199,7 +184,6 @@ public sealed interface Change {
    *
    * @param target see {@link Edit#isNamedBy}
    */
-  @Internal(shared = true)
   record Withdraw(String target) implements Change {
     /** The batch of its target. */
     public String batch() {

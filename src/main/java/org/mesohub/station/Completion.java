@@ -1,13 +1,11 @@
 package org.mesohub.station;
 
 import java.util.HashMap;
-import org.mesohub.Internal;
 
 /**
  * Joins two copies of one edit. A copy may lack what a {@link Disclosure} has withheld, or be in
  * the plain form of an earlier release.
  */
-@Internal(shared = true)
 public final class Completion {
   private Completion() {}
 

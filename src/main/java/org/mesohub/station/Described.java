@@ -1,13 +1,11 @@
 package org.mesohub.station;
 
-import org.mesohub.Internal;
 import org.mesohub.station.Description.Field;
 
 /**
  * A type that embeds a {@link Description}. Its accessors return an empty text for an unknown
  * field. Public records inherit them as their API, so none may be removed.
  */
-@Internal(shared = true)
 public interface Described {
   Description description();
 

@@ -8,7 +8,6 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeExpression;
 
 /**
@@ -16,10 +15,8 @@ import org.mesohub.observation.TimeExpression;
  * Every other station type embeds it, so a new field needs only its constant, the list readers and
  * the codecs, whose switches do not compile without it.
  */
-@Internal(shared = true)
 public record Description(List<String> texts) {
   /** Append new fields: {@link Description#of} depends on the order. */
-  @Internal(shared = true)
   public enum Field {
     LATITUDE,
     LONGITUDE,

@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.Sensitivity;
 import org.mesohub.observation.VariableDictionary;
@@ -25,7 +24,6 @@ import org.mesohub.observation.VariableDictionary;
  * @param withheld the weather variables that are not shown
  * @param attributes the names of the free attributes that are shown
  */
-@Internal(shared = true)
 public record Disclosure(
     boolean isWhole,
     boolean indoor,
@@ -34,7 +32,6 @@ public record Disclosure(
     Set<String> attributes,
     Guard guard) {
   /** Whether it guards this cluster's copy of a partner's network against its own readers. */
-  @Internal(shared = true)
   public enum Guard {
     NONE,
     /** The edits that this cluster has made are its own, and stay whole. */

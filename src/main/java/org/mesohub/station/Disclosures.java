@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.mesohub.Internal;
 
 /**
  * What one reader gets of each network. Equal ones have equal texts, for cache keys.
@@ -12,7 +11,6 @@ import org.mesohub.Internal;
  * @param byNetwork by stored name
  * @param otherwise of the other networks
  */
-@Internal(shared = true)
 public record Disclosures(Map<String, Disclosure> byNetwork, Disclosure otherwise) {
   public static final Disclosures WHOLE = new Disclosures(Map.of(), Disclosure.WHOLE);
   public static final Disclosures DEFAULT = new Disclosures(Map.of(), Disclosure.DEFAULT);

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 
 /**
@@ -13,7 +12,6 @@ import org.mesohub.observation.TimeRange;
  *
  * @param alert the name of a rule; empty if findings are dismissed
  */
-@Internal(shared = true)
 public record Dismissal(List<String> checks, List<String> variables, String alert) {
   /** The names of the checks, which {@code quality.check.Check} defines. */
   static final Set<String> CHECKS =

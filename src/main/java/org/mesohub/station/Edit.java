@@ -1,7 +1,6 @@
 package org.mesohub.station;
 
 import java.util.Comparator;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 
@@ -14,7 +13,6 @@ import org.mesohub.observation.TimeRange;
  * @param index position in its batch, from 1; 0 for the only edit
  * @param isPublic whether its note and its reason may leave the organisation
  */
-@Internal(shared = true)
 public record Edit(
     StationKey station,
     TimeRange period,

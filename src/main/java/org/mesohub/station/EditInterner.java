@@ -2,7 +2,6 @@ package org.mesohub.station;
 
 import java.util.HashMap;
 import java.util.Map;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 
@@ -10,7 +9,6 @@ import org.mesohub.observation.TimeRange;
  * Lets edits share their equal texts and changes, which halves the heap of a station list, and
  * estimates the heap of what it has returned. Not thread-safe.
  */
-@Internal(shared = true)
 public final class EditInterner {
   /** An edit with its stamped copy and its key, without its change. */
   public static final int EDIT_BYTES = 144;

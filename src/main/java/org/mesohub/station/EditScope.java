@@ -4,7 +4,6 @@ import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 
@@ -13,7 +12,6 @@ import org.mesohub.observation.TimeRange;
  * under ids that it took later, but not those of a station that it was joined with later.
  * Immutable.
  */
-@Internal(shared = true)
 public final class EditScope {
   private final IdFamily family;
 

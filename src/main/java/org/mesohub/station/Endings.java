@@ -3,7 +3,6 @@ package org.mesohub.station;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 
 /**
@@ -12,7 +11,6 @@ import org.mesohub.observation.TimeRange;
  * @param reason of the withdrawals
  * @param isPublic whether that reason is public. The new edits keep the marks of the old.
  */
-@Internal(shared = true)
 public record Endings(Predicate<Edit> chosen, long timeMicros, String reason, boolean isPublic) {
   public boolean ends(Edit edit) {
     return chosen.test(edit) && edit.period().toMicros() > timeMicros;

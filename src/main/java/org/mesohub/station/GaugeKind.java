@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Units;
@@ -21,7 +20,6 @@ import org.mesohub.observation.Units;
  * @param millimetres the wrap or the noise; NaN if none is given
  * @param reset of a daily counter, in the station's zone
  */
-@Internal(shared = true)
 public record GaugeKind(Type type, double millimetres, LocalTime reset) {
   private static final String PREFIX = "rain_gauge_";
   private static final Pattern ATTRIBUTE =
@@ -30,7 +28,6 @@ public record GaugeKind(Type type, double millimetres, LocalTime reset) {
   private static final Pattern DEPTH = Pattern.compile("([0-9]{1,6}(?:\\.[0-9]{1,6})?) *(mm|in)");
 
   /** Each applies to one variable, and has at most one setting. */
-  @Internal(shared = true)
   public enum Type {
     /** Each report has what fell since the one before, whatever interval its heading states. */
     INCREMENTS("amounts", PlainNames.PRECIPITATION, ""),

@@ -6,7 +6,6 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
@@ -18,7 +17,6 @@ import org.mesohub.observation.TimeRange;
  * @param kinds by attribute, the text of a {@link GaugeKind} from each time on; empty for none
  * @param dismissed the periods whose doubtful steps somebody has reviewed
  */
-@Internal(shared = true)
 public record GaugeRecord(
     SortedMap<String, NavigableMap<Long, String>> kinds, List<TimeRange> dismissed) {
   public static final GaugeRecord NONE = new GaugeRecord(Collections.emptySortedMap(), List.of());

@@ -15,7 +15,6 @@ import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change.Describe;
 import org.mesohub.station.Change.Sensor;
@@ -26,7 +25,6 @@ import org.mesohub.station.Description.Field;
  * the steps that it overwrites, and takes amortized logarithmic time whatever the order of the
  * periods. Not thread-safe.
  */
-@Internal(shared = true)
 public final class HistoryBuilder {
   private final Map<Field, Steps<String>> fields = new EnumMap<>(Field.class);
   private final Map<String, Steps<String>> identifiers = new HashMap<>();

@@ -3,10 +3,8 @@ package org.mesohub.station;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /** The schemes of a station's other identifiers. */
-@Internal(shared = true)
 public final class Identifiers {
   public static final String WIGOS = "wigos";
   public static final String WMO = "wmo";

@@ -1,6 +1,5 @@
 package org.mesohub.station;
 
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 
@@ -11,7 +10,6 @@ import org.mesohub.observation.TimeRange;
  * @param source of the station that was renamed
  * @param target of the station that had the id
  */
-@Internal(shared = true)
 public record Join(TimeRange source, TimeRange target) {
   public static final TimeRange NO_ROWS = new TimeRange(0, 0);
 

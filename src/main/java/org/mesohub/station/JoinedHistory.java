@@ -8,13 +8,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Description.Field;
 
 /** Folds the records of a renamed station. Of two joined stations, each keeps its own period. */
-@Internal(shared = true)
 public final class JoinedHistory {
   private record Scoped(Lineage node, Edit edit) {}
 

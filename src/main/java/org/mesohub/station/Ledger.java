@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 
@@ -17,7 +16,6 @@ import org.mesohub.observation.StationKey;
  * A set of edits, with their withdrawals resolved. It depends on the set alone, so clusters that
  * have received the same edits in any order agree. Immutable.
  */
-@Internal(shared = true)
 public final class Ledger {
   /** An edit of a partner's network is never a copy of another network's, whatever its id. */
   private static final Comparator<Edit> ORDER = Edit.ORDER.thenComparing(Ledger::partnerNetwork);

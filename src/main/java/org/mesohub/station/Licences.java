@@ -1,10 +1,8 @@
 package org.mesohub.station;
 
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 
 /** Recognizes the text of a licence, for formats that need an id or a link. */
-@Internal(shared = true)
 public final class Licences {
   /** The SPDX ids that data sets have. A text that only resembles one would give a dead link. */
   private static final Pattern SPDX =

@@ -1,10 +1,8 @@
 package org.mesohub.station;
 
-import org.mesohub.Internal;
 import org.mesohub.station.Description.Field;
 
 /** A {@link Described} type that exposes its coordinates as decimal text. */
-@Internal(shared = true)
 public interface Located extends Described {
   /** Degrees north. */
   default String latitude() {

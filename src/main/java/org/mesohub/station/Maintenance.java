@@ -1,13 +1,11 @@
 package org.mesohub.station;
 
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 
 /**
  * Periods in which a station is being worked on. Each is a note with the text {@link #NOTE} and an
  * end. Notes of station lists do not count, since putting a list needs no right to curate.
  */
-@Internal(shared = true)
 public final class Maintenance {
   public static final Change.Note NOTE = new Change.Note("[maintenance]");
 

@@ -4,12 +4,10 @@ import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 
 /** The stations that some selectors name; no selectors name every station. Immutable. */
-@Internal(shared = true)
 public final class NamedStations {
   private final Set<StationSelector> selectors;
   private final Renames renames;

@@ -1,7 +1,5 @@
 package org.mesohub.station;
 
-import org.mesohub.Internal;
-
 /**
  * What the configuration says about a network. A text is empty where it says nothing.
  *
@@ -11,7 +9,6 @@ import org.mesohub.Internal;
  * @param doi without a resolver: {@code 10.5281/zenodo.1234}
  * @param peer the cluster that has described it; empty for this one
  */
-@Internal(shared = true)
 public record NetworkDescription(
     String title,
     String institution,

@@ -6,14 +6,12 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Change.Describe;
 import org.mesohub.station.Change.Sensor;
 
 /** What is known of a station during a period in which nothing about it changed. */
-@Internal(shared = true)
 public record Period(
     TimeRange range,
     Description description,

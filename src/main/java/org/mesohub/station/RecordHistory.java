@@ -8,7 +8,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -20,7 +19,6 @@ import org.mesohub.station.Description.Field;
  * @param periods in time order; they cover {@link TimeRange#ALL}, and neighbours differ
  * @param notes edits, in the order of their periods
  */
-@Internal(shared = true)
 public record RecordHistory(List<Period> periods, List<Edit> notes, List<String> formerIds) {
   public static final RecordHistory NONE = of(Description.NONE);
 

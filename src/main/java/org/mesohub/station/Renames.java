@@ -19,7 +19,6 @@ import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 
@@ -28,7 +27,6 @@ import org.mesohub.observation.TimeRange;
  * are read under their station's current one. An id <i>names</i> one station in requests, but once
  * it is released, its earlier rows belong to another. Immutable.
  */
-@Internal(shared = true)
 public final class Renames {
   public static final Renames NONE = new Renames(List.of());
 

@@ -2,10 +2,8 @@ package org.mesohub.station;
 
 import java.text.Normalizer;
 import java.util.Locale;
-import org.mesohub.Internal;
 
 /** Folds case and accents, so that a search for {@code tromso} finds {@code Tromsø}. */
-@Internal(shared = true)
 public final class SearchFold {
   private SearchFold() {}
 

@@ -3,13 +3,11 @@ package org.mesohub.station;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 
 /**
  * The text of a station search. Each word must occur somewhere in a station's names, in any order,
  * ignoring case and accents.
  */
-@Internal(shared = true)
 public final class SearchWords {
   private final List<String> words;
 

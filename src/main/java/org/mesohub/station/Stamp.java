@@ -1,7 +1,5 @@
 package org.mesohub.station;
 
-import org.mesohub.Internal;
-
 /**
  * The origin of a batch: the edits of one command or station list.
  *
@@ -11,7 +9,6 @@ import org.mesohub.Internal;
  * @param timeMicros later than that of every batch that its cluster had
  * @param source the source name of a station list, else empty
  */
-@Internal(shared = true)
 public record Stamp(
     String batch, String cluster, long commit, long timeMicros, String author, String source) {
   /** Of an edit that is not committed. It applies after all others. */

@@ -1,6 +1,5 @@
 package org.mesohub.station;
 
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 
@@ -8,7 +7,6 @@ import org.mesohub.observation.TimeRange;
  * The rows that are stored under an id in a period, which all belong to one station. Only a
  * released id has several periods.
  */
-@Internal(shared = true)
 public record StoredId(StationKey id, TimeRange period) {
   /** Whether the id was released at the end of the period, and now names another station. */
   public boolean isReleased() {

@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -85,7 +84,6 @@ public final class Aggregation {
   }
 
   /** An aggregation that may hold batches until a later call, and fail for them then. */
-  @Internal(shared = true)
   public Aggregation(
       StatisticsRequest request,
       List<Column> columns,
@@ -111,7 +109,6 @@ public final class Aggregation {
    *
    * @param stored what they are computed from, which is held until then
    */
-  @Internal(shared = true)
   public void add(ObservationBatch stored, Supplier<ObservationBatch> computed) {
     add(new Input(computed, null), 2 * bytes(stored));
   }
@@ -166,7 +163,6 @@ public final class Aggregation {
   }
 
   /** Takes stored summaries between the calls of {@link #add}. */
-  @Internal(shared = true)
   public DaySummaries.Reader summaries() {
     return new DaySummaries.Reader() {
       private @Nullable TimeRange queued;
@@ -262,13 +258,11 @@ public final class Aggregation {
    * Sentences that name the stations whose values were left out or are in doubt; valid after {@link
    * #next}.
    */
-  @Internal(shared = true)
   public List<Notice> notices() {
     return notices;
   }
 
   /** The values in the range that failed a check and were left out; valid after {@link #next}. */
-  @Internal(shared = true)
   public long removedValues() {
     return removed;
   }

@@ -8,7 +8,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import org.mesohub.Internal;
 import org.mesohub.notice.Argument;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
@@ -20,7 +19,6 @@ import org.mesohub.statistics.series.AmountSeries;
 import org.mesohub.statistics.series.Series;
 
 /** The stations whose totals omit or assume something. Not thread-safe. */
-@Internal(shared = true)
 public final class AmountNotices {
   /** In the basis of a period with a {@link Doubt}. */
   public static final String DOUBTFUL = "doubtful";
@@ -28,7 +26,6 @@ public final class AmountNotices {
   /** Precedes {@link #DOUBTFUL} if the step is a rise to the level before a fall. */
   public static final String POSSIBLE_OUTAGE = "possible_outage";
 
-  @Internal(shared = true)
   public enum Kind {
     UNKNOWN_PERIOD(ReadCode.UNKNOWN_RAIN_PERIOD),
     TOO_COARSE(ReadCode.COARSE_AMOUNTS),

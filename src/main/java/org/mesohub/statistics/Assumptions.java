@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.StationKey;
@@ -23,7 +22,6 @@ import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
 /** States the defaults of a request for statistics that are likely to surprise. */
-@Internal(shared = true)
 public final class Assumptions {
   private static final Set<String> REPORTED_EXTREMES =
       Set.of("air_temperature_maximum", "air_temperature_minimum");
@@ -33,7 +31,6 @@ public final class Assumptions {
    *
    * @param variables empty if they are not known
    */
-  @Internal(shared = true)
   public record Station(StationKey key, RecordHistory history, List<String> variables) {}
 
   private Assumptions() {}

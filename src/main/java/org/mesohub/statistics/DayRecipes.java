@@ -6,7 +6,6 @@ import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.DaySummaries.Recipe;
 import org.mesohub.query.Quality;
@@ -16,7 +15,6 @@ import org.mesohub.query.Selection;
 import org.mesohub.statistics.time.Micros;
 
 /** Translates between requests and the recipes of stored daily summaries. */
-@Internal(shared = true)
 public final class DayRecipes {
   private static final long EDGE = StatisticsRequest.DAY_MARGIN + 25 * Micros.HOUR;
 

@@ -7,7 +7,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.ObjIntConsumer;
 import java.util.stream.LongStream;
-import org.mesohub.Internal;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -21,7 +20,6 @@ import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.statistics.series.SharedWorkspace;
 
 /** Runs the first pass of a recipe's request, and returns its series as blocks. */
-@Internal(shared = true)
 public final class DayRecorder implements DaySummaries.Recorder {
   private final Partition partition;
   private final Map<StationKey, AdjustedRows> adjusted = new HashMap<>();

@@ -1,9 +1,6 @@
 package org.mesohub.statistics;
 
-import org.mesohub.Internal;
-
 /** A workspace that never spills, for callers that limit the number of periods themselves. */
-@Internal(shared = true)
 public final class HeapWorkspace implements Workspace {
   @Override
   public long bufferBytes() {

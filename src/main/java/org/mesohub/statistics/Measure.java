@@ -59,9 +59,7 @@ public enum Measure {
   /**
    * The amount that {@link #SUM} leaves out because it is too long for the period, and its time.
    */
-  @Internal(shared = true)
   LONG_SUM(only(AMOUNT, UNKNOWN), Pooling.NONE, Trait.LONG, Trait.CONSECUTIVE),
-  @Internal(shared = true)
   LONG_START(only(AMOUNT, UNKNOWN), Pooling.NONE, Trait.LONG, Trait.TIME, Trait.CONSECUTIVE),
   @Internal
   LONG_END(only(AMOUNT, UNKNOWN), Pooling.NONE, Trait.LONG, Trait.TIME, Trait.CONSECUTIVE),

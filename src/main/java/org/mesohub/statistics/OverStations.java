@@ -10,7 +10,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Compass;
 import org.mesohub.observation.StationKey;
@@ -20,7 +19,6 @@ import org.mesohub.statistics.series.Digits;
 import org.mesohub.statistics.time.Every;
 
 /** Pools the statistics of the stations of each network, or of all, and counts those stations. */
-@Internal(shared = true)
 public final class OverStations implements Stage {
   /** The last column of the result. */
   public static final Statistic STATIONS = new Statistic("stations", Measure.COUNT, 0);

@@ -1,10 +1,8 @@
 package org.mesohub.statistics;
 
-import org.mesohub.Internal;
 import org.mesohub.statistics.time.Micros;
 
 /** The instant that decides to which period a value belongs, for other modules. */
-@Internal(shared = true)
 public final class PeriodAnchor {
   private PeriodAnchor() {}
 

@@ -3,7 +3,6 @@ package org.mesohub.statistics;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
@@ -15,7 +14,6 @@ import org.mesohub.statistics.time.ZoneChoice;
  * zone for all stations. The methods throw {@link InvalidQueryException}, whose message begins with
  * the name of the option.
  */
-@Internal(shared = true)
 public final class RequestZone {
   private RequestZone() {}
 

@@ -2,13 +2,11 @@ package org.mesohub.statistics;
 
 import java.util.Iterator;
 import java.util.List;
-import org.mesohub.Internal;
 
 /**
  * Turns the rows of statistics into those of another result, after the rows of all clusters have
  * been merged. Used by one thread at a time.
  */
-@Internal(shared = true)
 public interface Stage {
   /**
    * Takes the next rows, which come by station; an empty list is their end.

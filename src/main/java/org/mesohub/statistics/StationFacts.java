@@ -3,7 +3,6 @@ package org.mesohub.statistics;
 import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.station.GaugeRecord;
 
@@ -23,10 +22,9 @@ public record StationFacts(
     long firstMicros,
     long lastMicros,
     List<String> variables,
-    @Internal(shared = true) boolean zoneChanged,
-    @Internal(shared = true) NavigableMap<Long, Long> intervals,
-    @Internal(shared = true) GaugeRecord gauges) {
-  @Internal(shared = true)
+    boolean zoneChanged,
+    NavigableMap<Long, Long> intervals,
+    GaugeRecord gauges) {
   public StationFacts {}
 
   /** Of a station with one zone. */

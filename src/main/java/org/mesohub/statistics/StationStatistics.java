@@ -3,7 +3,6 @@ package org.mesohub.statistics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.station.GaugeRecord;
@@ -17,7 +16,6 @@ import org.mesohub.statistics.time.Periods;
  * Computes plain periods of one variable in a fixed zone, for one whole station after another.
  * Unlike an {@link Aggregation}, it can be used again. Not thread-safe.
  */
-@Internal(shared = true)
 public final class StationStatistics {
   private final StatisticsRequest request;
   private final List<SeriesInput> inputs;

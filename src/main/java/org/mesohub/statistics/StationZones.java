@@ -3,7 +3,6 @@ package org.mesohub.statistics;
 import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Function;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
@@ -14,7 +13,6 @@ import org.mesohub.station.RecordHistory;
 import org.mesohub.statistics.time.ZoneChoice;
 
 /** Finds the zone and longitude that a station had in the range of a request. */
-@Internal(shared = true)
 public final class StationZones {
   /** The option {@code zone} that chooses as {@link #recordedOrUtc} does. */
   public static final String RECORDED_OR_UTC = "station,UTC";

@@ -51,7 +51,6 @@ public record Statistic(String name, Measure measure, double argument) {
   }
 
   /** Whether a column comes unasked, to explain another. */
-  @Internal(shared = true)
   public static boolean isExplanation(String name) {
     return name.endsWith(BASE) || name.endsWith(CAP) || name.equals(Measure.MAX_HOURS.word());
   }

@@ -9,13 +9,11 @@ import java.lang.reflect.ParameterizedType;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 
 /**
  * A field of {@link StatisticsOptions} with its declaration. The CLI, URLs, codecs, cache keys and
  * OpenAPI all follow from {@link #ALL}.
  */
-@Internal(shared = true)
 public record StatisticsOption(Field field, Declared declared) {
   /** Sorted by name, so that all nodes compute the same cache keys. */
   public static final List<StatisticsOption> ALL =
@@ -28,7 +26,6 @@ public record StatisticsOption(Field field, Declared declared) {
   private static final StatisticsOptions DEFAULTS = new StatisticsOptions();
 
   /** Declares an option. It applies to the commands for which it has a help text. */
-  @Internal(shared = true)
   @Retention(RetentionPolicy.RUNTIME)
   @Target(ElementType.FIELD)
   public @interface Declared {

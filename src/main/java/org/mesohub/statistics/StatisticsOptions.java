@@ -1,7 +1,6 @@
 package org.mesohub.statistics;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Selection;
 import org.mesohub.statistics.StatisticsOption.Declared;
@@ -118,15 +117,12 @@ public final class StatisticsOptions {
       stats = "Limits between the speed classes of the wind rose, in the unit of the result.")
   public List<Double> speeds = List.of();
 
-  @Internal(shared = true)
   @Declared(name = "as-of", common = true, help = "Read the snapshot as of this commit.")
   public long asOfCommit;
 
-  @Internal(shared = true)
   @Declared(name = "raw", common = true, help = "Ignore flags and adjustments.")
   public boolean raw;
 
-  @Internal(shared = true)
   @Declared(
       name = "by",
       label = "GROUP",
@@ -134,7 +130,6 @@ public final class StatisticsOptions {
           "station (the default), or network or all to aggregate over stations, each with equal weight.")
   public String by = "";
 
-  @Internal(shared = true)
   @Declared(
       name = "index",
       label = "INDEX",
@@ -144,31 +139,26 @@ public final class StatisticsOptions {
           "all for ETCCDI's 27, or names such as FD, CDD, Rx5day, TX90p, FirstFrost, LastFrost, Chill, GDD10C, ET0, TX, TN, TM, RR; or an expression such as 'count(TX>=30)' or 'spell(RR<0.2)'.")
   public List<String> indices = List.of();
 
-  @Internal(shared = true)
   @Declared(
       name = "base-period",
       label = "YEARS",
       indices = "Years of normals and percentiles (default: 1991-2020).")
   public String basePeriod = "";
 
-  @Internal(shared = true)
   @Declared(name = "departure", indices = "Add the normal of each index, and the difference.")
   public boolean departure;
 
-  @Internal(shared = true)
   @Declared(
       name = "accumulate",
       indices = "Running totals: count each period from the start of the range, or from 1 January.")
   public boolean accumulate;
 
-  @Internal(shared = true)
   @Declared(
       name = "max-missing",
       label = "MONTH,YEAR",
       indices = "Days that a month and a year may lack (default: 3,15).")
   public String maxMissing = "";
 
-  @Internal(shared = true)
   @Declared(
       name = "wind-height",
       proto = "windHeightM",

@@ -33,15 +33,12 @@ public final class StatisticsRequest {
   private static final Threshold GROWING_BASE = new Threshold(10, "Cel");
 
   /** The most variables, and the most statistics, of a request. */
-  @Internal(shared = true)
   public static final int NAMES_MAX = 100;
 
   /** Rows that are further from a day do not affect its summary. */
-  @Internal(shared = true)
   public static final long DAY_MARGIN = 50 * Micros.HOUR;
 
   /** Increase it whenever a release computes other statistics from the same rows. */
-  @Internal(shared = true)
   public static final int REVISION = 12;
 
   private static final int SECTORS = 16;
@@ -79,7 +76,6 @@ public final class StatisticsRequest {
    * @param untilNow whether periods in progress are measured up to the clock, which is then part of
    *     the {@link #cacheKey}
    */
-  @Internal(shared = true)
   public StatisticsRequest(StatisticsOptions options, long nowMicros, boolean untilNow) {
     Timing whole = OptionParser.timing(options, nowMicros);
     // A normal must not take the month in progress for a whole one.
@@ -240,7 +236,6 @@ public final class StatisticsRequest {
   }
 
   /** Throws {@link InvalidQueryException} if a request is wrong. */
-  @Internal(shared = true)
   public static void refuse(boolean wrong, String message) {
     if (wrong) {
       throw new InvalidQueryException(message);
@@ -252,7 +247,6 @@ public final class StatisticsRequest {
   }
 
   /** Whether it adds up precipitation. */
-  @Internal(shared = true)
   public boolean totalsRain() {
     return subjects.stream()
         .anyMatch(
@@ -342,7 +336,6 @@ public final class StatisticsRequest {
   }
 
   /** The rows that make the result depend on the clock, without conditions; null if none can. */
-  @Internal(shared = true)
   public @Nullable Query rowsInProgress() {
     TimeRange range = timing.inProgress();
     return range.isEmpty()
@@ -445,7 +438,6 @@ public final class StatisticsRequest {
   }
 
   /** The requested times in every zone that may apply, without the margins of {@link #query}. */
-  @Internal(shared = true)
   public TimeRange widestRange() {
     return timing.widest();
   }

@@ -82,7 +82,6 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
   }
 
   /** An element of the daily summary, such as {@code air_temperature.max}. */
-  @Internal(shared = true)
   public static Optional<Subject> ofElement(String name) {
     Matcher parts = ELEMENT.matcher(name);
     return VariableDictionary.variable(parts.matches() ? parts.group(1) : "")
@@ -153,7 +152,6 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
   }
 
   /** Whether the values of a variable add up over time. */
-  @Internal(shared = true)
   public static boolean isAmount(String id) {
     return isPrecipitation(id) || OTHER_AMOUNTS.contains(id) || SUMMABLE.containsKey(id);
   }
@@ -178,7 +176,6 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
   }
 
   /** The dictionary's variables for the minimum and maximum of another over an interval. */
-  @Internal(shared = true)
   public static List<String> extremes(String variable) {
     return IntervalExtremes.of(variable);
   }

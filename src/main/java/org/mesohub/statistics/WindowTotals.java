@@ -10,7 +10,6 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -32,7 +31,6 @@ import org.mesohub.statistics.time.Micros;
  * Totals of a window that ends at each report, from the amounts that hourly statistics add up.
  * Times are microseconds. Not thread-safe.
  */
-@Internal(shared = true)
 public final class WindowTotals {
   /**
    * The bounds of one total. A report is never divided, so one that crosses the window's start
@@ -41,7 +39,6 @@ public final class WindowTotals {
    * @param step the time that the last report covers
    * @param complete whether the reports cover enough of the window for {@code most} to be a bound
    */
-  @Internal(shared = true)
   public record Total(long end, long step, double least, double most, boolean complete) {}
 
   /**

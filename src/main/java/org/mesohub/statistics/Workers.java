@@ -6,7 +6,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.FutureTask;
 import java.util.function.Consumer;
-import org.mesohub.Internal;
 
 /**
  * The threads of one aggregation: the caller, and helpers from an executor. The caller does
@@ -14,7 +13,6 @@ import org.mesohub.Internal;
  *
  * @param threads including the caller
  */
-@Internal(shared = true)
 public record Workers(Executor executor, int threads) {
   public static final Workers NONE = new Workers(Runnable::run, 1);
 

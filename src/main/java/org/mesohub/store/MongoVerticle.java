@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.concurrent.Startup;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.store.connection.DriverFailure;
@@ -77,7 +76,6 @@ public final class MongoVerticle extends VerticleBase {
   }
 
   /** For the embedded engine of a node: operations have no deadline until the start has ended. */
-  @Internal(shared = true)
   public MongoVerticle(
       MongoOptions options,
       EmbeddedMongo engine,
@@ -167,19 +165,16 @@ public final class MongoVerticle extends VerticleBase {
   }
 
   /** Adds all rejected rows to another store; after deployment. */
-  @Internal(shared = true)
   public Future<Void> copyRejectsTo(RejectStore target) {
     return deployed(rejects).copyTo(target);
   }
 
   /** Why the database is down, as its driver or the last {@link #probe} found; does not block. */
-  @Internal(shared = true)
   public Optional<String> problem() {
     return monitor.problem();
   }
 
   /** Probes the database, and fails within seconds if it is down; after deployment. */
-  @Internal(shared = true)
   public Future<Void> probe() {
     return monitor.watch(chunks().probe());
   }
@@ -232,13 +227,11 @@ public final class MongoVerticle extends VerticleBase {
   }
 
   /** The name under which its node last used this database; empty if it never did. */
-  @Internal(shared = true)
   public Future<String> location() {
     return deployed(identity).location();
   }
 
   /** Sets {@link #location}; after deployment. */
-  @Internal(shared = true)
   public Future<Void> setLocation(String name) {
     return deployed(identity).setLocation(name);
   }

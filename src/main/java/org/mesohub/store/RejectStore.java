@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /** Rejected input rows, kept for inspection. Same threading and failures as {@link ChunkStore}. */
 public interface RejectStore {
@@ -26,7 +25,6 @@ public interface RejectStore {
   record Rejected(
       String put, String source, long line, String reason, String text, long timeMicros) {
     /** Identifies the row, and sorts by time and line. Rows without a line differ by their text. */
-    @Internal(shared = true)
     public String key() {
       String key = put + String.format(Locale.ROOT, "%019d", line);
       return line != 0
@@ -42,20 +40,17 @@ public interface RejectStore {
   }
 
   /** The rows of one node. */
-  @Internal(shared = true)
   interface Pages {
     /** The rows after a {@link Rejected#key}, in that order; after an empty one the first rows. */
     Future<List<Rejected>> after(String key);
   }
 
   /** Reads the rows that this node keeps. */
-  @Internal(shared = true)
   default Pages pages() {
     return key -> Future.succeededFuture(List.of());
   }
 
   /** Reads the rows of each node. Those of another node end early if it does not respond. */
-  @Internal(shared = true)
   default List<Pages> byNode() {
     return List.of(pages());
   }

@@ -1,7 +1,6 @@
 package org.mesohub.store;
 
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.segment.CorruptChunkException;
 
 /** An expected failure of the store. */
@@ -9,7 +8,6 @@ public final class StoreException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   /** Precedes the cause in the message of every failure that is due to an outage of MongoDB. */
-  @Internal(shared = true)
   public static final String OUTAGE = "MongoDB is unavailable: ";
 
   /** What happened. */

@@ -22,7 +22,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 
 /**
  * What a node needs for mutual TLS with the others: files in PEM.
@@ -80,7 +79,6 @@ public record PeerTls(Path certificate, Path key, Path authority) {
   }
 
   /** Why other members will reject this certificate at a host; empty if it names the host. */
-  @Internal(shared = true)
   public Optional<String> nameProblem(String host) {
     X509Certificate own = KeyPairs.load(certificate, key).chain().get(0);
     InetAddress ip = NetUtil.createInetAddressFromIpAddressString(host);

@@ -13,10 +13,8 @@ import java.util.List;
 import java.util.Set;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
-import org.mesohub.Internal;
 
 /** A key that others recognize by the fingerprint of its certificate alone. */
-@Internal(shared = true)
 public record PinnedKey(Certified certified) {
   /** From 1970 on, so that a wrong clock cannot invalidate the key. */
   private static final Duration VALIDITY = Duration.ofDays(1_000 * 365);

@@ -25,7 +25,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
-import org.mesohub.Internal;
 
 /**
  * Explains a connection failure caused by TLS: the cause, then the next step. In the texts, "it" is
@@ -45,7 +44,6 @@ public enum TlsDiagnosis {
       "use --ca none, or set tls.public on the node",
       "the command line sends none, so use an address that accepts tokens"),
   /** For the connection to another member of this cluster. */
-  @Internal(shared = true)
   MEMBER(
       "issue all members' certificates from one authority",
       "configure tls on all members",
@@ -133,7 +131,6 @@ public enum TlsDiagnosis {
   }
 
   /** The explanation of a TLS failure, or the message of any other. */
-  @Internal(shared = true)
   public String cause(Throwable failure) {
     return explain(failure).orElse(Objects.toString(failure.getMessage(), failure.toString()));
   }
@@ -179,13 +176,11 @@ public enum TlsDiagnosis {
   }
 
   /** Whether the server presented another certificate than the pinned one. */
-  @Internal(shared = true)
   public static boolean isOtherKey(Throwable failure) {
     return has(failure, ClusterTrust.FingerprintMismatch.class);
   }
 
   /** Whether the connection ended without a TLS error, even if it did so during the handshake. */
-  @Internal(shared = true)
   public static boolean isDisconnect(Throwable failure) {
     return CLOSED.equals(failure.getMessage())
         || has(failure, ClosedChannelException.class)

@@ -15,7 +15,6 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.CompactOutcome;
@@ -188,7 +187,6 @@ public final class Upkeep implements AutoCloseable {
   }
 
   /** Otherwise a series of long uploads would have its days rewritten after each of them. */
-  @Internal(shared = true)
   public void deferTo(BooleanSupplier largePuts) {
     largePutsRun = largePuts;
   }
@@ -222,7 +220,6 @@ public final class Upkeep implements AutoCloseable {
   }
 
   /** As {@link NodeApi#erase}. */
-  @Internal(shared = true)
   public CompletableFuture<Erased> erase(Selection selection, boolean dryRun) {
     return onRequest(
         () -> {
@@ -240,7 +237,6 @@ public final class Upkeep implements AutoCloseable {
    *
    * @param settings gives those that change with it in a pinned state, and refuses by throwing
    */
-  @Internal(shared = true)
   public CompletableFuture<Long> rename(
       NetworkRename rename,
       CommitRecord record,

@@ -93,13 +93,11 @@ public final class Params {
   }
 
   /** Returns a copy with other names for the networks that its parameters name. */
-  @Internal(shared = true)
   public Params resolving(UnaryOperator<String> networks) {
     return resolving(networks, "network");
   }
 
   /** The same where another parameter lists the networks. */
-  @Internal(shared = true)
   public Params resolving(UnaryOperator<String> networks, String list) {
     var resolved = new LinkedHashMap<>(values);
     for (String name : given(List.of(list, "station", "stid", "radius", "q"))) {
@@ -180,7 +178,6 @@ public final class Params {
   }
 
   /** The number of a commit; 0, the latest, when it is not given. */
-  @Internal(shared = true)
   public long commit(String name) {
     if (!get(name).matches("[0-9]{0,18}")) {
       throw new InvalidQueryException(

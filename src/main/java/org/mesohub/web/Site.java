@@ -20,20 +20,18 @@ import org.mesohub.station.Located;
  */
 public record Site(
     StationKey key,
-    @Internal(shared = true) Description description,
+    Description description,
     long firstMicros,
     long lastMicros,
     long rows,
     List<String> variables,
-    @Internal(shared = true) StationTimeline timeline,
-    @Internal(shared = true) GaugeRecord gauges)
+    StationTimeline timeline,
+    GaugeRecord gauges)
     implements Located {
   @Internal public static final double EARTH_RADIUS_METRES = 6_371_009;
 
-  @Internal(shared = true)
   public Site {}
 
-  @Internal(shared = true)
   public Site(
       StationKey key,
       Description description,
@@ -88,30 +86,25 @@ public record Site(
     return with(filled, timeline);
   }
 
-  @Internal(shared = true)
   public Site with(Description other, StationTimeline records) {
     return new Site(key, other, firstMicros, lastMicros, rows, variables, records, gauges);
   }
 
   /** The station as it was at a time. */
-  @Internal(shared = true)
   public Located asAt(long timeMicros) {
     return timeline.varies() ? timeline.at(timeMicros) : this;
   }
 
   /** The station in each of its periods. */
-  @Internal(shared = true)
   public List<? extends Located> periods() {
     return timeline.varies() ? timeline.selected() : List.of(this);
   }
 
-  @Internal(shared = true)
   public List<String> formerIds() {
     return timeline.history().formerIds();
   }
 
   /** Its current key, then those that it had before. */
-  @Internal(shared = true)
   public Stream<StationKey> keys() {
     return timeline.history().keys(key);
   }

@@ -8,17 +8,14 @@ import java.util.List;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.query.StationTimeline;
 
 /**
  * Finds stations by any of their ids, in any letter case, or by latitude, without a scan of a long
  * station list. Immutable.
  */
-@Internal(shared = true)
 public final class SiteIndex {
   /** Latitudes in degrees, with both bounds. */
-  @Internal(shared = true)
   public record Band(double south, double north) {
     /** With all points within a distance, and a metre more for rounding errors. */
     public Band widened(double metres) {

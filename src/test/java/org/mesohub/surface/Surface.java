@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * One part of what users may rely on, as entries in groups: the members of each type, the flags of
- * each command. Its baseline is a sorted text file with the entries indented below their group.
+ * One part of what users may rely on, as entries in groups: the fields of each message, the flags
+ * of each command. Its baseline is a sorted text file with the entries indented below their group.
  */
 public final class Surface {
   private static final Path BASELINES = Path.of("src/test/resources/surface");
@@ -91,14 +91,15 @@ public final class Surface {
         });
 
     String breaks =
-        section("Released, but missing or changed. Restore it; it may be deprecated:", missing)
+        section(
+                "Released, but missing or changed. Restore it, or delete its line and give the upgrade step in the changelog:",
+                missing)
             + section(
                 "New and mandatory, which breaks existing users. Give it a default:", required);
     if (add && breaks.isEmpty()) {
       released.write(baseline);
     } else if (!breaks.isEmpty() || !added.isEmpty()) {
-      String advice =
-          "New. Mark a Java type or member @Internal, or release it by running this test with -Dsurface.add=true:";
+      String advice = "New. Release it by running this test with -Dsurface.add=true:";
       fail("The product differs from " + baseline + ".\n" + breaks + section(advice, added));
     }
   }

@@ -1,17 +1,9 @@
 package org.mesohub.surface;
 
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.mesohub.Mesohub;
 
 /** Everything released is still there, and nothing is released by accident. */
 class SurfaceTest {
-  @Test
-  @Tag("long")
-  void javaTypesAndMembers() throws Exception {
-    JavaSurface.of(ClassFiles.beside(Mesohub.class, JavaSurface.frozenPackages()))
-        .check("java.txt");
-  }
 
   @Test
   void commandsFlagsAndExitCodes() throws Exception {

@@ -11,11 +11,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
-import org.mesohub.Internal;
 import org.mesohub.segment.ChunkId;
 
 /** Verifies generations of a backup folder. A chunk that several share is read once. */
-@Internal(shared = true)
 public final class BackupCheck {
   /** Faults that are reported one by one. */
   private static final int REPORTED_MAX = 5;

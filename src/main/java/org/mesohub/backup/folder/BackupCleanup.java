@@ -10,14 +10,12 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.mesohub.Internal;
 import org.mesohub.segment.ChunkId;
 
 /**
  * Removes old generations and the files that no remaining one needs. Labels go first, so after a
  * crash every generation that is still listed is whole. The caller holds the folder's write lock.
  */
-@Internal(shared = true)
 public record BackupCleanup(Path folder, DurableFiles disk, Consumer<String> report) {
   private static final String HASH = "[0-9a-f]{64}";
 

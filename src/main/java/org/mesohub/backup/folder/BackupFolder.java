@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.config.UsageException;
 import org.mesohub.disk.Platform;
 import org.mesohub.segment.ChunkId;
@@ -34,7 +33,6 @@ import org.mesohub.segment.ChunkId;
  * <p>Every file is written aside, synced, and then given its name. A backup that was cut off leaves
  * the one before it as it was. Chunks may be written by several threads at once.
  */
-@Internal(shared = true)
 public final class BackupFolder implements AutoCloseable {
   static final String LABEL = "BACKUP";
   static final String LEFT_OUT = "LEFT-OUT";

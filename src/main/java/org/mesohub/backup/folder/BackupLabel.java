@@ -7,7 +7,6 @@ import java.time.temporal.ChronoUnit;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
-import org.mesohub.Internal;
 import org.mesohub.proto.v1.BackupHeader;
 import org.mesohub.segment.ChunkId;
 
@@ -20,7 +19,6 @@ import org.mesohub.segment.ChunkId;
  * @param chunks number of chunks in the list
  * @param bytes of the chunks whose size the catalogue tells
  */
-@Internal(shared = true)
 public record BackupLabel(
     int format,
     String cluster,

@@ -11,12 +11,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.segment.ChunkId;
 
 /** Writes chunks to a folder, several at once since each waits for the disk. */
-@Internal(shared = true)
 public final class BackupWriter implements AutoCloseable {
   private static final int THREADS = 4;
 

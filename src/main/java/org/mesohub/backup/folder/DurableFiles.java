@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.mesohub.Internal;
 import org.mesohub.disk.DurableFile;
 import org.mesohub.disk.Platform;
 
@@ -12,7 +11,6 @@ import org.mesohub.disk.Platform;
  * The changes that a backup makes to files. Each is atomic, and durable once its directory is
  * synced. Tests override them to crash at every step.
  */
-@Internal(shared = true)
 public class DurableFiles {
   /** Suffix of a file that is being written. */
   static final String PART = ".part";

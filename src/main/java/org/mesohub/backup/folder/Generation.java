@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 
 /**
  * One backup of a folder. Its text extends the label of format 1 with lines that earlier releases
@@ -15,7 +14,6 @@ import org.mesohub.Internal;
  * @param taken when the backup began, by the client's clock
  * @param leftOut the lines that say what {@code --skip-damaged} omitted; empty if complete
  */
-@Internal(shared = true)
 public record Generation(long number, Instant taken, BackupLabel label, List<String> leftOut) {
   private static final String LEFT_OUT = "left-out: ";
 

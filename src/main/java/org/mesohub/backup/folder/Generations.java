@@ -10,11 +10,9 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.config.UsageException;
 
 /** The generations of a backup folder, as read at one moment. A damaged label hides no other. */
-@Internal(shared = true)
 public final class Generations {
   private static final long UNNUMBERED = 0;
 

@@ -7,13 +7,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 
 /**
  * Keeps a scheduled backup from removing the generation that is being restored. Readers share the
  * lock, and removal needs it alone. Only folders with generations have it.
  */
-@Internal(shared = true)
 public final class RemovalLock implements AutoCloseable {
   private final @Nullable FileChannel channel;
 

@@ -13,7 +13,6 @@ import java.util.zip.GZIPInputStream;
 import java.util.zip.Inflater;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.feed.BlockInputStream;
 
 /**
@@ -21,7 +20,6 @@ import org.mesohub.feed.BlockInputStream;
  * reading throws {@link FetchException}. A body whose end is marked only by the closing of the
  * connection cannot be checked for truncation.
  */
-@Internal(shared = true)
 public final class Download extends BlockInputStream {
   private static final int BUFFER_BYTES = 64 << 10;
 
@@ -52,7 +50,7 @@ public final class Download extends BlockInputStream {
 
   private InputStream decode(String coding, InputStream in) throws IOException {
     return switch (coding) {
-      // Some servers name the character set here.
+        // Some servers name the character set here.
       case "", "identity", "none", "utf-8" -> in;
       case "gzip", "x-gzip" -> new GZIPInputStream(in, BUFFER_BYTES);
       case "deflate" -> inflate(new PushbackInputStream(in, 2));

@@ -1,10 +1,8 @@
 package org.mesohub.feed.fetch;
 
 import java.time.Duration;
-import org.mesohub.Internal;
 
 /** A download that failed; nothing of it is stored. */
-@Internal(shared = true)
 public final class FetchException extends RuntimeException {
   private static final long serialVersionUID = 1;
 

@@ -27,11 +27,9 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.config.UsageException;
 
 /** Makes GET requests and follows their redirects. Failures are {@link FetchException}s. */
-@Internal(shared = true)
 public final class Fetcher {
   private static final int REDIRECTS_MAX = 10;
   private static final Set<Integer> REDIRECTS = Set.of(301, 302, 303, 307, 308);

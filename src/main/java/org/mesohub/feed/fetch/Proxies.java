@@ -6,13 +6,11 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 
 /**
  * Chooses a proxy by {@code http_proxy}, {@code https_proxy}, {@code all_proxy} and {@code
  * no_proxy}, in lower or upper case. Loopback addresses are never proxied.
  */
-@Internal(shared = true)
 public record Proxies(Map<String, String> environment) {
   Optional<WebAddress> of(WebAddress target) {
     return setting(target, target.isSecure() ? "https_proxy" : "http_proxy").map(Proxies::parse);

@@ -10,11 +10,9 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 import org.mesohub.config.UsageException;
 
 /** An HTTP or HTTPS URL. Its credentials are kept apart, and {@link #toString} has no secrets. */
-@Internal(shared = true)
 public final class WebAddress {
   private static final Pattern SCHEME = Pattern.compile("[A-Za-z][A-Za-z0-9+.-]+://");
   private static final Pattern USER_INFO = Pattern.compile("(?i)((?:https?:)?//)([^/?#]*)@");

@@ -16,7 +16,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import org.mesohub.Internal;
 import org.mesohub.config.UsageException;
 import org.mesohub.disk.DurableFile;
 
@@ -25,7 +24,6 @@ import org.mesohub.disk.DurableFile;
  * line of JSON and a line with its checksum. Write failures are unchecked: they are no data file's
  * fault and end the command.
  */
-@Internal(shared = true)
 public final class CheckpointFolder implements AutoCloseable {
   private static final String LOCK = ".mesohub-follow";
   private static final String SUFFIX = ".checkpoint";
@@ -40,7 +38,6 @@ public final class CheckpointFolder implements AutoCloseable {
   }
 
   /** Another follower has locked the folder. */
-  @Internal(shared = true)
   public static final class InUseException extends RuntimeException {
     private static final long serialVersionUID = 1;
 

@@ -2,10 +2,8 @@ package org.mesohub.feed.follow;
 
 import java.io.IOException;
 import java.io.InputStream;
-import org.mesohub.Internal;
 
 /** Where a follower puts what it reads. */
-@Internal(shared = true)
 public interface FeedTarget {
   /** Opens the same bytes for each attempt. */
   interface Content {

@@ -18,13 +18,11 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.config.UsageException;
 import org.mesohub.disk.FolderListing;
 import org.mesohub.feed.Globs;
 
 /** The folders and files that a follower was given. All paths are absolute. */
-@Internal(shared = true)
 public final class FollowedPaths {
   /** What rotation appends to a name: {@code .1}, {@code -20240501.gz}, {@code .2.backup}. */
   private static final Pattern ROTATED =

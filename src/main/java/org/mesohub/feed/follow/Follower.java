@@ -8,14 +8,12 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import org.mesohub.Internal;
 
 /**
  * Follows files by polling. Each poll puts at most one piece of each file, so that a backlog delays
  * the other files by one piece only. Delivery is at least once: after a crash the last piece may be
  * put again, which changes nothing.
  */
-@Internal(shared = true)
 public final class Follower implements AutoCloseable {
   /** How long a rotated file may be idle before its writer is taken to have left it. */
   static final long GRACE_NANOS = TimeUnit.MINUTES.toNanos(1);

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.generate.PlantedFault.Kind;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
@@ -21,7 +20,6 @@ import org.mesohub.observation.Timestamps;
  * that are counted back from the end's UTC day, so a later end on that day only adds rows. An end
  * on the next day changes none of the nine hours before that midnight.
  */
-@Internal(shared = true)
 public final class Mesonet {
   public static final String NETWORK = "demo";
 
@@ -173,7 +171,7 @@ public final class Mesonet {
     long step = interval(station) * MINUTE;
     long today = floor(endMicros, Day.MICROS);
     return switch (kind) {
-      // The last report is just older than the two intervals and five minutes that are tolerated.
+        // The last report is just older than the two intervals and five minutes that are tolerated.
       case LATE -> floor(endMicros - 2 * step - 5 * MINUTE - 1, step) + step;
       case SILENT -> floor(endMicros - 2 * Day.MICROS, step) + step;
       case STUCK -> today - 3 * Day.MICROS;

@@ -3,7 +3,6 @@ package org.mesohub.format.generate;
 import java.text.Normalizer;
 import java.util.List;
 import java.util.Locale;
-import org.mesohub.Internal;
 
 /**
  * An invented station in the upper Duero basin of Spain.
@@ -12,7 +11,6 @@ import org.mesohub.Internal;
  * @param latitude degrees, likewise the longitude
  * @param elevation metres
  */
-@Internal(shared = true)
 public record MesonetStation(
     int index, String id, String name, double latitude, double longitude, int elevation) {
   static final String ZONE = "Europe/Madrid";

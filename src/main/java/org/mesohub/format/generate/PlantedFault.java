@@ -1,16 +1,12 @@
 package org.mesohub.format.generate;
 
-import org.mesohub.Internal;
-
 /**
  * A fault of one station of a {@link Mesonet}. All but a spike last until the end of the data.
  *
  * @param fromMicros the time from which reports are wrong or missing
  */
-@Internal(shared = true)
 public record PlantedFault(Kind kind, MesonetStation station, long fromMicros) {
   /** In the order of their stations, from the second one on. */
-  @Internal(shared = true)
   public enum Kind {
     LATE("late: no reports since"),
     SILENT("silent: no reports since"),

@@ -14,14 +14,12 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.Resources;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.notice.PutCode;
 
 /** The profiles that a reader may use, in the order in which they are tried. Immutable. */
-@Internal(shared = true)
 public final class Profiles {
   /** The profiles in the jar, which are loaded on first use. */
   public static final Profiles SHIPPED = new Profiles(List.of(), "");

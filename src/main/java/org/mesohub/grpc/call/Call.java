@@ -222,7 +222,6 @@ public final class Call {
   }
 
   /** Limits the reads of the call to what leaves the organisation, and confirms that. */
-  @Internal(shared = true)
   public void readAsOutsider() {
     caller = caller.asOutsider();
     trailers().set(StatusText.OUTSIDE, "true");

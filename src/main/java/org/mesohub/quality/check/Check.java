@@ -1,10 +1,8 @@
 package org.mesohub.quality.check;
 
 import java.util.Locale;
-import org.mesohub.Internal;
 
 /** The checks, as docs/reference/checks.md describes them. */
-@Internal(shared = true)
 public enum Check {
   RANGE,
   PERSISTENCE,

@@ -7,7 +7,6 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -19,7 +18,6 @@ import org.mesohub.station.Ledger;
  * Runs all checks on some stations. It reads their history and their neighbours first, then the
  * selected rows. Blocks; not thread-safe.
  */
-@Internal(shared = true)
 public final class CheckSuite {
   /** The heap per hourly value of a variable, in a check of all variables. */
   public static final long HOUR_BYTES = 40;
@@ -30,7 +28,6 @@ public final class CheckSuite {
   }
 
   /** Receives the outcomes, in no particular order. */
-  @Internal(shared = true)
   public interface Outcomes {
     Outcomes IGNORED = finding -> {};
 
@@ -48,7 +45,6 @@ public final class CheckSuite {
    * @param groupHoursMax the hourly values of each variable that it holds at a time
    * @param historyDaysMax it reads a few days in any case
    */
-  @Internal(shared = true)
   public record Budget(long groupHoursMax, long historyDaysMax) {}
 
   private final Observations observations;

@@ -3,7 +3,6 @@ package org.mesohub.quality.check;
 import java.util.Collections;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.station.Located;
@@ -17,7 +16,6 @@ import org.mesohub.station.Located;
  * @param variables the dictionary ids of the station's values
  * @param rowsPerDay an estimate, for planning reads
  */
-@Internal(shared = true)
 public record CheckedSite(
     StationKey station,
     TimeRange period,

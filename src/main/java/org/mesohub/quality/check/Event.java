@@ -5,7 +5,6 @@ import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.function.Predicate;
-import org.mesohub.Internal;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -18,7 +17,6 @@ import org.mesohub.observation.TimeRange;
  * @param ongoing whether it lasts until the station's last report
  * @param text a sentence in everyday words, the units of the findings and the station's local time
  */
-@Internal(shared = true)
 public record Event(List<Finding> findings, boolean ongoing, String text, Notice notice) {
   /** An event whose text has no code, as one from an earlier release. */
   public Event(List<Finding> findings, boolean ongoing, String text) {
@@ -32,7 +30,6 @@ public record Event(List<Finding> findings, boolean ongoing, String text, Notice
    * @param lastMicros the time of its last row
    * @param checked a lasting event at a bound of this range may extend beyond it
    */
-  @Internal(shared = true)
   public record Context(
       ZoneId zone, Collection<String> variables, long lastMicros, TimeRange checked) {}
 

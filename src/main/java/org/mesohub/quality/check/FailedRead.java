@@ -6,11 +6,9 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationKey;
 
 /** A read of the checks has failed. Repeating it shows which stations to leave out. */
-@Internal(shared = true)
 public final class FailedRead extends RuntimeException {
   private static final long serialVersionUID = 1;
 

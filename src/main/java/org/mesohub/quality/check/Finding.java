@@ -6,7 +6,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -27,7 +26,6 @@ import org.mesohub.station.Edit;
  * @param neighbours the stations that it was compared with, nearest first
  * @param wrong the period to flag; null if another finding has it, or the wrong rows are unknown
  */
-@Internal(shared = true)
 public record Finding(
     StationKey station,
     Column column,

@@ -3,7 +3,6 @@ package org.mesohub.quality.check;
 import java.util.BitSet;
 import java.util.Set;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -12,7 +11,6 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 
 /** Recognizes the columns that describe a station or its logger, and not its environment. */
-@Internal(shared = true)
 public final class Housekeeping {
   private static final Pattern BATTERY = Pattern.compile("(?i).*batt.*|v_?bat.*|bat(_.*|v)?|volt");
 

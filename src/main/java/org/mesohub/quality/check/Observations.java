@@ -3,7 +3,6 @@ package org.mesohub.quality.check;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -13,14 +12,12 @@ import org.mesohub.observation.TimeRange;
  * The reads that the checks need. Calls block, and return adjusted values. They may return more
  * stations than were requested.
  */
-@Internal(shared = true)
 public interface Observations {
   /**
    * The precipitation of one UTC day, as statistics define it.
    *
    * @param steps null if none of its steps is in doubt
    */
-  @Internal(shared = true)
   record DailyTotal(
       StationKey station,
       Day day,
@@ -35,7 +32,6 @@ public interface Observations {
   /**
    * Steps of a gauge that may be rain or a fault, with the times of their first and last readings.
    */
-  @Internal(shared = true)
   record DoubtfulSteps(double millimetres, long firstMicros, long lastMicros) {}
 
   /** Charges the heap of what one step makes of the rows; throws if it is too much. */

@@ -1,7 +1,6 @@
 package org.mesohub.quality.check;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.RulePeriod;
 import org.mesohub.quality.Target;
@@ -14,7 +13,6 @@ import org.mesohub.station.RecordHistory;
  * Decides whether somebody has dealt with a finding, by a flag or by a dismissal. A dismissal is a
  * {@link Dismissal} whose period overlaps the finding.
  */
-@Internal(shared = true)
 public final class Reviews {
 
   private Reviews() {}

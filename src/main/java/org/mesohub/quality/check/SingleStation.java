@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.mesohub.Internal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -12,7 +11,6 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.quality.check.Observations.DailyTotal;
 
 /** Some rows of one station that are already in memory, in time order. */
-@Internal(shared = true)
 public record SingleStation(ObservationBatch batch) implements Observations {
   /** Runs the checks that need neither neighbours nor further history. */
   public List<Finding> check() {

@@ -2,7 +2,6 @@ package org.mesohub.quality.check;
 
 import java.util.Comparator;
 import java.util.Locale;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 
@@ -12,7 +11,6 @@ import org.mesohub.observation.StationKey;
  * @param fromMicros the first of them; those up to {@code toMicros}, inclusive, may have gaps
  * @param rows the number of values; of days for a gauge
  */
-@Internal(shared = true)
 public record Unchecked(
     StationKey station,
     Column column,
@@ -27,7 +25,6 @@ public record Unchecked(
           .thenComparing(Unchecked::check)
           .thenComparingLong(Unchecked::fromMicros);
 
-  @Internal(shared = true)
   public enum Reason {
     NO_POSITION,
     NO_ELEVATION,

@@ -1,7 +1,6 @@
 package org.mesohub.query.aggregate;
 
 import java.util.Arrays;
-import org.mesohub.Internal;
 
 /**
  * Exact percentiles from a count of each distinct value, so that memory follows a sensor's
@@ -119,7 +118,6 @@ public final class Percentiles {
   }
 
   /** Removes all values, and keeps the capacity. */
-  @Internal(shared = true)
   public void clear() {
     Arrays.fill(counts, 0, values.size(), 0);
     values.clear();

@@ -1,11 +1,9 @@
 package org.mesohub.query.aggregate;
 
 import java.util.Arrays;
-import org.mesohub.Internal;
 import org.mesohub.observation.ColumnVector;
 
 /** Finds where a run of rows ends without visiting each row. */
-@Internal(shared = true)
 public final class RunBounds {
   private RunBounds() {}
 

@@ -73,7 +73,6 @@ public final class Sums {
   }
 
   /** For the values of a column, if they have one, with room for some groups. */
-  @Internal(shared = true)
   public static Sums of(@Nullable Column column, int groups) {
     Trace trace = Trace.of(column);
     return new Sums(groups, group -> trace);
@@ -272,7 +271,6 @@ public final class Sums {
   }
 
   /** Whether an added group has a trace and no amount. */
-  @Internal(shared = true)
   public boolean isTrace(int group) {
     Trace trace = traceOfGroup.apply(group);
     return trace != null && trace.matches(sums[group], scales[group]);

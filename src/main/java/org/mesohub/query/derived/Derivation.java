@@ -11,7 +11,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
@@ -79,7 +78,6 @@ public final class Derivation {
   }
 
   /** With elevations that may change over time. */
-  @Internal(shared = true)
   public Derivation(
       Query query, List<Derived> derived, List<Column> header, Elevations elevations) {
     query.variables().stream()
@@ -146,7 +144,6 @@ public final class Derivation {
   }
 
   /** The conditions of a query that can be evaluated only after the derivation. */
-  @Internal(shared = true)
   public static List<Condition> conditions(Query query, List<Derived> derived) {
     return query.selection().where().stream()
         .filter(condition -> Derived.isTested(condition, derived))
@@ -181,7 +178,6 @@ public final class Derivation {
   }
 
   /** Keeps what a hint says of stations and order: derived values change the rest. */
-  @Internal(shared = true)
   public static ScanHint inputHint(ScanHint hint) {
     if (hint instanceof ScanHint.Filtered filtered) {
       ScanHint rows = inputHint(filtered.rows());
@@ -249,7 +245,6 @@ public final class Derivation {
   }
 
   /** The rows that satisfy the {@link #conditions}, with {@link #columns}; possibly none. */
-  @Internal(shared = true)
   public AnswerBatch select(AnswerBatch batch) {
     ObservationBatch filled = fill(batch.rows());
     var all =

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
@@ -50,7 +49,6 @@ public enum Derived {
   }
 
   /** Those that some variables, which may include {@code surface_altitude}, suffice to derive. */
-  @Internal(shared = true)
   public static List<Derived> from(Set<String> variables) {
     List<Air> samples = List.of(Air.sample(variables, false), Air.sample(variables, true));
     return Stream.of(values())
@@ -59,14 +57,12 @@ public enum Derived {
   }
 
   /** The variable that a condition tests, if it can be derived. */
-  @Internal(shared = true)
   public static Optional<Derived> testedBy(Condition condition) {
     List<String> common = VariableNames.common(condition.variable());
     return named(common.isEmpty() ? condition.variable() : common.get(0));
   }
 
   /** Whether a condition tests one of some variables. */
-  @Internal(shared = true)
   public static boolean isTested(Condition condition, List<Derived> derived) {
     return testedBy(condition).filter(derived::contains).isPresent();
   }

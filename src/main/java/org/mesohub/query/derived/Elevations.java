@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.Internal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.StationTimeline;
@@ -13,7 +12,6 @@ import org.mesohub.query.aggregate.RunBounds;
 import org.mesohub.station.Period;
 
 /** The elevations of stations over time, for rows without one. Its text is a cache key. */
-@Internal(shared = true)
 public final class Elevations {
   /** An elevation in metres, or NaN, up to an exclusive time. */
   private record Step(long toMicros, double metres) {}

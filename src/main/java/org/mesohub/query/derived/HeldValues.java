@@ -11,7 +11,6 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
@@ -26,7 +25,6 @@ import org.mesohub.query.result.ResultBatches;
  * own. The rows of one report become its first row, which also has the unchanged values. Rows of
  * other stations stay as they are. One thread at a time; each station's rows must be in time order.
  */
-@Internal(shared = true)
 public final class HeldValues {
   /** Home Assistant writes the entities of one report within milliseconds. */
   private static final long REPORT_MICROS = 1_000_000;

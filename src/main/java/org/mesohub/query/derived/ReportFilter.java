@@ -4,7 +4,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Condition;
@@ -20,7 +19,6 @@ import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.result.SelectionVector;
 
 /** Applies a query's conditions to the reports of {@link HeldValues}, and keeps its variables. */
-@Internal(shared = true)
 public final class ReportFilter {
   private final List<Column> columns;
   private final int[] positions;

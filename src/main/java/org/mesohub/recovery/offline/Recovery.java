@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.cluster.CatalogueImage;
 import org.mesohub.cluster.LogBootstrap;
 import org.mesohub.cluster.RaftConfig;
@@ -73,7 +72,6 @@ public final class Recovery implements Closeable {
    * @param trustsClock whether commits that lie in the future by this machine's clock are dated
    *     back
    */
-  @Internal(shared = true)
   public Recovery(NodeConfig config, @Nullable Path otherLog, boolean trustsClock)
       throws IOException {
     DiskFailure.requireNone(config.data());

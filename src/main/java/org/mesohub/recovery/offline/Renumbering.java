@@ -4,7 +4,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import org.mesohub.Internal;
 import org.mesohub.cluster.RosterFile;
 import org.mesohub.placement.Roster;
 import org.mesohub.proto.internal.v1.ListedMember;
@@ -12,7 +11,6 @@ import org.mesohub.recovery.FolderAccess;
 import org.mesohub.recovery.OwnerGuard;
 
 /** Changes members' addresses in the folder of a stopped node. */
-@Internal(shared = true)
 public final class Renumbering {
   private Renumbering() {}
 

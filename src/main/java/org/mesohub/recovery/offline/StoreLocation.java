@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.cluster.LogBootstrap;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.concurrent.Startup;
@@ -35,7 +34,6 @@ import org.slf4j.LoggerFactory;
  * takes its place only after a complete copy from it, or by {@code mesohub recover}. Folders of
  * release 0.3.0 have no record. Blocks.
  */
-@Internal(shared = true)
 public final class StoreLocation {
   private static final Logger LOG = LoggerFactory.getLogger(StoreLocation.class);
 

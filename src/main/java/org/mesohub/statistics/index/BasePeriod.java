@@ -4,13 +4,11 @@ import java.time.ZoneOffset;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.statistics.time.Micros;
 
 /** The years of normals and percentiles, both inclusive. */
-@Internal(shared = true)
 public record BasePeriod(int first, int last) {
   /** WMO's current climatological standard normals. */
   static final BasePeriod STANDARD = new BasePeriod(1991, 2020);

@@ -1,20 +1,17 @@
 package org.mesohub.statistics.index;
 
 import java.time.LocalDate;
-import org.mesohub.Internal;
 
 /**
  * A column of indices.
  *
  * @param unit UCUM code; empty for dates, and for a variable that the dictionary does not know
  */
-@Internal(shared = true)
 public record IndexColumn(String name, String unit, Kind kind) {
   /** The date of something that did not happen, as opposed to NaN for an unknown one. */
   public static final double NEVER = Double.POSITIVE_INFINITY;
 
   /** Dates are days since 1970. */
-  @Internal(shared = true)
   public enum Kind {
     NUMBER,
     DATE,

@@ -14,7 +14,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.notice.Argument;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
@@ -43,7 +42,6 @@ import org.mesohub.statistics.time.Every;
 import org.mesohub.statistics.time.Micros;
 
 /** A validated request for indices. */
-@Internal(shared = true)
 public final class IndexRequest {
   /** Indices are defined on local days. */
   public static final String DEFAULT_ZONE = "station,solar,UTC";
@@ -56,7 +54,6 @@ public final class IndexRequest {
    * @param rows from its first row to its last
    * @param variables those that it has values of at any time
    */
-  @Internal(shared = true)
   public record Site(
       StationKey key, StationTimeline timeline, TimeRange rows, List<String> variables) {}
 
@@ -253,7 +250,6 @@ public final class IndexRequest {
   }
 
   /** The position of a statistic in the daily rows. */
-  @Internal(shared = true)
   public int position(Measure measure) {
     return measures.indexOf(measure);
   }

@@ -3,7 +3,6 @@ package org.mesohub.statistics.index;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.query.StationTimeline;
 import org.mesohub.statistics.StatisticsRow;
 
@@ -11,7 +10,6 @@ import org.mesohub.statistics.StatisticsRow;
  * Computes the same indices of one station for several ranges and periods. The days are collected
  * once, and so are their elements. Not thread-safe.
  */
-@Internal(shared = true)
 public final class StationIndices {
   private final StationDays days;
 

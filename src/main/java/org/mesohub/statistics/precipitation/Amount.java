@@ -2,7 +2,6 @@ package org.mesohub.statistics.precipitation;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.statistics.time.Micros;
@@ -16,7 +15,6 @@ import org.mesohub.statistics.time.Micros;
  *     add up to what was measured; else null
  * @param agreement from 0 to 1: how far shorter reports confirm an estimated share
  */
-@Internal(shared = true)
 public record Amount(
     long start,
     long end,

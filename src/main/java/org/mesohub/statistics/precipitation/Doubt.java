@@ -1,6 +1,5 @@
 package org.mesohub.statistics.precipitation;
 
-import org.mesohub.Internal;
 import org.mesohub.statistics.time.Micros;
 
 /**
@@ -9,7 +8,6 @@ import org.mesohub.statistics.time.Micros;
  * @param millimetres the size of the step
  * @param isCounted whether the amounts include it
  */
-@Internal(shared = true)
 public record Doubt(long start, long end, double millimetres, Cause cause, boolean isCounted) {
   /**
    * Millimetres in an hour with which rain seldom begins. Heavy rain grows with the root of its
@@ -30,7 +28,6 @@ public record Doubt(long start, long end, double millimetres, Cause cause, boole
   private static final long STEP_MIN = 5 * Micros.MINUTE;
 
   /** Why it is in doubt. */
-  @Internal(shared = true)
   public enum Cause {
     SPIKE("a rise that was taken back"),
     DIP("a fall that was taken back"),

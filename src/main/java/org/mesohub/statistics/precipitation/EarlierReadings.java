@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -33,7 +32,6 @@ import org.mesohub.query.Selection;
  *
  * <p>A cluster that needs such a search declines to compute its part of federated statistics.
  */
-@Internal(shared = true)
 public final class EarlierReadings {
   /** For more stations than this, a search names none. */
   private static final int NAMED_MAX = 2_000;
@@ -44,7 +42,6 @@ public final class EarlierReadings {
       new Condition(Reports.GAUGE, Condition.Op.GE, List.of("0"), "mm");
 
   /** A query of each station's latest row, and what takes its result. */
-  @Internal(shared = true)
   public record Step(Query latest, Consumer<AnswerBatch> rows) {}
 
   private final Query read;

@@ -32,7 +32,6 @@ import org.mesohub.statistics.time.Periods;
  * follows the one whose id sorts first, whatever range is read, until only the other has reported
  * for an hour. The step at that change is a gap.
  */
-@Internal(shared = true)
 public final class Gauge {
   /** The overlap with a bad period that does not count: a summary ends a minute before its day. */
   private static final long SLACK = Micros.MINUTE;

@@ -11,7 +11,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
@@ -29,7 +28,6 @@ import org.mesohub.statistics.time.Periods;
  * <p>If a period ends within a report that has corrected its hours, those hours are estimates, and
  * lower the period's coverage.
  */
-@Internal(shared = true)
 public final class Reconciliation implements Supplier<@Nullable Amount> {
   /** Millimetres by which totals of the same precipitation may differ. */
   private static final double ROUNDING = 0.05;
@@ -54,7 +52,6 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
    * @param rolls whether they are of a total that is repeated at shorter steps
    * @param rules those of the kind
    */
-  @Internal(shared = true)
   public record Layer(
       Supplier<@Nullable Amount> amounts,
       int lengthClass,

@@ -37,7 +37,6 @@ public final class Reports {
           PlainNames.SINCE_LOCAL_MIDNIGHT,
           GAUGE);
 
-  @Internal(shared = true)
   public static final List<String> COUNTERS = VARIABLES.subList(1, VARIABLES.size());
 
   /** The variable that shows which hours without a {@link #METAR_HOUR} were dry. */
@@ -70,7 +69,6 @@ public final class Reports {
   public static final long MARGIN = Counter.MEMORY + Micros.DAY;
 
   /** The same after a range: the window of the reports that reach out of it. */
-  @Internal(shared = true)
   public static final long MARGIN_AFTER = WINDOW + Micros.DAY;
 
   /** A counter's step is long if it exceeds this: no day can have it. */
@@ -112,7 +110,6 @@ public final class Reports {
   /**
    * @param unit the unit of all values that are otherwise millimetres
    */
-  @Internal(shared = true)
   public Reports(List<Column> header, Predicate<Column> wanted, String unit) {
     Predicate<Column> usable =
         wanted.and(
@@ -141,7 +138,6 @@ public final class Reports {
   }
 
   /** The instant that decides the period of an amount. */
-  @Internal(shared = true)
   public static long instant(Column kind, long start, long end) {
     return end - start > STEP_MAX && isCounter(kind)
         ? instantOfStep(start, end)
@@ -157,13 +153,11 @@ public final class Reports {
   }
 
   /** Whether one of some variables accumulates. */
-  @Internal(shared = true)
   public static boolean hasCounter(List<String> variables) {
     return COUNTERS.stream().anyMatch(variables::contains);
   }
 
   /** Whether a kind of report accumulates. */
-  @Internal(shared = true)
   public static boolean isCounter(Column kind) {
     return COUNTERS.contains(kind.variable());
   }
@@ -174,7 +168,6 @@ public final class Reports {
   }
 
   /** The name of a kind in results. */
-  @Internal(shared = true)
   public static String name(Column kind) {
     return VariableNames.of(isDrySynop(kind) ? kind.withSensor(0) : kind);
   }
@@ -267,7 +260,6 @@ public final class Reports {
   /**
    * Whether the rows {@code from} to {@code to - 1} have an amount of unknown period in a range.
    */
-  @Internal(shared = true)
   public boolean skips(int from, int to, Supplier<TimeRange> range) {
     for (Stored column : stored) {
       for (int row = from; column.flags >= 0 && row < to; row++) {
@@ -300,7 +292,6 @@ public final class Reports {
   }
 
   /** As {@link #unitOfFirst}, without the dry hours that METAR texts imply. */
-  @Internal(shared = true)
   public @Nullable String storedUnitOfFirst(int from, int to) {
     for (int row = from; row < to; row++) {
       for (Stored column : stored) {

@@ -3,13 +3,11 @@ package org.mesohub.statistics.time;
 import java.util.Arrays;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
-import org.mesohub.Internal;
 
 /**
  * A histogram of the times between consecutive values, from which their reporting interval is
  * estimated. Not thread-safe.
  */
-@Internal(shared = true)
 public final class Gaps {
   /** Occurrences from which a gap is regular, as in a day of three-hourly reports. */
   private static final int REGULAR = 7;

@@ -81,13 +81,11 @@ public final class Periods {
   }
 
   /** Completes the construction with what the station's record says about its rain gauges. */
-  @Internal(shared = true)
   public Periods withGauges(GaugeRecord recorded) {
     gauges = recorded;
     return this;
   }
 
-  @Internal(shared = true)
   public GaugeRecord gauges() {
     return gauges;
   }

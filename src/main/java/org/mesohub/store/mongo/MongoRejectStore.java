@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.concurrent.Batching;
 import org.mesohub.concurrent.Futures;
 import org.mesohub.store.RejectStore;
@@ -55,7 +54,6 @@ public final class MongoRejectStore implements RejectStore {
   }
 
   @Override
-  @Internal(shared = true)
   public Pages pages() {
     return this::after;
   }

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.Selection;
@@ -23,7 +22,6 @@ import org.mesohub.web.erddap.Dataset;
  * @param sites a station list, which may include other networks
  * @param tracks the positions in the rows of those stations whose rows have several
  */
-@Internal(shared = true)
 public record EdrCollection(
     Dataset dataset,
     List<Column> columns,

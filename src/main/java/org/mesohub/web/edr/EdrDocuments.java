@@ -17,7 +17,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.query.BoundingBox;
@@ -33,7 +32,6 @@ import org.mesohub.web.erddap.Dataset;
  * @param base the URL of the landing page, without a slash at its end
  * @param networks the descriptions that the caller may see
  */
-@Internal(shared = true)
 public record EdrDocuments(String base, Map<String, NetworkDescription> networks) {
   /** To be followed by the version. */
   public static final String OPENAPI = "application/vnd.oai.openapi+json;version=";

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
@@ -18,7 +17,6 @@ import org.mesohub.query.Selection;
  * The queries of a data request. A coverage has a station's rows together, while rows come day by
  * day, so stations are read in groups whose rows fit into memory. Immutable.
  */
-@Internal(shared = true)
 public final class EdrPlan {
   /** Expected cells of a group. */
   private static final long CELLS_HELD = 1_000_000;

@@ -9,7 +9,6 @@ import java.util.function.DoublePredicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.query.BoundingBox;
@@ -20,7 +19,6 @@ import org.mesohub.query.Suggestions;
 import org.mesohub.web.Params;
 
 /** A query of a collection. Every method throws {@link InvalidQueryException} for a bad one. */
-@Internal(shared = true)
 public final class EdrRequest {
   public static final String JSON = "application/json";
   public static final String GEOJSON = "application/geo+json";
@@ -42,7 +40,6 @@ public final class EdrRequest {
       EVERYWHERE + " datetime crs parameter-name parameter_names standard_name level z";
 
   /** The resources below a collection, with their own options. */
-  @Internal(shared = true)
   public enum Kind {
     LOCATIONS("bbox limit"),
     LOCATION("qc raw"),

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerSources;
@@ -18,7 +17,6 @@ import org.mesohub.query.RowSources;
  * #begin}, {@link #add} and {@link #end}, then write the pieces that it iterates over. Used by one
  * thread at a time.
  */
-@Internal(shared = true)
 public final class EdrResult implements Iterator<ResponsePart> {
   private final EdrPlan plan;
   private final Iterator<List<Location>> groups;

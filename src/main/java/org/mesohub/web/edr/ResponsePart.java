@@ -2,11 +2,9 @@ package org.mesohub.web.edr;
 
 import java.util.Iterator;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 
 /** A short part of a response, which is rendered only when the client is ready for it. */
-@Internal(shared = true)
 public interface ResponsePart {
   void write(ByteBuilder out);
 

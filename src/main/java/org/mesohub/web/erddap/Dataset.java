@@ -52,8 +52,8 @@ public record Dataset(
     List<Double> extent,
     Set<String> variables,
     String warning,
-    @Internal(shared = true) NetworkDescription about,
-    @Internal(shared = true) boolean hasTimes) {
+    NetworkDescription about,
+    boolean hasTimes) {
   /** Id of the dataset with everything. */
   public static final String ALL = "observations";
 
@@ -128,7 +128,6 @@ public record Dataset(
    * @param shown the descriptions that the caller may see
    * @param selected the networks of its rows; empty for any
    */
-  @Internal(shared = true)
   public Dataset described(SortedMap<String, NetworkDescription> shown, Set<String> selected) {
     if (selected.size() == 1) {
       return with(shown.getOrDefault(selected.iterator().next(), NetworkDescription.NONE));
@@ -252,7 +251,6 @@ public record Dataset(
   }
 
   /** The id for the network that another id means; {@code @} need not be escaped in that one. */
-  @Internal(shared = true)
   public static String resolveId(String id, UnaryOperator<String> networks) {
     return ofNetworkId(id.replace("@", safe("@")))
         .map(named -> PREFIX + safe(networks.apply(named.network)))
@@ -302,7 +300,6 @@ public record Dataset(
   }
 
   /** The dataset of a network, with nothing known of its stations. */
-  @Internal(shared = true)
   public static Dataset ofNetwork(String network) {
     return of(PREFIX + safe(network), network, NETWORK_TITLE + network, List.of());
   }

@@ -1,7 +1,6 @@
 package org.mesohub.web.erddap;
 
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
@@ -39,13 +38,11 @@ public final class NewRows {
   }
 
   /** Whether rows take coordinates from station records. */
-  @Internal(shared = true)
   public boolean needsPlaces() {
     return request.needsPlaces();
   }
 
   /** Replaces the positions of stations; call it before {@link #begin}. */
-  @Internal(shared = true)
   public void update(Places current) {
     matching = new Matching(request.at(current));
   }
@@ -56,7 +53,6 @@ public final class NewRows {
   }
 
   /** As {@link TableAnswer#pieceRows}. */
-  @Internal(shared = true)
   public int pieceRows(ObservationBatch batch) {
     return matching.pieceRows(batch, writer);
   }

@@ -4,7 +4,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Suggestions;
 import org.mesohub.web.Percent;
@@ -13,7 +12,6 @@ import org.mesohub.web.Percent;
  * Refuses misspelled options. ERDDAP ignores the options and parameters that it does not know, and
  * its clients rely on that, so only names that resemble one with an effect here are errors.
  */
-@Internal(shared = true)
 public final class OptionNames {
   private static final List<String> OF_TABLES =
       List.of(

@@ -13,7 +13,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.JsonText;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.Timestamps;
@@ -28,7 +27,6 @@ import org.mesohub.web.table.TableColumns;
  * into the URL of those rows in ERDDAP's syntax. Refusals offer it. A query with a part that has no
  * exact translation gets no URL.
  */
-@Internal(shared = true)
 public final class RowsUrl {
   /** For a query that cannot be translated. */
   private static final String EXAMPLE =

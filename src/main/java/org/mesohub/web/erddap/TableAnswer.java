@@ -10,7 +10,6 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
@@ -89,7 +88,6 @@ public final class TableAnswer {
    * How many rows of a batch to take at once, so that what is made of them stays small. Callable
    * from any thread.
    */
-  @Internal(shared = true)
   public int pieceRows(ObservationBatch batch) {
     return matching.pieceRows(batch, writer);
   }
@@ -114,7 +112,6 @@ public final class TableAnswer {
   }
 
   /** Sentences that name the stations whose values are unknown. */
-  @Internal(shared = true)
   public List<Notice> notices() {
     return unadjustable.notices();
   }

@@ -189,7 +189,6 @@ public record TableRequest(
    * Whether a query names the column of adjusted values, which every dataset has on request unless
    * it stores a variable of that name.
    */
-  @Internal(shared = true)
   public static boolean namesAdjusted(@Nullable String query) {
     List<String> parts = DapText.parts(query);
     return Stream.concat(Stream.of(parts.get(0).split(",", -1)), parts.stream().skip(1))
@@ -205,7 +204,6 @@ public record TableRequest(
    * @param all those of the dataset
    * @param named whether the query {@link #namesColumns}
    */
-  @Internal(shared = true)
   public Optional<InvalidQueryException> missedUnits(
       List<Column> stored, List<Column> all, boolean named) {
     List<TableColumn> asked =
@@ -260,7 +258,6 @@ public record TableRequest(
   }
 
   /** Returns a copy that compares the network column with the resolved names. */
-  @Internal(shared = true)
   public TableRequest resolving(UnaryOperator<String> networks) {
     var resolved = new ArrayList<>(constraints);
     resolved.replaceAll(
@@ -332,7 +329,6 @@ public record TableRequest(
   }
 
   /** Whether a function selects latest rows, so that the {@link Horizon} applies. */
-  @Internal(shared = true)
   public boolean seeksLatest() {
     return calls.stream().anyMatch(Call::seeksLatest);
   }
@@ -392,7 +388,6 @@ public record TableRequest(
   }
 
   /** As {@link #tableQuery(TableWriter)}, for a file type that may name the adjusted columns. */
-  @Internal(shared = true)
   public Query tableQuery(TableWriter writer, TableType type) {
     Query rows = tableQuery(writer);
     return type.hasNotes() && rows.hint().unfiltered() instanceof ScanHint.Sums sums

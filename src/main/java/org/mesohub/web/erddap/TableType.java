@@ -3,7 +3,6 @@ package org.mesohub.web.erddap;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.web.table.OutputFormat;
 import org.mesohub.web.table.OutputFormat.Trait;
@@ -17,7 +16,6 @@ import org.mesohub.web.table.TableWriter;
  * @param isDescribing whether it describes the dataset beside its rows
  * @param hasNotes whether it has room for the notes of {@link TableWriter#tail}
  */
-@Internal(shared = true)
 public record TableType(
     @Nullable FileType header, boolean isDescribing, boolean hasNotes, Writers writers) {
   /** Creates the writer of a response. */

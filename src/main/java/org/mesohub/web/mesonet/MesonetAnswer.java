@@ -13,7 +13,6 @@ import java.util.TreeMap;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
@@ -548,7 +547,6 @@ public final class MesonetAnswer {
   }
 
   /** Sentences that name the stations whose values were left out or are in doubt. */
-  @Internal(shared = true)
   public List<Notice> notices() {
     return engine.notices.notices();
   }

@@ -11,7 +11,6 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Condition;
@@ -81,7 +80,6 @@ public final class MesonetPlan {
     }
 
     /** This step for the rows in a range; a step for extremes keeps its own days. */
-    @Internal(shared = true)
     public Step within(TimeRange range) {
       if (extremes) {
         return this;

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.query.InvalidQueryException;
@@ -246,13 +245,11 @@ public record MesonetRequest(
   }
 
   /** Its networks, or else its station ids in every letter case; all if those do not limit it. */
-  @Internal(shared = true)
   public Selection named() {
     return filter.named();
   }
 
   /** The {@link #listing}, narrowed to the named networks and stations if a list has them all. */
-  @Internal(shared = true)
   public Selection needed(List<Site> sites) {
     return resolvesIn(sites) ? filter.needed(listing(), sites) : Selection.ALL;
   }
@@ -331,7 +328,6 @@ public record MesonetRequest(
   }
 
   /** Whether the response has totals of a running gauge at one of some stations. */
-  @Internal(shared = true)
   public boolean readsGauge(List<Found> stations) {
     return product().inputs() == Inputs.Kind.PRECIPITATION
         && stations.stream().anyMatch(one -> EarlierReadings.appliesTo(one.site().variables()));

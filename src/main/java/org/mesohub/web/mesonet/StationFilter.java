@@ -14,7 +14,6 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -225,7 +224,6 @@ public record StationFilter(
    * The named stations and networks, spelt as those of a list that they match, or else as they were
    * written.
    */
-  @Internal(shared = true)
   public Selection asStored(List<Site> sites) {
     var ids = new ArrayList<StationSelector>();
     var unmatched = new HashSet<>(stations.wanted());

@@ -3,7 +3,6 @@ package org.mesohub.web.overview;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.overview.OverviewRequest;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.station.Disclosures;
@@ -11,7 +10,6 @@ import org.mesohub.web.Params;
 import org.mesohub.web.statistics.StatisticsParams;
 
 /** The parameters of {@code /overview}, which are named as the options of the command. */
-@Internal(shared = true)
 public final class OverviewParams {
   private static final Set<String> LISTS =
       Set.of("station", "network", "state", "var", "variables");

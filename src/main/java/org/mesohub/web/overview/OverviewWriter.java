@@ -9,7 +9,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.JsonText;
@@ -40,7 +39,6 @@ import org.mesohub.web.table.TableWriter;
  * Writes an overview, a page at a time. JSON is an object with the counts and an object for each
  * station; the other formats are those of statistics, with units in the headings.
  */
-@Internal(shared = true)
 public final class OverviewWriter {
   private static final int PAGE_ROWS = 1_000;
 

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 import org.mesohub.observation.CellState;
@@ -53,7 +52,6 @@ public final class Corrections {
     this(DisplayUnits.of(units));
   }
 
-  @Internal(shared = true)
   public Corrections(DisplayUnits units) {
     this.units = units;
   }

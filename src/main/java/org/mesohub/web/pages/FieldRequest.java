@@ -34,7 +34,7 @@ public record FieldRequest(
     long timeMicros,
     int withinMinutes,
     UnitSystem units,
-    @Internal(shared = true) DisplayUnits displayUnits) {
+    DisplayUnits displayUnits) {
   private static final Set<String> NAMES =
       Set.of("variable", "network", "time", "within", "units", "scope", "partial", "token");
 
@@ -76,7 +76,6 @@ public record FieldRequest(
    * The rows whose stations {@link #parse} needs. Without a time, the stations of all days decide
    * which one is the latest.
    */
-  @Internal(shared = true)
   public static Selection stations(Params params) {
     params.allow(NAMES);
     return params.has("time")
@@ -197,7 +196,6 @@ public record FieldRequest(
   }
 
   /** The variable, if it can be derived where it was not observed. */
-  @Internal(shared = true)
   public List<Derived> derived() {
     return Derived.named(variable).stream().toList();
   }

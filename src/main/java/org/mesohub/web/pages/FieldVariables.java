@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.PlainNames;
@@ -20,7 +19,6 @@ import org.mesohub.query.derived.Derived;
 import org.mesohub.web.Site;
 
 /** The variables that stations can show on a map. Not thread-safe. */
-@Internal(shared = true)
 public final class FieldVariables {
   private record Equipment(List<String> variables, boolean hasElevation) {}
 

@@ -31,7 +31,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.imageio.ImageIO;
 import javax.imageio.stream.MemoryCacheImageOutputStream;
-import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.UnitSymbols;
@@ -102,7 +101,6 @@ public final class Meteogram {
   /**
    * @param whyEmpty shown if there are no rows; empty for nothing
    */
-  @Internal(shared = true)
   public byte[] png(int pixels, String name, String credit, String whyEmpty) {
     List<Plot> plots =
         Panel.ALL.stream().map(this::plot).filter(p -> !p.drawn().isEmpty()).toList();

@@ -35,15 +35,14 @@ public record SeriesRequest(
     StationKey station,
     TimeRange range,
     UnitSystem units,
-    @Internal(shared = true) DisplayUnits displayUnits,
+    DisplayUnits displayUnits,
     @Internal ZoneId zone,
     @Internal List<String> variables,
     @Internal long asOfCommit,
     @Internal Quality quality,
     @Internal boolean raw,
-    @Internal(shared = true) List<Derived> derived) {
+    List<Derived> derived) {
   /** The parameter with which the pages read derived variables, and no others. */
-  @Internal(shared = true)
   public static final String DERIVED = "derived";
 
   private static final long HOUR = 3_600_000_000L;
@@ -91,7 +90,6 @@ public record SeriesRequest(
   }
 
   /** As the other {@code parse}, with the station and the zone that the caller has resolved. */
-  @Internal(shared = true)
   public static SeriesRequest parse(
       Params params, long nowMicros, Set<String> more, StationSelector station, ZoneId zone) {
     REFUSED.forEach(
@@ -124,7 +122,6 @@ public record SeriesRequest(
   }
 
   /** Throws {@link InvalidQueryException} unless a selector names one station. */
-  @Internal(shared = true)
   public static StationKey key(Params params, StationSelector station) {
     if (station.network().isEmpty() || station.station().isEmpty()) {
       throw new InvalidQueryException(
@@ -136,7 +133,6 @@ public record SeriesRequest(
   /**
    * Reads {@code station} and {@code network}; the result's network is empty if neither has one.
    */
-  @Internal(shared = true)
   public static StationSelector station(Params params) {
     StationSelector named = StationSelector.parse(params.get("station"));
     String network = params.get("network");

@@ -11,7 +11,6 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 import org.mesohub.observation.Calms;
@@ -70,7 +69,6 @@ public final class SeriesTable {
     this(DisplayUnits.of(units), range);
   }
 
-  @Internal(shared = true)
   public SeriesTable(DisplayUnits units, TimeRange range) {
     this.units = units;
     this.range = range;

@@ -4,13 +4,11 @@ import static org.mesohub.web.table.HtmlWriter.escaped;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import org.mesohub.Internal;
 import org.mesohub.report.Report;
 import org.mesohub.report.Report.Cell;
 import org.mesohub.report.Report.Table;
 
 /** Renders a report as one self-contained page without scripts, for A4 and Letter paper. */
-@Internal(shared = true)
 public final class ReportHtml {
   public static final String MEDIA_TYPE = "text/html; charset=utf-8";
 

@@ -2,12 +2,10 @@ package org.mesohub.web.report;
 
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.report.ReportRequest;
 import org.mesohub.web.Params;
 
 /** The query parameters of a report. */
-@Internal(shared = true)
 public final class ReportParams {
   private static final String NAMES =
       "station network month year units zone day-starts base-period max-missing scope partial token";

@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 import org.dhatim.fastexcel.StyleSetter;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
-import org.mesohub.Internal;
 import org.mesohub.report.Report;
 import org.mesohub.report.Report.Cell;
 import org.mesohub.report.Report.Table;
@@ -19,7 +18,6 @@ import org.mesohub.report.Report.Table;
  * Renders a report as a workbook with one sheet. Numbers are stored unrounded, and their formats
  * show them as the page does. Texts are never formulas.
  */
-@Internal(shared = true)
 public final class ReportXlsx {
   private static final int WIDTH_MIN = 11;
 

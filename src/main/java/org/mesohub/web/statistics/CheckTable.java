@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.mesohub.Internal;
 import org.mesohub.format.RowStyle;
 import org.mesohub.observation.StationKey;
 import org.mesohub.quality.check.Check;
@@ -17,7 +16,6 @@ import org.mesohub.quality.check.Unchecked;
  *
  * @param heading as {@link org.mesohub.web.table.TypedTable#write} takes it
  */
-@Internal(shared = true)
 public record CheckTable(String heading, List<String[]> rows) {
   private static final String SPAN_HEADING =
       "network,station,variable,check,from:time,to:time,rows:number,";

@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.BoundingBox;
@@ -82,7 +81,6 @@ public final class StatisticsParams {
   }
 
   /** The stations, networks, box and conditions. */
-  @Internal(shared = true)
   public static Selection selection(Params params) {
     double[] box = params.has("bbox") ? params.numbers("bbox", "W,S,E,N", 4) : null;
     return new Selection(

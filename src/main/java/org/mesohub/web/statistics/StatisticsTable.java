@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import org.mesohub.Internal;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.statistics.Statistic;
 import org.mesohub.statistics.StatisticsRow;
@@ -59,7 +58,6 @@ public final class StatisticsTable {
   }
 
   /** The table of the indices if there are any, else of the statistics. */
-  @Internal(shared = true)
   public static StatisticsTable of(List<Statistic> statistics, List<IndexColumn> indices) {
     return indices.isEmpty()
         ? new StatisticsTable(statistics.stream().map(Heading::of).toList())
@@ -67,7 +65,6 @@ public final class StatisticsTable {
   }
 
   /** The table of indices, which has a column for each. */
-  @Internal(shared = true)
   public static StatisticsTable ofIndices(List<IndexColumn> indices) {
     var table = new StatisticsTable();
     for (int i = 0; i < indices.size(); i++) {

@@ -8,7 +8,6 @@ import java.util.function.IntFunction;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.Timestamps;
@@ -28,7 +27,6 @@ public sealed interface Cells {
   Cells gather(int[] rows, int count);
 
   /** An empty text is a missing one. */
-  @Internal(shared = true)
   static Cells texts(int rows, IntFunction<String> value) {
     var codes = new int[rows];
     var runs = new ArrayList<String>();
@@ -47,7 +45,6 @@ public sealed interface Cells {
   }
 
   /** To six decimal places, and small ones to twelve; NaN is a missing one. */
-  @Internal(shared = true)
   static Cells numbers(int rows, IntToDoubleFunction value) {
     var states = new byte[rows];
     var unscaled = new long[rows];

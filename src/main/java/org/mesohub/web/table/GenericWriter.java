@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.mesohub.Internal;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
@@ -19,7 +18,6 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.web.table.OutputFormat.Trait;
 
 /** Writes rows in any registered format, with the columns of their CSV. */
-@Internal(shared = true)
 public final class GenericWriter implements BatchWriter {
   private final List<Column> columns;
   private final TypedTable table;

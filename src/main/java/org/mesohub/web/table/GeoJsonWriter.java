@@ -3,7 +3,6 @@ package org.mesohub.web.table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 import org.mesohub.query.InvalidQueryException;
@@ -41,7 +40,6 @@ public final class GeoJsonWriter implements TableWriter {
     return "application/json;charset=UTF-8";
   }
 
-  @Internal(shared = true)
   @Override
   public boolean repeatsNames() {
     return true;

@@ -3,7 +3,6 @@ package org.mesohub.web.table;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 
@@ -32,7 +31,6 @@ public final class JsonLinesWriter implements TableWriter {
     return "application/x-jsonlines;charset=UTF-8";
   }
 
-  @Internal(shared = true)
   @Override
   public boolean repeatsNames() {
     return objects;

@@ -5,14 +5,12 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 
 /** One JSON object with names, types, units and rows. */
 public final class JsonTableWriter implements TableWriter {
   /** The note whose value, a JSON object, is written as the member {@code summary}. */
-  @Internal(shared = true)
   public static final String SUMMARY = "json_summary";
 
   private final List<TableColumn> columns;

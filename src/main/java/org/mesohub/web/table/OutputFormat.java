@@ -9,7 +9,6 @@ import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.table.SeparatedWriter.Heading;
@@ -19,7 +18,6 @@ import org.mesohub.web.table.SeparatedWriter.Heading;
  * with a writer is available for rows, statistics, the overview and lists, in the CLI and over
  * HTTP.
  */
-@Internal(shared = true)
 @SuppressWarnings("ImmutableEnumChecker") // the factories have no state
 public enum OutputFormat {
   table(null),

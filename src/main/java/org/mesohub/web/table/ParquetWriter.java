@@ -3,7 +3,6 @@ package org.mesohub.web.table;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.ParquetFile;
 
@@ -43,14 +42,12 @@ public final class ParquetWriter implements TableWriter {
     return "application/parquet;charset=UTF-8"; // as ERDDAP sends it
   }
 
-  @Internal(shared = true)
   @Override
   public boolean isSparse() {
     return true;
   }
 
   /** The footer describes every column of every piece. */
-  @Internal(shared = true)
   @Override
   public long cells() {
     return FOOTER_COPIES * file.footerBytes() / RowFunction.CELL_BYTES;

@@ -5,7 +5,6 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 
 /**
  * Some rows of a table.
@@ -21,7 +20,6 @@ public record Rows(int count, List<Cells> cells, List<Set<Credit>> credits) {
   static final int PIECE_CELLS_MAX = 1 << 18;
 
   /** How many rows of so many cells make a piece; at least one. */
-  @Internal(shared = true)
   public static int pieceRows(long cells) {
     return (int) Math.max(1, PIECE_CELLS_MAX / Math.max(BufferedRows.ROW_CELLS_MIN, cells));
   }

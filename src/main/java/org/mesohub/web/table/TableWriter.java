@@ -1,7 +1,6 @@
 package org.mesohub.web.table;
 
 import java.util.Map;
-import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 
 /**
@@ -25,13 +24,11 @@ public interface TableWriter {
   }
 
   /** Whether a column without values takes next to no space, however many rows it has. */
-  @Internal(shared = true)
   default boolean isSparse() {
     return false;
   }
 
   /** Whether every row has the names of the columns. */
-  @Internal(shared = true)
   default boolean repeatsNames() {
     return false;
   }

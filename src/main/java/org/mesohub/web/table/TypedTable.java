@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
@@ -21,7 +20,6 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.table.OutputFormat.Trait;
 
 /** Builds the columns and cells that a {@link TableWriter} takes. */
-@Internal(shared = true)
 public final class TypedTable {
   private static final int DIGITS_MAX = 18;
 

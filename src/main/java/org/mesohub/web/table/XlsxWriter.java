@@ -10,7 +10,6 @@ import java.util.Objects;
 import org.dhatim.fastexcel.Workbook;
 import org.dhatim.fastexcel.Worksheet;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.query.InvalidQueryException;
 
@@ -19,7 +18,6 @@ import org.mesohub.query.InvalidQueryException;
  * never formulas. A table that exceeds one sheet fails: most readers would ignore further sheets.
  */
 public final class XlsxWriter implements TableWriter {
-  @Internal(shared = true)
   public static final String MEDIA_TYPE =
       "application/vnd.openxmlformats-officedocument.spreadsheetml.sheet";
 

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.Internal;
 import org.mesohub.format.text.LineRules;
 import org.mesohub.observation.Column;
 
@@ -32,7 +31,6 @@ import org.mesohub.observation.Column;
  * @param targets the lines of {@code values} in full
  * @param written the lines without comments
  */
-@Internal(shared = true)
 public record ColumnMapping(
     Map<Role, List<String>> roles,
     Map<Role, String> roleConstants,

@@ -8,7 +8,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.mesohub.Internal;
 import org.mesohub.format.ColumnText;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.observation.Column;
@@ -21,7 +20,6 @@ import org.mesohub.observation.VariableDictionary;
  * @param ofTable at most one unit of each quantity counts, the last
  * @param byColumn by reference
  */
-@Internal(shared = true)
 public record GivenUnits(List<String> ofTable, Map<String, String> byColumn) {
   public static final String KEY = "units";
 

@@ -1,7 +1,6 @@
 package org.mesohub.format.table.mapping;
 
 import java.util.List;
-import org.mesohub.Internal;
 
 /**
  * A line as it was written, so that it can become part of another mapping.
@@ -10,5 +9,4 @@ import org.mesohub.Internal;
  * @param columns those that it names
  * @param assigns whether it gives columns their use: a role, a variable, or none
  */
-@Internal(shared = true)
 public record MappingLine(String text, String key, List<String> columns, boolean assigns) {}
