@@ -71,7 +71,7 @@ class ArchitectureTest {
       api: heap proto observation station format segment placement catalog query statistics overview routing store;
       settings: concurrent hash proto observation station format catalog routing tls cluster api;
       admission: heap api;
-      access: hash observation station segment catalog query overview routing store api;
+      access: hash quality observation station segment catalog query overview routing store api;
       read: store concurrent observation station catalog query overview routing api access;
       analysis: proto read routing heap concurrent admission overview hash observation station quality format query statistics api report access;
       monitor: read heap segment routing concurrent observation station quality catalog query statistics overview api analysis;
@@ -99,7 +99,7 @@ class ArchitectureTest {
       recovery: settings disk concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
       host: disk concurrent placement tls store cluster config ingest recovery;
-      service: concurrent access placement heap hash recovery settings proto observation station segment catalog query routing tls store replication cluster
+      service: quality concurrent access placement heap hash recovery settings proto observation station segment catalog query routing tls store replication cluster
           api config retrieval ingest objects upkeep deletion grpc forward host;
       coordination: concurrent tls proto segment placement catalog query store replication cluster api
           retrieval ingest upkeep grpc recovery host;

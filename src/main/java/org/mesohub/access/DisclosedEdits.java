@@ -14,6 +14,8 @@ import org.mesohub.api.StationEdits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.Target;
+import org.mesohub.station.Change;
 import org.mesohub.station.Disclosures;
 import org.mesohub.station.Edit;
 import org.mesohub.station.RecordHistory;
@@ -41,11 +43,20 @@ record DisclosedEdits(StationEdits edits, Disclosures disclosures) implements St
         .map(
             all ->
                 all.stream()
+                    .filter(one -> coversShown(one.edit()))
                     .flatMap(
                         one ->
                             disclosed(listed(one))
                                 .map(edit -> new Entry(edit, one.withdrawnBy(), one.warning())))
                     .toList());
+  }
+
+  /** False for a rule whose variables are all withheld. */
+  private boolean coversShown(Edit edit) {
+    return !(edit.change() instanceof Change.Rule rule)
+        || Target.of(rule).variables().stream()
+            .anyMatch(
+                id -> id.equals(Target.ALL) || disclosures.shows(edit.station().network(), id));
   }
 
   /** The text of a withdrawn edit is no longer public. */

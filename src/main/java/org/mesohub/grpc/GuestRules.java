@@ -11,6 +11,7 @@ import org.mesohub.hash.Sha256;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.quality.check.Finding;
 import org.mesohub.station.Change;
+import org.mesohub.station.Disclosure;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Stamp;
 
@@ -33,7 +34,7 @@ public final class GuestRules {
 
   private static Edit withoutPrivateText(Edit rule) {
     var stamp = new Stamp(rule.stamp().batch(), "", 0, rule.stamp().timeMicros(), "", "");
-    String reason = rule.reason().isEmpty() ? "" : mark(rule);
+    String reason = Disclosure.readable(rule.reason()).isEmpty() ? rule.reason() : mark(rule);
     return new Edit(rule.station(), rule.period(), rule.change(), reason, stamp, rule.index());
   }
 
@@ -84,6 +85,8 @@ public final class GuestRules {
     byte[] hash = digest.digest(sent.batch().getBytes(StandardCharsets.UTF_8));
     String batch = HexFormat.of().formatHex(hash, 0, BATCH_BYTES);
     return rule.stamped(
-        new Stamp(batch, sent.cluster(), 0, sent.timeMicros(), "", ""), rule.index());
+            new Stamp(batch, sent.cluster(), 0, sent.timeMicros(), "", ""), rule.index())
+        // The reason is the sender's own mark, which it needs back.
+        .marked(true);
   }
 }

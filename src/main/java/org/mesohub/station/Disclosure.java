@@ -142,11 +142,7 @@ public record Disclosure(
     if (isWhole || (guard != Guard.NONE && edit.stamp().cluster().isEmpty())) {
       return Optional.of(edit);
     }
-    Stamp own = edit.stamp();
-    var stamp =
-        new Stamp(own.batch(), own.cluster(), own.commit(), own.timeMicros(), "", own.source());
-    boolean needsReason = edit.change() instanceof Change.Rule && !edit.reason().isEmpty();
-    String reason = edit.isPublic() ? edit.reason() : needsReason ? PRIVATE_REASON : "";
+    Edit bare = withoutPrivateText(edit);
     Optional<Change> shownChange =
         edit.change() instanceof Change.Note note
             ? note(note, edit.isPublic())
@@ -157,10 +153,21 @@ public record Disclosure(
                 edit.station(),
                 edit.period(),
                 change,
-                reason,
-                stamp,
+                bare.reason(),
+                bare.stamp(),
                 edit.index(),
                 edit.isPublic()));
+  }
+
+  /** An edit without its author, and without its reason unless that is public. */
+  public static Edit withoutPrivateText(Edit edit) {
+    Stamp own = edit.stamp();
+    var stamp =
+        new Stamp(own.batch(), own.cluster(), own.commit(), own.timeMicros(), "", own.source());
+    boolean needsReason = edit.change() instanceof Change.Rule && !edit.reason().isEmpty();
+    String reason = edit.isPublic() ? edit.reason() : needsReason ? PRIVATE_REASON : "";
+    return new Edit(
+        edit.station(), edit.period(), edit.change(), reason, stamp, edit.index(), edit.isPublic());
   }
 
   /** A reason as people read it: without the text that stands for a private one. */

@@ -11,6 +11,7 @@ import org.mesohub.forward.peer.PeerTracker;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.station.Change;
+import org.mesohub.station.Disclosure;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
 
@@ -50,9 +51,10 @@ record LocalPart(
   }
 
   /** The flags and adjustments in force that were made here, of any network. */
-  List<Edit> rules() {
+  List<Edit> rules(boolean forVisitor) {
     return edits.ledger().inForce().stream()
         .filter(edit -> isOwn(edit) && edit.change() instanceof Change.Rule)
+        .map(rule -> forVisitor ? Disclosure.withoutPrivateText(rule) : rule)
         .toList();
   }
 

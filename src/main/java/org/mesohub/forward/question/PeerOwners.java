@@ -127,12 +127,7 @@ public record PeerOwners(
                                           requireSoleHolder(here.stored(), selected, candidates);
                                           Map<PeerTracker, Part> parts =
                                               networks(
-                                                  lister,
-                                                  peers,
-                                                  ticket.routes(),
-                                                  readable,
-                                                  selected,
-                                                  here);
+                                                  lister, peers, ticket, readable, selected, here);
                                           requireFollowed(peers, commit);
                                           return parts;
                                         },
@@ -184,16 +179,18 @@ public record PeerOwners(
   private Map<PeerTracker, Part> networks(
       ListFanOut lister,
       List<PeerTracker> peers,
-      Routes routes,
+      Ticket ticket,
       Predicate<String> readable,
       Predicate<String> selected,
       LocalPart here) {
+    Routes routes = ticket.routes();
     var taken = new HashSet<>(here.stored());
     // The rules and records of a hub count for its own readers only.
     if (relayed == null) {
       taken.addAll(here.recorded());
     }
-    List<Edit> rules = relayed == null ? here.rules() : relayedRules;
+    List<Edit> rules =
+        relayed == null ? here.rules(ticket.origin().equals(Ticket.ANONYMOUS)) : relayedRules;
     AccessRules shares = lister.policies().now();
     if (relayed != null && taken.stream().anyMatch(selected.and(shares::isForeign))) {
       throw Owners.declined("this hub has a copy of another cluster's network");

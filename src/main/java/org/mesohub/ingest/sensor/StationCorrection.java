@@ -147,7 +147,11 @@ final class StationCorrection {
         && FieldChanges.SENDER_SOURCES.contains(origin.source())) {
       return record == null || agrees(record) ? Stay.IS_UNRELATED : Stay.SENDER;
     }
-    if (read == null && record != null && origin.cluster().isEmpty() && changesMark(record)) {
+    if (read == null
+        && record != null
+        && origin.cluster().isEmpty()
+        && changesMark(record)
+        && stored.stream().noneMatch(this::isOfAnotherSensor)) {
       return marked(column, record, stored);
     }
     if (read == null) {
@@ -208,6 +212,13 @@ final class StationCorrection {
         && from.kind() == to.kind()
         && from.unit().equals(to.unit())
         && Sensitivity.of(from.variable()).isMark() != Sensitivity.of(to.variable()).isMark();
+  }
+
+  /** Another sensor may have got the column since the mark has freed it. */
+  private boolean isOfAnotherSensor(FieldMeaning stored) {
+    return stored.isCurated()
+        || table.history(List.of(station)).stream()
+            .anyMatch(one -> one.heading().equalsIgnoreCase(stored.heading()));
   }
 
   /**

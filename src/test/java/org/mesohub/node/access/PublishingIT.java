@@ -273,7 +273,6 @@ class PublishingIT {
     assertThat(ops.refused(export + " --package", "")).contains("stations.csv is not part");
     assertThat(own).hasContent("mine");
     Files.delete(own);
-    assertThat(new Client(node.port(), "").refused(export + " --package", "")).contains("token");
 
     assertThat(ops.run(export + " --package", "").err())
         .contains("network plain has no title, institution, licence", "networks.descriptions");

@@ -99,7 +99,7 @@ class OwnerAnswersIT {
     }
     all.start(
         "site",
-        "security: {anonymous: [read], tokens: [{principal: ops, token: %s, rights: [read, admin]}]}"
+        "security: {anonymous: [read], tokens: [{principal: ops, token: %s, rights: [read, curate, admin]}]}"
             .formatted(TOKEN));
     all.run(
         "lab",
@@ -404,9 +404,14 @@ class OwnerAnswersIT {
   void an_anonymous_reader_gets_what_the_owner_has_granted() throws InterruptedException {
     String url = "/stats.csv?var=temp&" + DAYS;
     assertAnsweredByOwner("site", url, body("one", url + "&network=demo"));
-    assertThat(body("site", "/report.json?station=VALD&month=" + MONTH))
-        .contains("only readers with a token")
-        .doesNotContain("unplugged");
+    String report = "/report.json?station=VALD&month=" + MONTH;
+    String day = " --from %s --to %s".formatted(MONTH.atDay(1), MONTH.atDay(2));
+    all.run("site", "flag -s demo@lab/VALD -v rain --as suspect --reason gate-code" + day + ADMIN);
+    assertAnsweredByOwner("site", report, body("site", report));
+    assertThat(body("site", report + "&token=" + TOKEN)).contains("gate-code");
+    assertThat(body("site", report))
+        .contains("suspect, from")
+        .doesNotContain("gate-code", "reason of", "private");
     assertThat(body("site", url + "&token=" + TOKEN)).contains("secret@lab");
   }
 

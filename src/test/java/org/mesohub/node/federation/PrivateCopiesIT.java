@@ -173,6 +173,7 @@ class PrivateCopiesIT {
     assertThat(reclaim()).contains("reclaimed loam").doesNotContain("lacked");
     assertThat(read("lab", "loam")).contains("21.37", "77.41", "Dogbite", "Ladder", "555-0100");
 
+    await("hub", "peer status", "loam.old");
     String archive = all.run("hub", "peer status").replaceAll("(?s).*(loam\\.old\\d+@lab).*", "$1");
     all.run("hub", "peer remove lab");
     all.run("hub", "backup " + folder.resolve("backup"));

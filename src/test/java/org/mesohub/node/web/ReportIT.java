@@ -237,9 +237,10 @@ class ReportIT {
     String anonymous = http.get(url, "if-none-match", before.header("etag")).expect(200).text();
     assertThat(rows(before.text()).get("1")).containsExactly("30.0");
     assertThat(rows(anonymous).get("1")).containsExactly("M");
-    assertThat(anonymous).contains("only readers with a token").doesNotContain("sprinkler");
+    assertThat(anonymous).contains("bad, from 2024-04-30").doesNotContain("sprinkler");
     assertThat(new Client(node.port(), "", List.of()).ok("report -s F --month 2024-05"))
-        .contains("only readers with a token");
+        .contains("bad, from 2024-04-30")
+        .doesNotContain("sprinkler");
     assertThat(html("station=F"))
         .contains("bad, from 2024-04-30 00:00 until 2024-05-02 00:00: &lt;b&gt;sprinkler");
     assertThat(cli.ok("report -s F --month 2024-05 -f table")).contains(": <b>sprinkler");
@@ -365,14 +366,14 @@ class ReportIT {
   }
 
   @Test
-  void aLimitedTokenGetsOnlyItsNetworks() {
+  void aLimitedTokenGetsItsNetworksAndWhatVisitorsGet() {
     var guest = new Client(node.port(), "guest-token", List.of());
-    cli.ok("report -s A --month 2024-05");
-    assertThat(guest.refused("report -s A --month 2024-05", ""))
-        .contains("--station: 'A' is unknown");
-    assertThat(guest.ok("report -s G --month 2024-04")).contains("Station other/G");
-    http.get("/report.json?station=A", "authorization", "Bearer guest-token").expect(404);
-    http.get("/report.json?station=uni/A", "authorization", "Bearer guest-token").expect(403);
+    assertThat(guest.ok("report -s G --month 2024-04 --network other")).contains("Station other/G");
+    assertThat(
+            http.get("/report.json?" + MAY, "authorization", "Bearer guest-token")
+                .expect(200)
+                .text())
+        .isEqualTo(http.get("/report.json?" + MAY).expect(200).text());
   }
 
   private static JsonObject rain(JsonObject period) {
