@@ -2,6 +2,7 @@ package org.mesohub;
 
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.terminal.ExitCode;
 
 /** The program: a node, or a client of one. */
 public final class Mesohub {
@@ -10,7 +11,7 @@ public final class Mesohub {
   public static void main(String[] args) {
     UnsafeWarning.suppress();
     int code = Cli.run(args, Console.system());
-    if (code != Cli.STILL_RUNNING) {
+    if (code != ExitCode.STILL_RUNNING) {
       System.exit(code);
     }
   }

@@ -50,7 +50,7 @@ class ChunkFuzz {
     var stations = chunk.stations().size();
     var origins = chunk.origins().size();
     for (int b = 0; b < chunk.blocks(); b++) {
-      Chunk.Block block = chunk.block(b);
+      Block block = chunk.block(b);
       block.first();
       block.last();
       rows += block.rows();

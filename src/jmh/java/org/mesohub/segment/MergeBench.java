@@ -110,7 +110,7 @@ public class MergeBench {
   }
 
   @Benchmark
-  public PutDiff.Result diffOf50ThousandRowsWithAMillion() {
+  public PutChanges diffOf50ThousandRowsWithAMillion() {
     Iterator<FoldedBatch> left = stored.iterator();
     return PutDiff.diff(incoming, putOf, 1, () -> left.hasNext() ? left.next() : null);
   }

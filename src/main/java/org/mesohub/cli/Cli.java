@@ -71,8 +71,6 @@ import picocli.CommandLine.ParameterException;
  * up is most of its time.
  */
 public final class Cli {
-  /** Returned instead of an exit code when the process goes on by itself. */
-  public static final int STILL_RUNNING = -1;
 
   static final Map<String, Function<Console, Object>> COMMANDS = commands();
 
@@ -118,7 +116,7 @@ public final class Cli {
     commands.put("peer", PeerCommand::new);
     commands.put("token", TokenCommand::new);
     commands.put("access", AccessCommand::new);
-    commands.put("demo", DemoCommand::new);
+    commands.put("demo", console -> new DemoCommand(console, Cli::run));
     commands.put("generate", GenerateCommand::new);
     commands.put("bench", BenchCommand::new);
     commands.put("compact", CompactCommand::new);
@@ -132,7 +130,7 @@ public final class Cli {
     return commands;
   }
 
-  /** Runs one command line; returns the exit code or {@link #STILL_RUNNING}. */
+  /** Runs one command line; returns the exit code or {@link ExitCode#STILL_RUNNING}. */
   public static int run(String[] args, Console console) {
     List<String> ordered = Arguments.commandFirst(args);
     if (!ordered.get(0).equals("serve")) {

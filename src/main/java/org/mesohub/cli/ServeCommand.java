@@ -161,7 +161,7 @@ final class ServeCommand implements Callable<Integer> {
         first.finish(console, node.port());
       }
       IdleMemory.watch();
-      return Cli.STILL_RUNNING;
+      return ExitCode.STILL_RUNNING;
     } catch (CompletionException e) {
       Throwable cause = e.getCause() == null ? e : e.getCause();
       return notStarted(StartupChecks.explain(data, cause));

@@ -41,13 +41,10 @@ public final class LogBootstrap {
     return !RaftFolder.groups(raftFolder).isEmpty();
   }
 
-  /** The cluster and node that a log belongs to. */
-  public record Owner(String cluster, String node) {}
-
   /**
    * Returns the owner recorded in a {@code raft} folder; empty if the record is missing or damaged.
    */
-  public static Optional<Owner> owner(Path raftFolder) throws IOException {
+  public static Optional<LogOwner> owner(Path raftFolder) throws IOException {
     return RaftFolder.owner(raftFolder);
   }
 

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.mesohub.Internal;
-import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;
 
 /** The sender's series that last wrote each column of a station, in any unit. Thread-safe. */
@@ -17,7 +17,7 @@ public final class ColumnWriters {
   @Internal
   public record Writer(String quoted, int name, int location) {
     public Writer(String name, String location) {
-      this(RejectReporter.quote(name), name.hashCode(), location.hashCode());
+      this(FieldText.quote(name), name.hashCode(), location.hashCode());
     }
   }
 

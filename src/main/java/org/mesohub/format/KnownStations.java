@@ -9,9 +9,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.format.read.PackedStationIndex;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.text.DecimalParser;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.format.text.LineSplitter;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
@@ -227,7 +227,7 @@ public final class KnownStations {
     int state = number.parse(b, off, end);
     if (state < 0) {
       if (numeric) {
-        error = RejectReporter.number("MNET", state, b, off, end);
+        error = FieldText.number("MNET", state, b, off, end);
         return "";
       }
       error = problem("network id", b, off, end);
@@ -259,7 +259,7 @@ public final class KnownStations {
     }
     for (int i = off; i < end; i++) {
       if ((b[i] >= 0 && b[i] <= ' ') || b[i] == 127) {
-        return what + " " + RejectReporter.quote(b, off, end) + " has a space or control character";
+        return what + " " + FieldText.quote(b, off, end) + " has a space or control character";
       }
     }
     if (LineSplitter.isAscii(b, off, end)) {

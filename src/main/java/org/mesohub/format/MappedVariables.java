@@ -1,15 +1,12 @@
 package org.mesohub.format;
 
 import java.math.BigDecimal;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.mesohub.Internal;
 import org.mesohub.format.table.heading.UnitNames;
-import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.TimeExpression;
@@ -17,7 +14,7 @@ import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 
-/** The variables that the lines of a {@link ColumnMapping} name. */
+/** The variables that the lines of a mapping name. */
 public final class MappedVariables {
   private static final int LEVEL_CHARS_MAX = 64;
   private static final Pattern INTERVAL = Pattern.compile("/([0-9]{1,9} ?[a-z]++)(?=!|$)");
@@ -92,16 +89,5 @@ public final class MappedVariables {
         told.intervalSeconds() == 0 ? usual.intervalSeconds() : told.intervalSeconds(),
         isText ? "" : unit,
         isText ? usual.kind() : told.kind());
-  }
-
-  /**
-   * The columns that the lines of a mapping name, in their order.
-   *
-   * @throws FormatException for a mapping that cannot be used
-   */
-  public static List<Column> of(String mapping) {
-    ColumnMapping parsed = ColumnMapping.parse(mapping);
-    return Stream.concat(parsed.values().values().stream(), parsed.constants().keySet().stream())
-        .toList();
   }
 }

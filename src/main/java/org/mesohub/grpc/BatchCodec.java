@@ -30,8 +30,9 @@ import org.mesohub.segment.Origin;
  * the field's name.
  */
 public final class BatchCodec {
+
   /** Most rows of a batch on the wire. */
-  public static final int ROWS_MAX = 65_536;
+  public static final int ROWS_MAX = WireBatch.ROWS_MAX;
 
   /** Largest message that a node accepts from another. */
   public static final int MESSAGE_BYTES_MAX = Messages.MESSAGE_BYTES_MAX;

@@ -22,7 +22,8 @@ import org.mesohub.query.StoredVersions;
 import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Origin;
-import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.PutChanges;
+import org.mesohub.segment.PutCounts;
 import org.mesohub.segment.SourceRepeats;
 import org.mesohub.segment.SourceRepeats.Undoes;
 import org.mesohub.segment.VersionBatch;
@@ -76,7 +77,7 @@ public final class RestoreMerge {
           continue;
         }
         try (VersionDiff diff = engine.difference(backup, news)) {
-          for (PutDiff.Result part = diff.next(); part != null; part = diff.next()) {
+          for (PutChanges part = diff.next(); part != null; part = diff.next()) {
             addChanges(part, days, outcome);
           }
         }
@@ -97,12 +98,12 @@ public final class RestoreMerge {
     return found.omitsAny() ? found.rows() : local;
   }
 
-  private void addChanges(PutDiff.Result part, DayTally days, PutOutcome.Builder outcome) {
+  private void addChanges(PutChanges part, DayTally days, PutOutcome.Builder outcome) {
     VersionBatch changed = part.changed();
     if (changed != null) {
       days.changed(changed.rows(), part.created());
       upload.add(changed);
-      PutDiff.Counts counts = part.counts().get(0);
+      PutCounts counts = part.counts().get(0);
       outcome.setStored(outcome.getStored() + counts.stored());
       outcome.setCorrected(outcome.getCorrected() + counts.corrected());
     }

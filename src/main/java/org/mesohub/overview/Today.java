@@ -22,7 +22,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.query.Selection;
 import org.mesohub.query.VariableNames;
-import org.mesohub.statistics.AmountNotices;
+import org.mesohub.statistics.BasisWords;
 import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRow;
@@ -218,7 +218,7 @@ public final class Today {
     if (part == Part.RAIN) {
       rain = row.values()[0];
       trace = row.values()[1] == 1;
-      doubtful = AmountNotices.isDoubtful(row.basis());
+      doubtful = BasisWords.isDoubtful(row.basis());
       rainUnit = row.unit();
       return;
     }

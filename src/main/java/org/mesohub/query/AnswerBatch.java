@@ -5,9 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.query.result.ResultBatches;
+import org.mesohub.query.result.ColumnList;
 import org.mesohub.query.result.SelectionVector;
+import org.mesohub.query.result.StationSubset;
+import org.mesohub.segment.Batches;
 import org.mesohub.segment.Origin;
 
 /**
@@ -95,34 +98,72 @@ public record AnswerBatch(
     if (picks == null) {
       return this;
     }
-    return picks.length == 0 ? null : ResultBatches.gather(this, picks).compact();
+    return picks.length == 0 ? null : gather(picks).compact();
   }
 
   /** The rows after some first ones, of which there are more. */
   public AnswerBatch after(int count) {
-    return ResultBatches.slice(this, count, rows.rows());
-  }
-
-  /** The rows {@code from} to {@code to - 1}. */
-  public AnswerBatch part(int from, int to) {
-    return ResultBatches.slice(this, from, to);
+    return part(count, rows.rows());
   }
 
   /** Some rows from the first on; all when there are no more. */
   public AnswerBatch first(int count) {
-    return ResultBatches.slice(this, 0, Math.min(count, rows.rows()));
-  }
-
-  /** The rows at some positions, in the order given. */
-  public AnswerBatch gather(int[] picks) {
-    return ResultBatches.gather(this, picks);
+    return part(0, Math.min(count, rows.rows()));
   }
 
   /** The same rows with some columns, which include its own. */
   public AnswerBatch alignedWith(List<Column> columns) {
     List<Column> own = rows.columns().stream().map(ColumnVector::column).toList();
-    return own.equals(columns)
-        ? this
-        : ResultBatches.align(this, columns, ResultBatches.positions(columns, own));
+    return own.equals(columns) ? this : align(columns, positions(columns, own));
+  }
+
+  /** Some rows; the whole batch when these are all. */
+  public AnswerBatch part(int from, int to) {
+    if (from == 0 && to == rows.rows()) {
+      return this;
+    }
+    var picks = new int[to - from];
+    for (int i = 0; i < picks.length; i++) {
+      picks[i] = from + i;
+    }
+    return gather(picks);
+  }
+
+  /** The rows at some positions, in the order given. */
+  public AnswerBatch gather(int[] picks) {
+    return new AnswerBatch(
+        StationSubset.reduced(Batches.gather(rows, picks, picks.length)),
+        flags == null ? null : SelectionVector.gather(flags, picks),
+        origins,
+        origin == null ? null : SelectionVector.gather(origin, picks),
+        sources == null ? null : sources.gather(picks));
+  }
+
+  /** Per column its position in a header, -1 when it is not there. */
+  public static int[] positions(List<Column> columns, List<Column> header) {
+    return columns.stream().mapToInt(ColumnList.of(header)::indexOf).toArray();
+  }
+
+  /** The same rows under other columns, of which some may be absent; see {@link #positions}. */
+  public AnswerBatch align(List<Column> columns, int[] positions) {
+    if (isSame(positions, rows.columns().size())) {
+      return this;
+    }
+    var vectors = new ArrayList<ColumnVector>(columns.size());
+    for (int i = 0; i < positions.length; i++) {
+      vectors.add(
+          positions[i] < 0
+              ? EmptyVectors.absent(columns.get(i), rows.rows())
+              : rows.columns().get(positions[i]));
+    }
+    return new AnswerBatch(rows.withColumns(vectors), flags, origins, origin, sources);
+  }
+
+  private static boolean isSame(int[] positions, int columns) {
+    boolean same = positions.length == columns;
+    for (int i = 0; i < positions.length; i++) {
+      same &= positions[i] == i;
+    }
+    return same;
   }
 }

@@ -8,7 +8,6 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerMerge.Order;
-import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.result.SelectionVector;
 
 /**
@@ -98,7 +97,7 @@ public final class AnswerCheck {
       return rows.rows() == 0 ? null : batch;
     }
     int[] picks = SelectionVector.of(keep, rows.rows());
-    return picks == null || picks.length == 0 ? null : ResultBatches.gather(batch, picks);
+    return picks == null || picks.length == 0 ? null : batch.gather(picks);
   }
 
   private boolean ascends(StationKey station, long time) {

@@ -68,7 +68,7 @@ public final class AnswerMerge implements RowMerge {
     this.rowsMax = ResultBatches.rowsMax(columns.size());
     this.rank = new VersionRank(owned);
     for (List<Column> header : headers) {
-      sources.add(new MergeSource(ResultBatches.positions(columns, header), false));
+      sources.add(new MergeSource(AnswerBatch.positions(columns, header), false));
     }
     for (int i = 0; i < rivals; i++) {
       sources.add(new MergeSource(new int[0], true));
@@ -183,7 +183,7 @@ public final class AnswerMerge implements RowMerge {
     AnswerBatch batch = from.current();
     from.taken += last + 1;
     from.batch = null;
-    return ResultBatches.align(batch, columns, from.positions);
+    return batch.align(columns, from.positions);
   }
 
   /**
@@ -347,7 +347,7 @@ public final class AnswerMerge implements RowMerge {
       MergeSource from = sources.get(source);
       AnswerBatch batch = from.picked;
       if (batch != null && rows[source].length > 0) {
-        parts.add(ResultBatches.align(some(batch, rows[source]), columns, from.positions));
+        parts.add(some(batch, rows[source]).align(columns, from.positions));
       }
       from.picked = null;
       next[source] = before;
@@ -360,7 +360,7 @@ public final class AnswerMerge implements RowMerge {
     for (int i = 0; i < picked; i++) {
       place[i] = next[pickedSource[i]]++;
     }
-    return ResultBatches.gather(ResultBatches.concat(stampedAlike(parts)), place);
+    return ResultBatches.concat(stampedAlike(parts)).gather(place);
   }
 
   /** By source the rows picked of it, in order. */
@@ -383,9 +383,7 @@ public final class AnswerMerge implements RowMerge {
 
   private static AnswerBatch some(AnswerBatch batch, int[] picks) {
     boolean range = picks[picks.length - 1] - picks[0] == picks.length - 1;
-    return range
-        ? ResultBatches.slice(batch, picks[0], picks[picks.length - 1] + 1)
-        : ResultBatches.gather(batch, picks);
+    return range ? batch.part(picks[0], picks[picks.length - 1] + 1) : batch.gather(picks);
   }
 
   /** Stamps of some and not of others tell nothing. */

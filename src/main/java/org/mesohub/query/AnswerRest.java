@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.query.AnswerMerge.Order;
-import org.mesohub.query.result.ResultBatches;
 import org.mesohub.segment.RowKey;
 
 /**
@@ -39,7 +38,7 @@ public final class AnswerRest {
     this.versions = versions;
     this.order = order;
     this.columns = columns;
-    this.positions = ResultBatches.positions(columns, of);
+    this.positions = AnswerBatch.positions(columns, of);
     this.after = after;
   }
 
@@ -55,8 +54,7 @@ public final class AnswerRest {
       return null;
     }
     after = null; // rows ascend
-    return ResultBatches.align(
-        ResultBatches.slice(batch, first, batch.rows().rows()), columns, positions);
+    return batch.part(first, batch.rows().rows()).align(columns, positions);
   }
 
   private int first(ObservationBatch rows) {

@@ -11,6 +11,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.directory.ListedChunks;
 import org.mesohub.query.plan.OpenSlice;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Tombstone;
@@ -32,7 +33,7 @@ public record ChunkStations(
     int firstDay = Day.epochDayOf(chunk.block(0).timeMinMicros());
     var days = new BitSet();
     for (int b = 0; b < chunk.blocks(); b++) {
-      Chunk.Block block = chunk.block(b);
+      Block block = chunk.block(b);
       if (OpenSlice.days(block) == 0) {
         days.set(Day.epochDayOf(block.timeMinMicros()) - firstDay);
       } else {
@@ -122,7 +123,7 @@ public record ChunkStations(
     }
     var counting = new int[chunk.blocks()][];
     for (int b = 0; b < counting.length; b++) {
-      Chunk.Block block = chunk.block(b);
+      Block block = chunk.block(b);
       int[] station = block.station();
       counting[b] = NONE;
       if (Arrays.stream(station).noneMatch(wanted::get)) {

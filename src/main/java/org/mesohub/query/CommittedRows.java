@@ -136,7 +136,7 @@ public final class CommittedRows implements AutoCloseable {
             .toList();
     // A chunk also names the stations and columns of networks that the receiver must not see.
     var all = new AnswerBatch(disclosed.rows(), null, named, batch.origin());
-    AnswerBatch some = ResultBatches.gather(all, Arrays.copyOf(picks, count));
+    AnswerBatch some = all.gather(Arrays.copyOf(picks, count));
     return new AnswerBatch(Batches.withoutEmptyColumns(some.rows()), null, named, some.origin())
         .compact();
   }

@@ -11,6 +11,7 @@ import org.mesohub.query.plan.KeyFingerprints;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.FoldedBatch;
 import org.mesohub.segment.FoldedCursor;
+import org.mesohub.segment.PutChanges;
 import org.mesohub.segment.PutDiff;
 import org.mesohub.segment.VersionBatch;
 
@@ -27,7 +28,7 @@ public final class ComparedPut {
    * @param after with the later one
    * @param compared the whole put with the later state
    */
-  public record Recount(PutDiff.Result before, PutDiff.Result after, ComparedPut compared) {}
+  public record Recount(PutChanges before, PutChanges after, ComparedPut compared) {}
 
   private final VersionBatch put;
   private final List<FoldedBatch> stored;
@@ -57,10 +58,10 @@ public final class ComparedPut {
                         KeyFingerprints.hash(all.stationAt(row), all.timeMicros()[row])))
             .toArray();
     VersionBatch some = Batches.gather(put, picks, picks.length);
-    PutDiff.Result before =
+    PutChanges before =
         PutDiff.diff(some, new int[picks.length], 1, FoldedCursor.of(stored, () -> null));
     var found = new FoundRows();
-    PutDiff.Result after = found.diff(engine, now, some);
+    PutChanges after = found.diff(engine, now, some);
     ComparedPut ofSome = found.with(some);
     if (ofSome == null || !before.writesTheSame(after)) {
       return null;

@@ -11,9 +11,9 @@ import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Units;
 import org.mesohub.query.derived.Derived;
+import org.mesohub.query.filter.ConditionNames;
 import org.mesohub.query.filter.PredicateCompiler;
 import org.mesohub.query.filter.RowPredicate;
-import org.mesohub.query.filter.VariableResolver;
 import org.mesohub.query.result.BatchHits;
 
 /** Evaluates a condition on the rows of a result, as a query with that condition would. */
@@ -77,7 +77,7 @@ public final class ConditionProbe {
 
   /** The column that a condition's name implies; empty for a user's own column. */
   public static Optional<Column> column(Condition condition) {
-    return VariableResolver.inCondition(condition.variable())
+    return ConditionNames.resolve(condition.variable())
         .map(named -> named.column())
         .or(() -> Derived.testedBy(condition).map(Derived::column));
   }

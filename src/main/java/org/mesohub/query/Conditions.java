@@ -18,7 +18,7 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.quality.Target;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.query.filter.Comparison;
-import org.mesohub.query.filter.VariableResolver;
+import org.mesohub.query.filter.ConditionNames;
 
 /**
  * Defines the unit of a condition's numbers. It is the first of these:
@@ -73,7 +73,7 @@ public final class Conditions {
   }
 
   private static Optional<Named> withImpliedUnit(String name, Condition condition) {
-    return VariableResolver.inCondition(name)
+    return ConditionNames.resolve(name)
         .filter(named -> condition.unit().isEmpty() && !named.column().unit().isEmpty());
   }
 
@@ -90,7 +90,7 @@ public final class Conditions {
       withImpliedUnit(condition)
           .flatMap(named -> unitNote(condition, named, shown))
           .ifPresent(notes::add);
-      if (VariableResolver.inCondition(condition.variable())
+      if (ConditionNames.resolve(condition.variable())
           .filter(named -> named.variable().id().equals(PlainNames.PRECIPITATION))
           .isPresent()) {
         shown.stream()
@@ -159,7 +159,7 @@ public final class Conditions {
    * own column, whose name may also be a source's word for a variable.
    */
   public static boolean isPortable(Condition condition) {
-    return VariableResolver.inCondition(condition.variable())
+    return ConditionNames.resolve(condition.variable())
         .filter(
             named ->
                 named.variable().id().equals(condition.variable())
@@ -176,13 +176,13 @@ public final class Conditions {
 
   /** Whether a condition can only be on a user's own column. */
   public static boolean isOwn(Condition condition) {
-    return VariableResolver.inCondition(condition.variable()).isEmpty();
+    return ConditionNames.resolve(condition.variable()).isEmpty();
   }
 
   /** The variables that select the columns of a condition which is not portable. */
   public static List<String> variables(Condition condition) {
     String name = condition.variable();
-    Stream<String> id = VariableResolver.inCondition(name).map(n -> n.variable().id()).stream();
+    Stream<String> id = ConditionNames.resolve(name).map(n -> n.variable().id()).stream();
     return Stream.concat(Stream.of(name), id).toList();
   }
 }

@@ -15,6 +15,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.FoldedBatch;
 import org.mesohub.segment.FoldedCursor;
+import org.mesohub.segment.PutChanges;
 import org.mesohub.segment.PutDiff;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
@@ -62,14 +63,14 @@ public final class FoundRows {
    * @param at no older than that of the call before
    * @param incoming sorted rows, the same in each call
    */
-  public PutDiff.Result diff(QueryEngine engine, CatalogueState at, VersionBatch incoming) {
+  public PutChanges diff(QueryEngine engine, CatalogueState at, VersionBatch incoming) {
     List<FoldedBatch> before = known;
     forget();
     var comparison = new Comparing(engine, at, incoming.rows());
     int[] putOf = new int[incoming.rows().rows()];
     try (FoldedCursor parts =
         before == null ? comparison.all() : comparison.since(commit, before)) {
-      PutDiff.Result result = PutDiff.diff(incoming, putOf, 1, parts, comparison::merged);
+      PutChanges result = PutDiff.diff(incoming, putOf, 1, parts, comparison::merged);
       known = comparison.kept;
       commit = at.commit();
       return result;

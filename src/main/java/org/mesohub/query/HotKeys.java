@@ -21,7 +21,7 @@ import org.mesohub.segment.FoldedBatch;
 import org.mesohub.segment.FoldedCursor;
 import org.mesohub.segment.HistoryTrim;
 import org.mesohub.segment.Merge;
-import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.PutChanges;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
@@ -86,7 +86,7 @@ public final class HotKeys {
   }
 
   /** Counts the corrections that a comparison has found. */
-  public void count(PutDiff.Result diff) {
+  public void count(PutChanges diff) {
     VersionBatch changed = diff.changed();
     for (int row = 0; changed != null && row < changed.rows().rows(); row++) {
       if (diff.created()[row]) {

@@ -42,8 +42,8 @@ public final class LatestFold {
    * @param header their columns; one that is not kept is left out
    */
   public void add(AnswerBatch batch, List<Column> header) {
-    AnswerBatch last = ResultBatches.gather(batch, lastOfStations(batch.rows()));
-    held.add(ResultBatches.align(last, columns, ResultBatches.positions(columns, header)));
+    AnswerBatch last = batch.gather(lastOfStations(batch.rows()));
+    held.add(last.align(columns, AnswerBatch.positions(columns, header)));
     rows += last.rows().rows();
     boolean wide = columns.size() > CellLimits.NARROW_COLUMNS_MAX;
     if (rows - needed > (wide ? SURPLUS_CELLS_MAX / columns.size() : SURPLUS_MAX)) {
@@ -77,7 +77,7 @@ public final class LatestFold {
 
   private void pick() {
     AnswerBatch all = ResultBatches.concat(AnswerMerge.stampedAlike(held));
-    AnswerBatch latest = ResultBatches.gather(all, LatestRows.of(all.rows()));
+    AnswerBatch latest = all.gather(LatestRows.of(all.rows()));
     held.clear();
     held.add(latest);
     rows = latest.rows().rows();

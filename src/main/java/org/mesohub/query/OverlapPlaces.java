@@ -3,6 +3,7 @@ package org.mesohub.query;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.BiFunction;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
@@ -12,7 +13,8 @@ import org.mesohub.observation.TimeRange;
  * The places of a joined station whose ids report different ones for the same period. Summaries do
  * not show which id prevails, so the rows of that period are read. Blocks.
  */
-record OverlapPlaces(ChunkSource chunks, CatalogueState state, long commit) {
+record OverlapPlaces(
+    BiFunction<CatalogueState, Query, Answer> open, CatalogueState state, long commit) {
   /**
    * @param sum the sum of {@code parts}, which are the summaries of each id
    */
@@ -80,7 +82,7 @@ record OverlapPlaces(ChunkSource chunks, CatalogueState state, long commit) {
             .rules(RuleMode.RAW)
             .asOfCommit(commit < state.commit() ? commit : 0)
             .build();
-    try (Answer rows = new QueryEngine(chunks).open(state, query)) {
+    try (Answer rows = open.apply(state, query)) {
       for (AnswerBatch batch; (batch = rows.next()) != null; ) {
         for (StationPlace place : StationSummaryCollector.placesOfRows(batch.rows())) {
           place.addTo(places);

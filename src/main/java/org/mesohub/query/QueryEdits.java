@@ -22,7 +22,6 @@ import org.mesohub.quality.Rules;
 import org.mesohub.quality.Target;
 import org.mesohub.query.result.Moves;
 import org.mesohub.query.result.Projection;
-import org.mesohub.query.result.ResultBatches;
 import org.mesohub.station.Change;
 import org.mesohub.station.Change.Grade;
 import org.mesohub.station.Edit;
@@ -173,8 +172,6 @@ public final class QueryEdits {
       }
     }
     int[] picks = IntStream.range(0, keep.length).filter(row -> keep[row]).toArray();
-    return picks.length == keep.length
-        ? batch
-        : picks.length == 0 ? null : ResultBatches.gather(batch, picks);
+    return picks.length == keep.length ? batch : picks.length == 0 ? null : batch.gather(picks);
   }
 }

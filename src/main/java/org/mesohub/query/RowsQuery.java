@@ -81,9 +81,7 @@ public final class RowsQuery {
     }
     AnswerBatch matched = projection.apply(hits);
     AnswerBatch ordered =
-        order == Order.KEYS
-            ? matched
-            : ResultBatches.gather(matched, LatestRows.of(matched.rows()));
+        order == Order.KEYS ? matched : matched.gather(LatestRows.of(matched.rows()));
     var batches = new ArrayList<AnswerBatch>();
     ResultBatches.split(ordered, batches);
     return batches;
@@ -95,7 +93,7 @@ public final class RowsQuery {
       return answers;
     }
     AnswerBatch all = ResultBatches.concat(answers);
-    return List.of(ResultBatches.gather(all, LatestRows.of(all.rows())));
+    return List.of(all.gather(LatestRows.of(all.rows())));
   }
 
   private void selected(ObservationBatch rows, TimeRange within, boolean[] keep) {

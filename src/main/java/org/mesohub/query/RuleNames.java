@@ -7,7 +7,7 @@ import org.mesohub.observation.Named;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.quality.Target;
 import org.mesohub.query.filter.CommonNames;
-import org.mesohub.query.filter.VariableResolver;
+import org.mesohub.query.filter.ConditionNames;
 
 /** Resolves the variable of a flag or an adjustment by the names that queries accept. */
 public final class RuleNames {
@@ -42,7 +42,7 @@ public final class RuleNames {
           .map(id -> renamed(given, id))
           .toList();
     }
-    Column implied = VariableResolver.inCondition(given.variable()).map(Named::column).orElse(null);
+    Column implied = ConditionNames.resolve(given.variable()).map(Named::column).orElse(null);
     if (implied == null) {
       return List.of(given);
     }

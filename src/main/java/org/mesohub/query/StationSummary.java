@@ -11,6 +11,7 @@ import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.Chunk;
 
 /**
@@ -95,7 +96,7 @@ public record StationSummary(
     var facts = new StationSummaryCollector(chunk);
     int before = 0;
     for (int b = 0; b < chunk.blocks(); b++) {
-      Chunk.Block block = chunk.block(b);
+      Block block = chunk.block(b);
       int[] station = counting[b];
       if (station.length == 0) {
         continue;

@@ -18,6 +18,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.Chunk;
 
 /**
@@ -49,7 +50,7 @@ final class StationSummaryCollector {
    * @param station per row, as in {@link StationSummary#of(Chunk, int[][])}
    * @param runs the first row of each run of one station, and then the number of rows
    */
-  void addVariables(Chunk.Block block, int[] station, int[] runs) {
+  void addVariables(Block block, int[] station, int[] runs) {
     for (int c = 0; c < chunk.columns().size(); c++) {
       if (isVariable(chunk.columns().get(c)) && !block.isAbsent(c)) {
         addVariable(block, c, station, runs);
@@ -57,7 +58,7 @@ final class StationSummaryCollector {
     }
   }
 
-  private void addVariable(Chunk.Block block, int column, int[] station, int[] runs) {
+  private void addVariable(Block block, int column, int[] station, int[] runs) {
     boolean full = chunk.isFull(column);
     byte[] states = null;
     for (int run = 1; run < runs.length; run++) {

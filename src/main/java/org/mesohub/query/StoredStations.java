@@ -17,6 +17,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.Executor;
 import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -98,6 +99,7 @@ public final class StoredStations {
   }
 
   private final ChunkSource chunks;
+  private final BiFunction<CatalogueState, Query, Answer> rows;
   private final ConcurrentMap<Object, ChunkStations> kept;
   private final ListedChunks listing;
   private final SavedStations saved;
@@ -112,32 +114,23 @@ public final class StoredStations {
   /** Guarded by this. */
   private Prefix settled = Prefix.NONE;
 
-  /** One that reads on the calling thread. */
-  public StoredStations(ChunkSource chunks, ConcurrentMap<Object, ChunkStations> kept) {
-    this(chunks, kept, Runnable::run);
-  }
-
   /**
+   * @param rows opens a query of the same chunks
    * @param kept chunks outside the segments that were read for some of the stations; may forget
    *     them at any time
    * @param workers read segments in parallel
-   */
-  public StoredStations(
-      ChunkSource chunks, ConcurrentMap<Object, ChunkStations> kept, Executor workers) {
-    this(chunks, kept, workers, SummaryStore.NONE, Long.MAX_VALUE);
-  }
-
-  /**
    * @param stationsMax more stations are not {@linkplain #prepare prepared}, and their total is not
    *     kept
    */
   public StoredStations(
       ChunkSource chunks,
+      BiFunction<CatalogueState, Query, Answer> rows,
       ConcurrentMap<Object, ChunkStations> kept,
       Executor workers,
       SummaryStore store,
       long stationsMax) {
     this.chunks = chunks;
+    this.rows = rows;
     this.kept = kept;
     this.listing = new ListedChunks(chunks);
     this.saved = new SavedStations(store);
@@ -222,7 +215,7 @@ public final class StoredStations {
       }
       try {
         merged.computeIfPresent(
-            current, (id, sum) -> new OverlapPlaces(chunks, state, commit).resolve(id, sum, parts));
+            current, (id, sum) -> new OverlapPlaces(rows, state, commit).resolve(id, sum, parts));
       } catch (RuntimeException e) {
         unreadable.accept(e, Set.of(Day.of(parts.get(0).firstMicros())));
       }

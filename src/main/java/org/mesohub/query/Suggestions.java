@@ -15,7 +15,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.filter.CommonNames;
-import org.mesohub.query.filter.VariableResolver;
+import org.mesohub.query.filter.ConditionNames;
 
 /** The one matcher of misspelled names: commands, options, keys, stations and variables. */
 public final class Suggestions {
@@ -108,7 +108,7 @@ public final class Suggestions {
     int index =
         meant.isEmpty()
             ? -1
-            : VariableResolver.inCondition(name)
+            : ConditionNames.resolve(name)
                 .map(named -> meant.indexOf(named.variable().id()))
                 .orElse(-1);
     return index < 0 ? meant.size() : index;

@@ -11,7 +11,7 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Wording;
 import org.mesohub.query.filter.CommonNames;
-import org.mesohub.query.filter.VariableResolver;
+import org.mesohub.query.filter.ConditionNames;
 
 /** The names of variables in requests and tables. */
 public final class VariableNames {
@@ -35,7 +35,7 @@ public final class VariableNames {
 
   /** Resolves a dictionary id, which may end in an interval, or a source's name. */
   public static Optional<Named> find(String name) {
-    return VariableDictionary.named(name).or(() -> VariableResolver.withInterval(name));
+    return VariableDictionary.named(name).or(() -> ConditionNames.withInterval(name));
   }
 
   /** {@code lwe_thickness_of_precipitation_amount_1d}, {@code soil_temperature_m0p05m_2}. */

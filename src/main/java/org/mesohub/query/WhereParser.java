@@ -9,7 +9,7 @@ import org.mesohub.observation.Named;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.query.filter.Comparison;
-import org.mesohub.query.filter.VariableResolver;
+import org.mesohub.query.filter.ConditionNames;
 
 /**
  * Reads conditions written by people: {@code NAME OP VALUE UNIT}, such as {@code TMPF>80}, {@code
@@ -52,7 +52,7 @@ public final class WhereParser {
               .formatted(text.strip()));
     }
     String name = unquoted(parts.group(1));
-    Named named = VariableResolver.inCondition(name).orElse(null);
+    Named named = ConditionNames.resolve(name).orElse(null);
     Condition.Op op = op(parts.group(2));
     String rest = parts.group(3);
     if (op == Condition.Op.IN) {

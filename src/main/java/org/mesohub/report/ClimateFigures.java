@@ -21,7 +21,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.UnitSymbols;
 import org.mesohub.report.ReportRequest.NoDataException;
-import org.mesohub.statistics.AmountNotices;
+import org.mesohub.statistics.BasisWords;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.index.IndexColumn;
 import org.mesohub.statistics.index.IndexRequest;
@@ -302,8 +302,7 @@ final class ClimateFigures {
   /** The dates of the period with a doubtful step of a gauge. */
   List<String> doubtfulDates() {
     return statistics.stream()
-        .filter(
-            day -> day.period().startsWith(whole.label) && AmountNotices.isDoubtful(day.basis()))
+        .filter(day -> day.period().startsWith(whole.label) && BasisWords.isDoubtful(day.basis()))
         .map(StatisticsRow::period)
         .toList();
   }

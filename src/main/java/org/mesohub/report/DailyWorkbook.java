@@ -24,7 +24,7 @@ import org.mesohub.quality.check.Finding;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.station.NetworkDescription;
-import org.mesohub.statistics.AmountNotices;
+import org.mesohub.statistics.BasisWords;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.index.IndexRequest;
 
@@ -182,7 +182,7 @@ public final class DailyWorkbook {
     if (suspects.hasAny(day.station(), figure == RAIN, day.range())) {
       return "suspect";
     }
-    if (figure == RAIN && AmountNotices.isDoubtful(day.basis())) {
+    if (figure == RAIN && BasisWords.isDoubtful(day.basis())) {
       return "doubtful";
     }
     if (findings == null) {

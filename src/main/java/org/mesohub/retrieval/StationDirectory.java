@@ -173,6 +173,7 @@ public final class StationDirectory {
     this.stored =
         new StoredStations(
             chunks,
+            new QueryEngine(chunks)::open,
             summaries.asMap(),
             IdleThreads.pool(Runtime.getRuntime().availableProcessors(), "mesohub-stations"),
             saved,

@@ -42,7 +42,7 @@ public final class BlockPieces implements Iterator<VersionBatch> {
     @Nullable ColumnVector cells(int from, int to);
   }
 
-  private final Chunk.Block block;
+  private final Block block;
   private final int[] rows;
   private final VersionBatch keys;
   private final int cellsMax;
@@ -62,7 +62,7 @@ public final class BlockPieces implements Iterator<VersionBatch> {
    * @param inputs how many cursors of this kind are open at once and share the memory
    */
   public BlockPieces(
-      Chunk.Block block, int[] columns, int @Nullable [] rows, VersionBatch keys, int inputs) {
+      Block block, int[] columns, int @Nullable [] rows, VersionBatch keys, int inputs) {
     this.block = block;
     this.keys = keys;
     this.rows = rows == null ? IntStream.range(0, block.rows()).toArray() : rows;
@@ -82,7 +82,7 @@ public final class BlockPieces implements Iterator<VersionBatch> {
   }
 
   /** Whether rows are few enough, or narrow enough, to be decoded as one batch instead. */
-  public static boolean isUnnecessary(Chunk.Block block, int rows, int columns, int inputs) {
+  public static boolean isUnnecessary(Block block, int rows, int columns, int inputs) {
     return columns <= CellLimits.NARROW_COLUMNS_MAX
         || ((long) block.rows() * columns <= CellLimits.BATCH_CELLS_MAX
             && (long) rows * columns <= cellsMax(inputs));

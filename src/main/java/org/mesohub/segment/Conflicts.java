@@ -1,8 +1,6 @@
 package org.mesohub.segment;
 
 import java.util.List;
-import org.mesohub.observation.ObservationBatch;
-import org.mesohub.segment.diff.ConflictScan;
 
 /**
  * The rows of one put that replace or erase a value that an earlier row of the same put gave.
@@ -20,15 +18,5 @@ public record Conflicts(long rows, String example, List<String> lost) {
   /** Whether every lost value can be kept. */
   public boolean isComplete() {
     return lost.size() <= LINES_MAX;
-  }
-
-  /**
-   * Adds the conflicts among some rows to those of their puts.
-   *
-   * @param sorted in key order, the rows of a key in input order
-   * @param putOf per row, its index in {@code byPut}
-   */
-  public static void collect(ObservationBatch sorted, int[] putOf, Conflicts[] byPut) {
-    new ConflictScan(sorted).collect(putOf, byPut);
   }
 }

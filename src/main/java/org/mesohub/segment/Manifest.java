@@ -12,11 +12,11 @@ import org.mesohub.segment.chunk.ManifestCodec;
 public record Manifest(List<List<ChunkSummary>> runs) {
   /** The bytes to store; compact (zstd) and with a format version. */
   public byte[] encode() {
-    return ManifestCodec.encode(this);
+    return ManifestCodec.encode(runs);
   }
 
   /** The manifest in some bytes. Throws {@link CorruptChunkException}. */
   public static Manifest decode(byte[] bytes) {
-    return ManifestCodec.decode(bytes);
+    return new Manifest(ManifestCodec.decode(bytes));
   }
 }

@@ -1,11 +1,9 @@
 package org.mesohub.segment;
 
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.segment.diff.ConflictScan;
 import org.mesohub.segment.diff.DiffState;
 import org.mesohub.segment.diff.StoredJoin;
 import org.mesohub.segment.vector.KeyGroups;
@@ -22,52 +20,6 @@ import org.mesohub.segment.vector.StationUnion;
  * would cover the whole day.
  */
 public final class PutDiff {
-  /**
-   * Counts of one put.
-   *
-   * @param stored rows with a new key
-   * @param corrected rows that change a stored one
-   * @param extended those of the corrected rows that only add cells to it
-   */
-  public record Counts(long stored, long unchanged, long corrected, long extended) {
-    public Counts {}
-
-    public Counts(long stored, long unchanged, long corrected) {
-      this(stored, unchanged, corrected, 0);
-    }
-  }
-
-  /**
-   * What is to be written.
-   *
-   * @param changed in key order, one row per key; null when nothing changes
-   * @param created per row of {@code changed}: whether its key is new in the store; empty when
-   *     nothing changes
-   * @param counts by put
-   */
-  @SuppressWarnings("ArrayRecordComponent")
-  public record Result(@Nullable VersionBatch changed, boolean[] created, List<Counts> counts) {
-    /** Whether another diff of the same rows writes the same cells, even if its counts differ. */
-    public boolean writesTheSame(Result other) {
-      return changed == null || other.changed == null
-          ? changed == null && other.changed == null
-          : Batches.haveSameCells(changed, other.changed);
-    }
-
-    /**
-     * Limits the extended rows to those of an earlier diff of the same rows. A row still corrects a
-     * value that this diff was made to ignore.
-     */
-    public Result extendingAtMost(Result earlier) {
-      List<Counts> limited = new ArrayList<>();
-      for (int put = 0; put < counts.size(); put++) {
-        Counts own = counts.get(put);
-        long extended = Math.min(own.extended, earlier.counts.get(put).extended);
-        limited.add(new Counts(own.stored, own.unchanged, own.corrected, extended));
-      }
-      return new Result(changed, created, limited);
-    }
-  }
 
   private PutDiff() {}
 
@@ -78,7 +30,7 @@ public final class PutDiff {
    *     once, with all columns of {@code incoming} that exist; batches in any order, the rows of
    *     each in key order; read to its end, not closed
    */
-  public static Result diff(VersionBatch incoming, int[] putOf, int puts, FoldedCursor stored) {
+  public static PutChanges diff(VersionBatch incoming, int[] putOf, int puts, FoldedCursor stored) {
     return diff(
         incoming,
         putOf,
@@ -98,7 +50,7 @@ public final class PutDiff {
    * @param merged returns the merged rows of the keys that came several times; this method closes
    *     the cursor
    */
-  public static Result diff(
+  public static PutChanges diff(
       VersionBatch incoming,
       int[] putOf,
       int puts,
@@ -134,8 +86,18 @@ public final class PutDiff {
     return state.result(state.counts(putOf, puts));
   }
 
+  /**
+   * Adds the conflicts among some rows to those of their puts.
+   *
+   * @param sorted in key order, the rows of a key in input order
+   * @param putOf per row, its index in {@code byPut}
+   */
+  public static void conflicts(ObservationBatch sorted, int[] putOf, Conflicts[] byPut) {
+    new ConflictScan(sorted).collect(putOf, byPut);
+  }
+
   /** The result of rows with distinct keys none of which is stored. */
-  private static Result allNew(VersionBatch incoming, int[] putOf, int puts) {
+  private static PutChanges allNew(VersionBatch incoming, int[] putOf, int puts) {
     int rows = incoming.rows().rows();
     var stored = new long[puts];
     for (int row = 0; row < rows; row++) {
@@ -143,10 +105,10 @@ public final class PutDiff {
     }
     var created = new boolean[rows];
     Arrays.fill(created, true);
-    return new Result(
+    return new PutChanges(
         incoming,
         created,
-        Arrays.stream(stored).mapToObj(count -> new Counts(count, 0, 0)).toList());
+        Arrays.stream(stored).mapToObj(count -> new PutCounts(count, 0, 0)).toList());
   }
 
   private static void requireSorted(ObservationBatch rows) {

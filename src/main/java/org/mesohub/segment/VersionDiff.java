@@ -38,7 +38,7 @@ public final class VersionDiff implements AutoCloseable {
   /**
    * The next part: what changes, and the counts of all incoming rows with these keys; null: none.
    */
-  public PutDiff.@Nullable Result next() {
+  public @Nullable PutChanges next() {
     VersionBatch all = merged.next();
     if (all == null) {
       return null;
@@ -69,9 +69,9 @@ public final class VersionDiff implements AutoCloseable {
       lastGroup = group;
       picks[count++] = row;
     }
-    var counts = new PutDiff.Counts(keysCreated, incoming - count, count - keysCreated);
+    var counts = new PutCounts(keysCreated, incoming - count, count - keysCreated);
     VersionBatch changed = count == rows ? left : Batches.gather(left, picks, count);
-    return new PutDiff.Result(
+    return new PutChanges(
         count == 0 ? null : Batches.withoutEmptyColumns(changed),
         Arrays.copyOf(created, count),
         List.of(counts));

@@ -60,7 +60,7 @@ public record Withdrawals(
    */
   public @Nullable VersionBatch revise(
       VersionBatch incoming,
-      PutDiff.Result plain,
+      PutChanges plain,
       Function<SortedSet<RowKey>, VersionCursor> stored,
       VersionRank rank) {
     boolean hasReports = reports != null || hasNumberedCorrections;
@@ -112,7 +112,7 @@ public record Withdrawals(
   }
 
   /** The stored keys that get a value in a column that values have moved to. */
-  private SortedSet<RowKey> movedKeys(PutDiff.Result plain) {
+  private SortedSet<RowKey> movedKeys(PutChanges plain) {
     VersionBatch changed = plain.changed();
     List<ColumnVector> targets =
         changed == null
@@ -128,7 +128,7 @@ public record Withdrawals(
    * The new keys, or the corrected ones, with a cell in any of some columns, if those are given.
    */
   private static SortedSet<RowKey> keysOf(
-      PutDiff.Result plain, boolean created, List<ColumnVector> columns) {
+      PutChanges plain, boolean created, List<ColumnVector> columns) {
     var keys = new TreeSet<RowKey>();
     VersionBatch changed = plain.changed();
     if (changed != null) {

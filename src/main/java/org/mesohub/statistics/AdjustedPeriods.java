@@ -27,7 +27,6 @@ import org.mesohub.statistics.time.Periods;
 
 /** The periods of each series that have values which {@link Quality#ADJUSTED} lists. */
 final class AdjustedPeriods {
-  private static final String WORD = "adjusted";
 
   private static final int SPAN_BYTES = 200;
 
@@ -102,18 +101,6 @@ final class AdjustedPeriods {
           input.name().equals(VariableNames.of(subject.meaning(column)))
               || input.readsExtreme(column);
     };
-  }
-
-  /** The basis of such a period. */
-  static String marked(String basis) {
-    return (basis + " " + WORD).strip();
-  }
-
-  /** The inverse of {@link #marked}; any other basis is unchanged. */
-  static String unmarked(String basis) {
-    return basis.endsWith(WORD)
-        ? basis.substring(0, basis.length() - WORD.length()).strip()
-        : basis;
   }
 
   boolean isPossible() {

@@ -20,11 +20,6 @@ import org.mesohub.statistics.series.Series;
 
 /** The stations whose totals omit or assume something. Not thread-safe. */
 public final class AmountNotices {
-  /** In the basis of a period with a {@link Doubt}. */
-  public static final String DOUBTFUL = "doubtful";
-
-  /** Precedes {@link #DOUBTFUL} if the step is a rise to the level before a fall. */
-  public static final String POSSIBLE_OUTAGE = "possible_outage";
 
   public enum Kind {
     UNKNOWN_PERIOD(ReadCode.UNKNOWN_RAIN_PERIOD),
@@ -51,11 +46,6 @@ public final class AmountNotices {
   /** With the further arguments of each station's notice. */
   private final Map<Kind, NavigableMap<StationKey, List<Object>>> stations =
       new EnumMap<>(Kind.class);
-
-  /** Whether the basis of a period has {@link #DOUBTFUL}. */
-  public static boolean isDoubtful(String basis) {
-    return basis.contains(DOUBTFUL) && List.of(basis.split(" ", -1)).contains(DOUBTFUL);
-  }
 
   public void add(Kind kind, StationKey station) {
     add(kind, station, List.of());

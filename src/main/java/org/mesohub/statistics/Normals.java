@@ -97,7 +97,7 @@ final class Normals {
     }
     if (!row.basis().equals(lastBasis)) {
       lastBasis = row.basis();
-      String basis = AdjustedPeriods.unmarked(row.basis());
+      String basis = BasisWords.unadjusted(row.basis());
       bases.addAll(List.of(basis.split(" ", -1)));
       adjusted |= !basis.equals(row.basis());
     }
@@ -145,6 +145,6 @@ final class Normals {
         first.unit(),
         values,
         Digits.share(coverage / periods),
-        adjusted ? AdjustedPeriods.marked(basis) : basis);
+        adjusted ? BasisWords.adjusted(basis) : basis);
   }
 }

@@ -374,7 +374,7 @@ final class Partition {
           one.period(),
           one.values(),
           one.coverage(),
-          adjusted.has(station, input, one.period()) ? AdjustedPeriods.marked(basis) : basis,
+          adjusted.has(station, input, one.period()) ? BasisWords.adjusted(basis) : basis,
           one.label());
     };
   }

@@ -8,7 +8,6 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.config.Units;
-import org.mesohub.format.read.LocalTimeResolver;
 import org.mesohub.station.Description;
 import org.mesohub.statistics.time.Every;
 import org.mesohub.statistics.time.ZoneChoice;
@@ -43,7 +42,7 @@ class TimeExpressionTest {
   @CsvSource({"utc, UTC", "05:30, +05:30", "-07:00, -07:00", "America/Denver, America/Denver"})
   void reads_puts_and_records_share_their_zones(String text, String id) {
     assertThat(ZoneChoice.parse(text).fixed()).isEqualTo(ZoneId.of(id));
-    assertThat(LocalTimeResolver.zone(text)).isEqualTo(ZoneId.of(id));
+    assertThat(TimeExpression.zone(text).orElse(null)).isEqualTo(ZoneId.of(id));
     var record = Description.from(field -> field == Description.Field.TIME_ZONE ? text : "");
     assertThat(record.normalized().get(Description.Field.TIME_ZONE)).isEqualTo(id);
   }

@@ -24,7 +24,7 @@ import org.mesohub.segment.FoldedBatch;
 import org.mesohub.segment.FoldedCursor;
 import org.mesohub.segment.Manifest;
 import org.mesohub.segment.Origin;
-import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.PutChanges;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionRank;
@@ -160,8 +160,8 @@ class HotKeysTest {
         keys.stream().map(key -> new Version(key, cells, Origin.local("", ""))).toList());
   }
 
-  private static PutDiff.Result corrected(VersionBatch rows) {
-    return new PutDiff.Result(rows, new boolean[rows.rows().rows()], List.of());
+  private static PutChanges corrected(VersionBatch rows) {
+    return new PutChanges(rows, new boolean[rows.rows().rows()], List.of());
   }
 
   private static List<ResultRow> rows(FoldedCursor cursor) {

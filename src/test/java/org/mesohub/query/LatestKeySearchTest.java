@@ -86,7 +86,7 @@ class LatestKeySearchTest {
       if (seed % 2 == 1) {
         world.curated(2, 6);
       }
-      var stored = new StoredStations(world, new ConcurrentHashMap<>());
+      var stored = StoredStationsTest.unsaved(world, new ConcurrentHashMap<>());
       var tiles = new MemoryTiles();
       QueryEngine engine =
           new QueryEngine(world)
@@ -155,7 +155,7 @@ class LatestKeySearchTest {
     for (int day = 0; day < 200; day++) {
       world.put(new RowKey(day < 20 ? closed : World.STATIONS.get(0), day * Day.MICROS));
     }
-    var stored = new StoredStations(world, new ConcurrentHashMap<>());
+    var stored = StoredStationsTest.unsaved(world, new ConcurrentHashMap<>());
     CatalogueState state = world.state();
     stored.of(state, Selection.ALL);
     var last = (RunRef.Body.Stored) world.days.get(new Day(19)).get(0).body();

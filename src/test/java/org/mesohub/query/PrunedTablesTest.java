@@ -141,7 +141,7 @@ class PrunedTablesTest {
           }
         };
     return new QueryEngine(world, new VersionRank(Set.of()), listed, ForkJoinPool.commonPool(), 2)
-        .withStations(new StoredStations(world, new ConcurrentHashMap<>()));
+        .withStations(StoredStationsTest.unsaved(world, new ConcurrentHashMap<>()));
   }
 
   /** In its constraints and functions, $ stands for a column of values. */

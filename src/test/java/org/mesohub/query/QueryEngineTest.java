@@ -28,7 +28,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.segment.FoldedBatch;
 import org.mesohub.segment.Origin;
-import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.PutChanges;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
@@ -142,7 +142,7 @@ public class QueryEngineTest {
           new Version(key, Map.of(fahrenheit, new Decimal(80, 0)), there(Origin.OWN, commit));
 
       try (var difference = engine.difference(world.state(), Version.batch(List.of(passed)))) {
-        PutDiff.Result result = difference.next();
+        PutChanges result = difference.next();
 
         VersionBatch changed = result.changed();
         assertThat(result.counts().get(0).unchanged()).isEqualTo(commit == 1 ? 1 : 0);

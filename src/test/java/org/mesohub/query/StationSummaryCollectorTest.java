@@ -14,6 +14,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.RowKey;
@@ -28,7 +29,7 @@ class StationSummaryCollectorTest {
         List<TreeSet<String>> expected = new ArrayList<>();
         chunk.stations().forEach(station -> expected.add(new TreeSet<>()));
         for (int b = 0; b < chunk.blocks(); b++) {
-          Chunk.Block block = chunk.block(b);
+          Block block = chunk.block(b);
           for (int c = 0; c < chunk.columns().size(); c++) {
             ColumnVector cells = block.column(c);
             String variable = chunk.columns().get(c).variable();

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -113,7 +114,12 @@ class StoredStationsTest {
 
     StoredStations start(ChunkSource source, long stationsMax) {
       return new StoredStations(
-          source, new ConcurrentHashMap<>(), Runnable::run, this, stationsMax);
+          source,
+          new QueryEngine(source)::open,
+          new ConcurrentHashMap<>(),
+          Runnable::run,
+          this,
+          stationsMax);
     }
 
     boolean mentions(String text) {
@@ -181,6 +187,7 @@ class StoredStationsTest {
           stored =
               new StoredStations(
                   new Watched(world),
+                  new QueryEngine(world)::open,
                   new ConcurrentHashMap<>(),
                   ForkJoinPool.commonPool(),
                   saved,
@@ -222,7 +229,7 @@ class StoredStationsTest {
     for (String network : List.of("1", "10", "2")) {
       ids.forEach(id -> world.put(new RowKey(new StationKey(network, id), 0)));
     }
-    var stored = new StoredStations(new Watched(world), new ConcurrentHashMap<>());
+    var stored = unsaved(new Watched(world), new ConcurrentHashMap<>());
     var state = world.state();
     stored.of(state, Selection.ALL);
     var named =
@@ -253,7 +260,7 @@ class StoredStationsTest {
   void aPutReadsItsOwnChunkAndALateOneASegment() {
     World world = archive();
     var source = new Watched(world);
-    var stored = new StoredStations(source, new ConcurrentHashMap<>());
+    var stored = unsaved(source, new ConcurrentHashMap<>());
     stored.of(world.state(), Selection.ALL);
 
     for (int day = 1_000; day < 1_060; day++) {
@@ -280,7 +287,7 @@ class StoredStationsTest {
         new Change.Describe(Description.of("48", "9", ""), Set.of(), Map.of(), Map.of(), false));
     var source = new Watched(world);
     var summaries = new ConcurrentHashMap<Object, ChunkStations>();
-    var stored = new StoredStations(source, summaries);
+    var stored = unsaved(source, summaries);
     var register = new StationRegister(null);
     Supplier<List<Edit>> moves =
         () -> register.moves(world.state(), world.commit, Selection.ALL, stored);
@@ -405,7 +412,7 @@ class StoredStationsTest {
     var source = new Watched(world);
     var run = (RunRef.Body.Stored) world.days.get(new Day(10)).get(0).body();
     source.lost.add(world.manifest(run.manifest()).runs().get(0).get(0).id());
-    var stored = new StoredStations(source, new ConcurrentHashMap<>());
+    var stored = unsaved(source, new ConcurrentHashMap<>());
 
     for (int again = 0; again < 2; again++) {
       var gaps = new HashSet<Day>();
@@ -420,5 +427,16 @@ class StoredStationsTest {
     }
     source.lost.clear();
     assertThat(stored.of(world.state(), Selection.ALL).get(STATION).rows()).isEqualTo(1_000);
+  }
+
+  /** Stations that are read on the calling thread. */
+  static StoredStations unsaved(ChunkSource chunks, ConcurrentMap<Object, ChunkStations> kept) {
+    return new StoredStations(
+        chunks,
+        new QueryEngine(chunks)::open,
+        kept,
+        Runnable::run,
+        SummaryStore.NONE,
+        Long.MAX_VALUE);
   }
 }

@@ -70,7 +70,7 @@ class ChunkRoundTripTest {
   private static void checkBlocks(Chunk chunk, List<VersionRows.Row> rows, String seed) {
     int from = 0;
     for (int b = 0; b < chunk.blocks(); b++) {
-      Chunk.Block block = chunk.block(b);
+      Block block = chunk.block(b);
       var part = rows.subList(from, from + block.rows());
       var keys = new TreeSet<RowKey>();
       part.forEach(r -> keys.add(r.key()));
@@ -88,7 +88,7 @@ class ChunkRoundTripTest {
   }
 
   private static void checkBounds(
-      Chunk.Block block, int c, Column column, List<VersionRows.Row> part, String seed) {
+      Block block, int c, Column column, List<VersionRows.Row> part, String seed) {
     boolean absent = part.stream().noneMatch(r -> r.cells().containsKey(column));
     assertThat(block.isAbsent(c)).as(seed).isEqualTo(absent);
     var numbers = new ArrayList<java.math.BigDecimal>();

@@ -42,7 +42,7 @@ class PutDiffTest {
     final TreeMap<RowKey, Map<Column, Object>> before;
     final TreeMap<RowKey, TreeMap<Column, Object>> after = new TreeMap<>();
     final TreeMap<RowKey, Map<Column, Object>> changed = new TreeMap<>();
-    final List<PutDiff.Counts> counts = new ArrayList<>();
+    final List<PutCounts> counts = new ArrayList<>();
 
     /** Columns of incoming rows. */
     final Set<Column> told = new TreeSet<>();
@@ -101,7 +101,7 @@ class PutDiffTest {
         told.addAll(version.cells().keySet());
       }
       for (long[] put : tally) {
-        counts.add(new PutDiff.Counts(put[0], put[1], put[2], put[3]));
+        counts.add(new PutCounts(put[0], put[1], put[2], put[3]));
       }
       brought.forEach(
           (key, cells) -> {
@@ -122,7 +122,7 @@ class PutDiffTest {
       return a.equals(b) || Version.replaces(a, b) || Version.replaces(b, a);
     }
 
-    PutDiff.Result diff() {
+    PutChanges diff() {
       return PutDiff.diff(Version.batch(incoming), putOf, puts, source.folded(stored));
     }
   }
@@ -132,7 +132,7 @@ class PutDiffTest {
     for (long seed = 0; seed < Seeds.count(1_400, 4_000); seed++) {
       var c = new Case(seed);
 
-      PutDiff.Result result = c.diff();
+      PutChanges result = c.diff();
 
       assertThat(result.counts()).as("seed %d", seed).isEqualTo(c.counts);
       VersionBatch changed = result.changed();
@@ -194,18 +194,18 @@ class PutDiffTest {
 
       var last = new ArrayList<Version>();
       c.after.forEach((key, cells) -> last.add(new Version(key, cells, NEW)));
-      PutDiff.Result again =
+      PutChanges again =
           PutDiff.diff(Version.batch(last), new int[last.size()], 1, c.source.folded(folded));
       assertThat(again.changed()).as("seed %d", seed).isNull();
       assertThat(again.counts())
           .as("seed %d", seed)
-          .containsExactly(new PutDiff.Counts(0, last.size(), 0));
+          .containsExactly(new PutCounts(0, last.size(), 0));
     }
   }
 
   @Test
   void aValueThatChangesAndChangesBackIsCountedButNotWritten() {
-    PutDiff.Result result =
+    PutChanges result =
         PutDiff.diff(
             Version.batch(List.of(row(356, 1), row(40, 0), row(3560, 2))),
             new int[] {0, 1, 1},
@@ -213,19 +213,18 @@ class PutDiffTest {
             stored(row(356, 1)));
 
     assertThat(result.changed()).isNull();
-    assertThat(result.counts())
-        .containsExactly(new PutDiff.Counts(0, 1, 0), new PutDiff.Counts(0, 0, 2));
+    assertThat(result.counts()).containsExactly(new PutCounts(0, 1, 0), new PutCounts(0, 0, 2));
   }
 
   @Test
   void aRowWithoutCellsIsStoredOnlyIfItsKeyIsNew() {
     var empty = new Version(row(1, 0).key(), new TreeMap<>(), NEW);
 
-    PutDiff.Result first = diffOne(empty, () -> null);
-    assertThat(first.counts()).containsExactly(new PutDiff.Counts(1, 0, 0));
+    PutChanges first = diffOne(empty, () -> null);
+    assertThat(first.counts()).containsExactly(new PutCounts(1, 0, 0));
     assertThat(first.changed()).isNotNull();
-    PutDiff.Result second = diffOne(empty, stored(row(1, 0)));
-    assertThat(second.counts()).containsExactly(new PutDiff.Counts(0, 1, 0));
+    PutChanges second = diffOne(empty, stored(row(1, 0)));
+    assertThat(second.counts()).containsExactly(new PutCounts(0, 1, 0));
     assertThat(second.changed()).isNull();
   }
 
@@ -266,12 +265,11 @@ class PutDiffTest {
       parts.forEach(part -> left.add(new FoldedBatch(Version.batch(part).rows(), null)));
       long stored = parts.stream().mapToLong(List::size).sum();
 
-      PutDiff.Result result =
-          PutDiff.diff(Version.batch(rows), new int[rows.size()], 1, left::poll);
+      PutChanges result = PutDiff.diff(Version.batch(rows), new int[rows.size()], 1, left::poll);
 
       assertThat(result.counts())
           .as("seed %d", seed)
-          .containsExactly(new PutDiff.Counts(rows.size() - stored, stored, 0));
+          .containsExactly(new PutCounts(rows.size() - stored, stored, 0));
     }
   }
 
@@ -293,7 +291,7 @@ class PutDiffTest {
         }
       }
 
-      PutDiff.Result result =
+      PutChanges result =
           PutDiff.diff(
               Version.batch(c.incoming),
               c.putOf,
@@ -301,7 +299,7 @@ class PutDiffTest {
               left::poll,
               keys -> c.source.folded(only(c.stored, Version.map(keys).keySet())));
 
-      PutDiff.Result whole = c.diff();
+      PutChanges whole = c.diff();
       assertThat(result.counts()).as("seed %d", seed).isEqualTo(whole.counts());
       VersionBatch changed = result.changed();
       VersionBatch expected = whole.changed();
@@ -322,7 +320,7 @@ class PutDiffTest {
   @Test
   void newRowsAreHandedOnWithoutACopy() {
     VersionBatch incoming = Version.batch(List.of(row(1, 0)));
-    PutDiff.Result result = PutDiff.diff(incoming, new int[1], 1, () -> null);
+    PutChanges result = PutDiff.diff(incoming, new int[1], 1, () -> null);
     assertThat(result.changed()).isSameAs(incoming);
     assertThat(result.created()).containsExactly(true);
   }
@@ -331,7 +329,7 @@ class PutDiffTest {
   void aZeroWithASignIsTheZeroThatIsStored() {
     int negative = CellState.NEGATIVE_ZERO;
     for (int scale : List.of(0, 2)) {
-      PutDiff.Result same = diffOne(row(0, scale + negative), stored(row(0, 2)));
+      PutChanges same = diffOne(row(0, scale + negative), stored(row(0, 2)));
       assertThat(same.counts().get(0).unchanged()).isEqualTo(1);
       assertThat(same.changed()).isNull();
       assertThat(diffOne(row(0, 2), stored(row(0, scale + negative))).changed()).isNull();
@@ -348,7 +346,7 @@ class PutDiffTest {
         .hasMessageContaining("sort");
   }
 
-  private static PutDiff.Result diffOne(Version version, FoldedCursor stored) {
+  private static PutChanges diffOne(Version version, FoldedCursor stored) {
     return PutDiff.diff(Version.batch(List.of(version)), new int[1], 1, stored);
   }
 
@@ -382,7 +380,7 @@ class PutDiffTest {
           .as("seed %d", seed)
           .isEqualTo(one.equals(other));
       same += one.equals(other) ? 1 : 0;
-      var nothing = new PutDiff.Result(null, new boolean[0], List.of());
+      var nothing = new PutChanges(null, new boolean[0], List.of());
       assertThat(writing(one).writesTheSame(nothing)).isFalse();
       assertThat(nothing.writesTheSame(writing(one))).isFalse();
       assertThat(nothing.writesTheSame(nothing)).isTrue();
@@ -390,7 +388,7 @@ class PutDiffTest {
     assertThat(same).isBetween(50, 450);
   }
 
-  private static PutDiff.Result writing(List<Version> rows) {
-    return new PutDiff.Result(Version.batch(rows), new boolean[rows.size()], List.of());
+  private static PutChanges writing(List<Version> rows) {
+    return new PutChanges(Version.batch(rows), new boolean[rows.size()], List.of());
   }
 }

@@ -49,7 +49,7 @@ class VersionDiffTest {
     }
 
     /** Takes versions in; gives the counts. */
-    PutDiff.Counts take(List<Version> incoming, RandomVersions source) {
+    PutCounts take(List<Version> incoming, RandomVersions source) {
       incoming.sort(Version.ORDER);
       VersionBatch batch = Version.batch(incoming);
       Set<RowKey> keys = new HashSet<>();
@@ -77,7 +77,7 @@ class VersionDiffTest {
       Set<RowKey> before = new HashSet<>();
       stored.forEach(version -> before.add(version.key()));
       try (var diff = new VersionDiff(batch, source.cursor(there), rank)) {
-        for (PutDiff.Result part = diff.next(); part != null; part = diff.next()) {
+        for (PutChanges part = diff.next(); part != null; part = diff.next()) {
           created += part.counts().get(0).stored();
           unchanged += part.counts().get(0).unchanged();
           corrected += part.counts().get(0).corrected();
@@ -96,7 +96,7 @@ class VersionDiffTest {
         }
       }
       assertThat(created + unchanged + corrected).isEqualTo(incoming.size());
-      return new PutDiff.Counts(created, unchanged, corrected);
+      return new PutCounts(created, unchanged, corrected);
     }
 
     /** Cells of each row, and whose the newest version is. */
@@ -153,7 +153,7 @@ class VersionDiffTest {
           Cluster to = clusters.get((i + 1) % 3);
           List<Version> all = passed(clusters.get(i), to, 0);
           if (!all.isEmpty()) {
-            PutDiff.Counts counts = to.take(all, source);
+            PutCounts counts = to.take(all, source);
             changes += (int) (counts.stored() + counts.corrected());
             unchanged += counts.unchanged();
           }

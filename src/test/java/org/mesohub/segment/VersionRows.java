@@ -135,7 +135,7 @@ public final class VersionRows {
   public static List<Row> of(Chunk chunk) {
     var rows = new ArrayList<Row>();
     for (int b = 0; b < chunk.blocks(); b++) {
-      Chunk.Block block = chunk.block(b);
+      Block block = chunk.block(b);
       var vectors = new ArrayList<ColumnVector>();
       for (int c = 0; c < chunk.columns().size(); c++) {
         vectors.add(block.column(c));

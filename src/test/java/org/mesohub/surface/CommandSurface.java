@@ -25,6 +25,9 @@ final class CommandSurface {
     var root = (CommandLine) parser.invoke(null, "--help", Console.system());
     reader.describe(root.getCommandName(), root.getCommandSpec());
     for (Field code : ExitCode.class.getFields()) {
+      if (code.getInt(null) == ExitCode.STILL_RUNNING) {
+        continue;
+      }
       reader.surface.add("exit codes", code.get(null) + " " + code.getName());
     }
     return reader.surface;

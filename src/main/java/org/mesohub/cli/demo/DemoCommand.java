@@ -12,10 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.ToIntBiFunction;
 import java.util.stream.Stream;
 import org.mesohub.Resources;
-import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.terminal.ExitCode;
 import picocli.CommandLine.Command;
 
 /** The {@code demo} command: runs a hub of three nodes and two partners until it is stopped. */
@@ -30,10 +31,15 @@ public final class DemoCommand implements Callable<Integer> {
   private static final int POLL_MS = 500;
 
   private final Console console;
+  private final ToIntBiFunction<String[], Console> cli;
   private final List<DemoNode> hub = new ArrayList<>();
   private final List<DemoNode> partners = new ArrayList<>();
 
-  public DemoCommand(Console console) {
+  /**
+   * @param cli runs a command line, and returns its exit code
+   */
+  public DemoCommand(Console console, ToIntBiFunction<String[], Console> cli) {
+    this.cli = cli;
     this.console = console;
   }
 
@@ -55,7 +61,7 @@ public final class DemoCommand implements Callable<Integer> {
     } finally {
       sandbox.close();
     }
-    return Cli.STILL_RUNNING; // the signal sets the exit code
+    return ExitCode.STILL_RUNNING; // the signal sets the exit code
   }
 
   /** Returns the address of memcached; empty if it is not installed. */
@@ -72,10 +78,10 @@ public final class DemoCommand implements Callable<Integer> {
   private void startNodes(Sandbox sandbox, String memcached)
       throws IOException, InterruptedException {
     console.message("starting hub, lab and farm in " + sandbox.folder);
-    var first = new DemoNode(sandbox, "node1", memcached);
+    var first = new DemoNode(sandbox, cli, "node1", memcached);
     hub.add(first);
-    partners.add(new DemoNode(sandbox, "lab", ""));
-    partners.add(new DemoNode(sandbox, "farm", ""));
+    partners.add(new DemoNode(sandbox, cli, "lab", ""));
+    partners.add(new DemoNode(sandbox, cli, "farm", ""));
     for (int part = 0; part < NETWORKS.size(); part++) {
       DemoNode owner = part == 0 ? first : partners.get(part - 1);
       owner.await("start", status -> true);
@@ -85,7 +91,7 @@ public final class DemoCommand implements Callable<Integer> {
     }
     console.message("growing hub to three nodes: node invite, serve --join");
     for (String name : List.of("node2", "node3")) {
-      hub.add(new DemoNode(sandbox, name, memcached, "--join", first.run("node invite")));
+      hub.add(new DemoNode(sandbox, cli, name, memcached, "--join", first.run("node invite")));
     }
     for (DemoNode member : hub.subList(1, 3)) {
       member.await("join", status -> true);

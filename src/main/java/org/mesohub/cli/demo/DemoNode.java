@@ -22,8 +22,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
+import java.util.function.ToIntBiFunction;
 import org.mesohub.Resources;
-import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
@@ -44,11 +44,19 @@ final class DemoNode {
   final String name;
   final String address;
   private final Sandbox sandbox;
+  private final ToIntBiFunction<String[], Console> cli;
   private Process process;
 
   /** Starts a node with a memcached address, which may be empty, and options of {@code serve}. */
-  DemoNode(Sandbox sandbox, String name, String memcached, String... options) throws IOException {
+  DemoNode(
+      Sandbox sandbox,
+      ToIntBiFunction<String[], Console> cli,
+      String name,
+      String memcached,
+      String... options)
+      throws IOException {
     this.sandbox = sandbox;
+    this.cli = cli;
     this.name = name;
     address = sandbox.newAddress();
     String yaml =
@@ -82,7 +90,7 @@ final class DemoNode {
     var err = new PrintStream(messages, true, UTF_8);
     var env = Map.of("MESOHUB_NODE", address);
     var console = new Console(InputStream.nullInputStream(), out, err, false, false, false, env);
-    int code = Cli.run(args.toArray(String[]::new), console);
+    int code = cli.applyAsInt(args.toArray(String[]::new), console);
     if (code != ExitCode.OK) {
       throw new CliException(
           code, "'%s' failed at %s:\n%s".formatted(words, name, messages.toString(UTF_8).strip()));

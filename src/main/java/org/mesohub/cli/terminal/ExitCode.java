@@ -21,5 +21,8 @@ public final class ExitCode {
   /** By SIGINT; what the JVM itself exits with. */
   public static final int INTERRUPTED = 130;
 
+  /** Returned instead of an exit code when the process goes on by itself. */
+  public static final int STILL_RUNNING = -1;
+
   private ExitCode() {}
 }

@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.MappedVariables;
+import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.Variable;
@@ -24,7 +24,10 @@ final class MappingWarnings {
   /** A line for each unknown name and unit; none for a mapping that the node refuses. */
   static List<String> of(String mapping) {
     try {
-      return MappedVariables.of(mapping).stream().flatMap(MappingWarnings::of).distinct().toList();
+      return ColumnMapping.parse(mapping).named().stream()
+          .flatMap(MappingWarnings::of)
+          .distinct()
+          .toList();
     } catch (FormatException e) {
       return List.of();
     }

@@ -10,7 +10,7 @@ import org.mesohub.cli.terminal.NoticeText;
 import org.mesohub.format.ColumnText;
 import org.mesohub.format.ControlCodes;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.MappedVariables;
+import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.proto.v1.Preview;
 import org.mesohub.proto.v1.Preview.Question;
@@ -139,7 +139,7 @@ record QuestionPrompt(Console console, Question question) {
   private static String checked(String line) {
     String mapping = "columns : detected\n" + line;
     List<String> doubts =
-        MappedVariables.of(mapping).stream().flatMap(MappingWarnings::of).toList();
+        ColumnMapping.parse(mapping).named().stream().flatMap(MappingWarnings::of).toList();
     if (!doubts.isEmpty()) {
       String doubt = doubts.get(0).replaceFirst(", (so|which) [^;]*", "");
       throw new IllegalArgumentException(

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cluster.LogBootstrap.Owner;
+import org.mesohub.cluster.LogOwner;
 import org.mesohub.cluster.LogWitness;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.disk.DurableFile;
@@ -174,7 +174,7 @@ public final class RaftFolder implements AutoCloseable {
       // A new folder, or a first start that was interrupted before anything was acknowledged.
       return Optional.empty();
     }
-    Owner found = parseIdentity(file, text.get());
+    LogOwner found = parseIdentity(file, text.get());
     if (found == null) {
       return Optional.of("file %s is damaged".formatted(file));
     }
@@ -190,7 +190,7 @@ public final class RaftFolder implements AutoCloseable {
   }
 
   /** Returns the owner in a folder's identity file; empty if the file is missing or damaged. */
-  public static Optional<Owner> owner(Path folder) throws IOException {
+  public static Optional<LogOwner> owner(Path folder) throws IOException {
     Path file = folder.resolve(IDENTITY);
     return read(file).map(text -> parseIdentity(file, text));
   }
@@ -251,7 +251,7 @@ public final class RaftFolder implements AutoCloseable {
   }
 
   /** Null for a damaged file; fails for the format of a later release. */
-  private static @Nullable Owner parseIdentity(Path file, String text) {
+  private static @Nullable LogOwner parseIdentity(Path file, String text) {
     String format = value(text, "format");
     String cluster = value(text, "cluster");
     String node = value(text, "node");
@@ -263,7 +263,7 @@ public final class RaftFolder implements AutoCloseable {
           "log folder %s has format %s, this release supports format %d: start a newer release on this folder. If none has used it, %s is damaged: remove that file"
               .formatted(file.getParent(), format, RaftConfig.FOLDER_FORMAT, file));
     }
-    return new Owner(cluster, node);
+    return new LogOwner(cluster, node);
   }
 
   private static @Nullable String value(String text, String key) {

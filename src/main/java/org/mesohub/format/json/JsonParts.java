@@ -13,7 +13,7 @@ import java.io.UncheckedIOException;
 import java.util.Arrays;
 import java.util.BitSet;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.text.FieldText;
 
 /**
  * Splits a streamed JSON object into its members, and selected arrays into their elements, with
@@ -186,7 +186,7 @@ public final class JsonParts {
       int near = Math.max(from, Math.min(to, from + parsedInSlice()) - CONTEXT_BYTES);
       throw new FormatException(
           "the JSON has a missing or misplaced value, comma, colon, quote or bracket after byte %d, near %s: correct the file or download it again"
-              .formatted(offset, RejectReporter.quote(b, near, to)),
+              .formatted(offset, FieldText.quote(b, near, to)),
           offset);
     }
     parsed += to - from;
@@ -241,7 +241,7 @@ public final class JsonParts {
       if (buffer.length >= PART_BYTES_MAX) {
         throw new FormatException(
             "a part of the JSON (%s) is longer than %d bytes: request fewer days per file"
-                .formatted(RejectReporter.quote(buffer, 0, length), PART_BYTES_MAX),
+                .formatted(FieldText.quote(buffer, 0, length), PART_BYTES_MAX),
             offset);
       }
       parts.growing(buffer.length * 2);

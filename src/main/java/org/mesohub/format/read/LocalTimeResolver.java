@@ -7,9 +7,8 @@ import java.time.ZoneOffset;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Day;
-import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 
@@ -56,7 +55,7 @@ public final class LocalTimeResolver {
       }
     }
     if (time == Timestamps.INVALID) {
-      error = "time " + RejectReporter.quote(b, from, to) + " is not a date yyyy-MM-dd HH:mm:ss";
+      error = "time " + FieldText.quote(b, from, to) + " is not a date yyyy-MM-dd HH:mm:ss";
       return Timestamps.INVALID;
     }
     return namesZone(b, from, to) ? checked(time, b, from, to) : toUtc(time + later, b, from, to);
@@ -67,7 +66,7 @@ public final class LocalTimeResolver {
     if ((shown < knownFrom || shown >= knownTo) && !learn(shown)) {
       error =
           "time "
-              + RejectReporter.quote(b, from, to)
+              + FieldText.quote(b, from, to)
               + " is repeated or skipped by daylight saving time in "
               + zone
               + ": pass the fixed offset of the clock as the zone";
@@ -102,7 +101,7 @@ public final class LocalTimeResolver {
     if (time >= TimeRange.TIME_MIN_MICROS && time < TimeRange.TIME_END_MICROS) {
       return time;
     }
-    error = "time " + RejectReporter.quote(b, from, to) + " is not within 1800 to 2199";
+    error = "time " + FieldText.quote(b, from, to) + " is not within 1800 to 2199";
     return Timestamps.INVALID;
   }
 
@@ -122,11 +121,6 @@ public final class LocalTimeResolver {
       }
     }
     return false;
-  }
-
-  /** A zone by its name or offset; null when there is none such. */
-  public static @Nullable ZoneId zone(String name) {
-    return TimeExpression.zone(name).orElse(null);
   }
 
   /** The same of text. */

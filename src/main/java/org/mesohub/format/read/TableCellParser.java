@@ -10,6 +10,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.text.DecimalParser;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.CorrectionNumber;
 import org.mesohub.observation.Decimal;
@@ -124,7 +125,7 @@ public final class TableCellParser {
     }
     int state = number.parse(b, from, to);
     if (state < 0) {
-      return RejectReporter.number(cell.name, state, b, from, to);
+      return FieldText.number(cell.name, state, b, from, to);
     }
     if (cell.sentinels.isMissing(Decimal.toDouble(number.unscaled, state))) {
       filler.missing(cell.index);

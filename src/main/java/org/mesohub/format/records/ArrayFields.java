@@ -12,12 +12,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonParts;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.heading.SenderNames;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.format.text.LineDecoder;
 
 /**
@@ -94,7 +94,7 @@ final class ArrayFields {
     if (!unread.isEmpty()) {
       sink.warn(
           "numbers in an array are not read, such as %s; name them so in a mapping or with 'mesohub answers set'"
-              .formatted(RejectReporter.quote(unread)));
+              .formatted(FieldText.quote(unread)));
     } else if (row.values.size() > fieldsBefore) {
       row.values.remove(array);
     }

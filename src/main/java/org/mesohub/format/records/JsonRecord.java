@@ -7,7 +7,7 @@ import java.util.Map;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.format.text.LineDecoder;
 import org.mesohub.observation.CellLimits;
 
@@ -81,7 +81,7 @@ final class JsonRecord {
       if (name.length() > NAME_CHARS_MAX) {
         throw new FormatException(
             "the JSON key %s in line %d is longer than %d characters; shorten it"
-                .formatted(RejectReporter.quote(name), line, NAME_CHARS_MAX));
+                .formatted(FieldText.quote(name), line, NAME_CHARS_MAX));
       }
       if (json.peek() == '{' && depth < DEPTH_MAX) {
         addMembers(name + ".", depth + 1, json, decoder);

@@ -8,9 +8,9 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.profile.Profile;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.DelimitedReader;
+import org.mesohub.format.text.FieldText;
 
 /**
  * Reads JSON whose rows are objects, or arrays under an array of names: in an array, in a sequence
@@ -132,7 +132,7 @@ final class JsonRowsReader extends JsonPartsReader {
     if (shape == Shape.MEMBER && parts.depth() <= memberDepth) {
       String skipped =
           "the rows are in %s; %s is not read"
-              .formatted(RejectReporter.quote(member), RejectReporter.quote(name));
+              .formatted(FieldText.quote(member), FieldText.quote(name));
       if (json.peek() == '[' && memberDepth == 1) {
         sink.warn(skipped);
       } else {

@@ -22,6 +22,7 @@ import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.OwnNames;
 import org.mesohub.format.text.DecimalParser;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
@@ -86,7 +87,7 @@ final class LabelledRows {
     String fault =
         TimeRange.ALL.contains(micros)
             ? store(row, station, network, micros)
-            : "time " + RejectReporter.quote(time) + " is not a timestamp within 1800 to 2199";
+            : "time " + FieldText.quote(time) + " is not a timestamp within 1800 to 2199";
     if (fault != null) {
       rejects.add(row.line, fault, source.bytes, 0, source.length());
     } else {
@@ -130,7 +131,7 @@ final class LabelledRows {
         if (fault == null) {
           values++;
         } else {
-          faults.add(member.getKey() + " " + RejectReporter.quote(text) + " " + fault);
+          faults.add(member.getKey() + " " + FieldText.quote(text) + " " + fault);
         }
       }
     }

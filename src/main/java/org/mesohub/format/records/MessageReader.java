@@ -22,11 +22,11 @@ import org.mesohub.format.SourceHints;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.json.JsonParts;
 import org.mesohub.format.profile.Profile;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.heading.SensorPlaces;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.format.text.LineDecoder;
 
 /** Reads one message: a single object as one record, and any other JSON like a file. */
@@ -102,7 +102,7 @@ public final class MessageReader {
     if (reader == null) {
       throw new FormatException(
           "the payload %s is no JSON object; subscribe only to the topics that have whole records"
-              .formatted(RejectReporter.quote(payload, from, payload.length)));
+              .formatted(FieldText.quote(payload, from, payload.length)));
     }
     reader.feed(payload, from, payload.length - from);
     reader.finish();

@@ -16,11 +16,11 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.json.JsonCursor;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.records.JsonRecord.Value;
 import org.mesohub.format.records.NestedSeries.Series;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.text.FieldText;
 
 /** Reads the series inside one JSON object as a table, unless the object is itself a row. */
 final class NestedJsonReader extends JsonPartsReader {
@@ -179,7 +179,7 @@ final class NestedJsonReader extends JsonPartsReader {
     return names
         .distinct()
         .limit(NAMES_SHOWN_MAX)
-        .map(RejectReporter::quote)
+        .map(FieldText::quote)
         .collect(Collectors.joining(", "));
   }
 

@@ -17,10 +17,10 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.OwnNames;
 import org.mesohub.format.table.heading.SenderNames;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Variable;
 
@@ -165,7 +165,7 @@ final class RecordTable {
     if (!unknown.isEmpty()) {
       sink.warn(
           "%s, or %s are stored without a unit"
-              .formatted(NO_UNITS, RejectReporter.quote(String.join(", ", unknown))));
+              .formatted(NO_UNITS, FieldText.quote(String.join(", ", unknown))));
     }
     return known;
   }

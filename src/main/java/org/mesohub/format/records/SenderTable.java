@@ -41,6 +41,7 @@ import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.format.table.mapping.Target;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;
 
 /**
@@ -267,7 +268,7 @@ final class SenderTable {
       if (sender == Sender.TTS && known.variable().endsWith("precipitation_amount")) {
         sink.warn(
             "%s is taken as the rain since the previous uplink; if it is a running total, add 'precipitation_gauge_total[%s] = %s' to a mapping"
-                .formatted(RejectReporter.quote(name), known.unit(), name));
+                .formatted(FieldText.quote(name), known.unit(), name));
       }
       if (known.unit().equals("1")) {
         // The 1 of humidity1 may number a sensor.

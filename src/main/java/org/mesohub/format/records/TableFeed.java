@@ -12,7 +12,6 @@ import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.profile.Profile;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.DelimitedReader;
@@ -21,6 +20,7 @@ import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.OwnNames;
 import org.mesohub.format.table.layout.TableLayouts;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.format.text.LineSplitter;
 
 /**
@@ -95,7 +95,7 @@ public final class TableFeed {
   private static FormatException noTable(String format, List<String> names) {
     return new FormatException(
         "the %s has no rows with a time and values: its fields are %s; check that it is the right file"
-            .formatted(format, RejectReporter.quote(String.join(", ", names))));
+            .formatted(format, FieldText.quote(String.join(", ", names))));
   }
 
   private static boolean isCustomText(Source column) {

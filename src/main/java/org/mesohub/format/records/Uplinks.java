@@ -16,6 +16,7 @@ import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.KeyHeadings;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.format.text.LineDecoder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
@@ -172,7 +173,7 @@ final class Uplinks {
             if (normalized.isEmpty()) {
               sink.warn(
                   "rows have the time of reception, not the decoded payload's %s; to use that, normalize the payload"
-                      .formatted(RejectReporter.quote(name)));
+                      .formatted(FieldText.quote(name)));
             }
           } else if (column == null || !normalized.contains(column.variable())) {
             to.put(name, value, column);

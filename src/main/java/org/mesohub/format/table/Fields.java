@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.heading.UnitNames;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 
@@ -34,7 +34,7 @@ public final class Fields {
       if (state < 0) {
         throw new FormatException(
             "the constant %s of %s is not a number; correct it"
-                .formatted(RejectReporter.quote(value), name));
+                .formatted(FieldText.quote(value), name));
       }
       var numbers = new NumberField(context, name, -1, column).missing(List.of());
       field = (row, out) -> numbers.store(syntax.unscaled, state, out);

@@ -9,11 +9,11 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadOption;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.table.evidence.ColumnReading;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.text.CsvFields;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.notice.Argument;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.PutCode;
@@ -223,7 +223,7 @@ public final class NumberField implements FieldReader {
         out.reject(
             heading
                 + " "
-                + RejectReporter.quote(text)
+                + FieldText.quote(text)
                 + " may be negative or an estimate; write it without brackets");
         return;
       }
@@ -242,7 +242,7 @@ public final class NumberField implements FieldReader {
     } else if (NumberWords.isNoDirection(column, text)) {
       out.missing(slot);
     } else {
-      out.reject(heading + " " + RejectReporter.quote(text) + " " + numbers.fault);
+      out.reject(heading + " " + FieldText.quote(text) + " " + numbers.fault);
     }
   }
 
@@ -270,7 +270,7 @@ public final class NumberField implements FieldReader {
     if (negate) {
       sample.warn(
           "%s has numbers in brackets, which were read as negative; if they are estimates, remove the brackets and put the file again"
-              .formatted(RejectReporter.quote(heading)));
+              .formatted(FieldText.quote(heading)));
     }
     return negate;
   }

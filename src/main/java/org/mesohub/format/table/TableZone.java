@@ -10,9 +10,9 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.read.LocalTimeResolver;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.ZoneNames;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.notice.PutCode;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
@@ -144,7 +144,7 @@ final class TableZone {
   }
 
   private long outOfRange(byte[] b, int from, int to) {
-    error = "time " + RejectReporter.quote(b, from, to) + " is not within 1800 to 2199";
+    error = "time " + FieldText.quote(b, from, to) + " is not within 1800 to 2199";
     return Timestamps.INVALID;
   }
 

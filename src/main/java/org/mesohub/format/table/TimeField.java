@@ -16,7 +16,6 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.Recall;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.CommonTimeSyntax;
 import org.mesohub.format.table.time.DateOrder;
@@ -25,6 +24,7 @@ import org.mesohub.format.table.time.TimeFormats;
 import org.mesohub.format.table.time.TimeSample;
 import org.mesohub.format.table.time.TimeSyntax;
 import org.mesohub.format.text.CsvFields;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
 
@@ -401,7 +401,7 @@ public final class TimeField {
       return toUtc(row, b, 0, b.length);
     }
     zone.overlap = null;
-    error = "time " + RejectReporter.quote(b, 0, b.length) + " is not " + syntax.expected();
+    error = "time " + FieldText.quote(b, 0, b.length) + " is not " + syntax.expected();
     return Timestamps.INVALID;
   }
 

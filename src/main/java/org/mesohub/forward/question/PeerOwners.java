@@ -17,7 +17,6 @@ import org.mesohub.analysis.Owners;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Reach;
-import org.mesohub.cluster.LogBootstrap.Owner;
 import org.mesohub.forward.FederationSettings;
 import org.mesohub.forward.listing.ListFanOut;
 import org.mesohub.forward.peer.PeerClient;

@@ -6,7 +6,6 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import org.mesohub.grpc.BatchCodec;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -26,8 +25,8 @@ public final class BatchDecoder {
   /** Stations and times of a batch whose columns are those of the header, without its cells. */
   static ObservationBatch keys(WireBatch batch, List<Column> columns) {
     int rows = batch.rows;
-    if (rows < 0 || rows > BatchCodec.ROWS_MAX) {
-      throw invalid("batch.rows: " + rows + " is not in 0.." + BatchCodec.ROWS_MAX);
+    if (rows < 0 || rows > WireBatch.ROWS_MAX) {
+      throw invalid("batch.rows: " + rows + " is not in 0.." + WireBatch.ROWS_MAX);
     }
     if (batch.columnsGiven != columns.size()) {
       throw invalid(

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
-import org.mesohub.grpc.BatchCodec;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.ColumnBatch;
 import org.mesohub.proto.v1.Source;
@@ -17,6 +16,9 @@ import org.mesohub.proto.v1.Source;
  * <p>Parsing straight into arrays takes about half the time of parsing into protobuf's lists.
  */
 public final class WireBatch implements WireReader.Fields {
+  /** Most rows of a batch on the wire. */
+  public static final int ROWS_MAX = 65_536;
+
   private static final int ROWS = WireReader.varint(ColumnBatch.ROWS_FIELD_NUMBER);
   private static final int STATIONS = WireReader.bytes(ColumnBatch.STATIONS_FIELD_NUMBER);
   private static final int STATION = WireReader.bytes(ColumnBatch.STATION_FIELD_NUMBER);
@@ -37,7 +39,7 @@ public final class WireBatch implements WireReader.Fields {
    * Most entries of the station and source dictionaries: each takes few bytes on the wire but an
    * object in memory.
    */
-  private static final int ENTRIES_MAX = 4 * BatchCodec.ROWS_MAX;
+  private static final int ENTRIES_MAX = 4 * ROWS_MAX;
 
   public int rows;
   final List<StationKey> stations = new ArrayList<>();

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.Batches;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkEncoder;
 import org.mesohub.segment.ChunkId;
@@ -211,7 +212,7 @@ public record SpillRun(Path file, List<ChunkSummary> full, @Nullable RowKey afte
     }
 
     private static VersionBatch blockOf(Chunk chunk, int index) {
-      Chunk.Block block = chunk.block(index);
+      Block block = chunk.block(index);
       var columns = new ArrayList<ColumnVector>();
       for (int c = 0; c < chunk.columns().size(); c++) {
         if (!block.isAbsent(c)) {

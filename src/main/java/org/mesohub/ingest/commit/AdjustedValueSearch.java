@@ -27,7 +27,7 @@ import org.mesohub.quality.RuleCoverage;
 import org.mesohub.quality.Rules;
 import org.mesohub.query.StoredVersions;
 import org.mesohub.segment.Fold;
-import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.PutChanges;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
@@ -92,7 +92,7 @@ final class AdjustedValueSearch {
   static void count(
       StoredVersions store,
       ObservationBatch rows,
-      PutDiff.Result diff,
+      PutChanges diff,
       int[] putOf,
       PutTally[] tallies,
       long nowMicros) {

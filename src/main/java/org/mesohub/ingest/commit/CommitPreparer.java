@@ -36,12 +36,15 @@ import org.mesohub.query.PutKeys;
 import org.mesohub.query.QueryEngine;
 import org.mesohub.query.StoredVersions;
 import org.mesohub.retrieval.Pins;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkSummary;
 import org.mesohub.segment.Conflicts;
 import org.mesohub.segment.EncodedChunk;
 import org.mesohub.segment.FoldedCursor;
 import org.mesohub.segment.Origin;
+import org.mesohub.segment.PutChanges;
+import org.mesohub.segment.PutCounts;
 import org.mesohub.segment.PutDiff;
 import org.mesohub.segment.Sorter;
 import org.mesohub.segment.SourceRepeats;
@@ -404,7 +407,7 @@ public final class CommitPreparer {
       var created = new boolean[chunk.rows()];
       Arrays.fill(created, true);
       for (int index = 0; index < chunk.blocks(); index++) {
-        Chunk.Block block = chunk.block(index);
+        Block block = chunk.block(index);
         var rows =
             new ObservationBatch(
                 block.rows(), chunk.stations(), block.station(), block.timeMicros(), List.of());
@@ -414,7 +417,7 @@ public final class CommitPreparer {
         repeats.addNew(rows, putOf);
         PutTally.warnOfOtherStations(basis.edits().ledger().renames(), rows, putOf, tallies);
         long future = countFuture(rows, putOf)[0];
-        tallies[0] = tallies[0].plus(new PutDiff.Counts(rows.rows(), 0, 0), future);
+        tallies[0] = tallies[0].plus(new PutCounts(rows.rows(), 0, 0), future);
       }
       if (upload != null) {
         upload.addEncoded(encoded);
@@ -431,7 +434,7 @@ public final class CommitPreparer {
         found.forget();
       }
 
-      PutDiff.Result plain = found.diff(engine, basis, incoming);
+      PutChanges plain = found.diff(engine, basis, incoming);
       VersionBatch revised = revised(incoming, plain);
       applyDiff(incoming.rows(), finalDiff(incoming, revised, putOf, plain), putOf);
       // Keep no read set for revised rows or whole reports: validation compares only the put's own
@@ -446,7 +449,7 @@ public final class CommitPreparer {
       VersionBatch incoming = origins.stamped(rows, putOf);
       trackStations(incoming.rows());
       ObservationBatch candidates = keyIndex.maybeStored(basis, incoming.rows());
-      PutDiff.Result diff =
+      PutChanges diff =
           applyWithdrawals(
               incoming, putOf, diff(incoming, putOf, hot.stored(basis, candidates, this::stored)));
       hot.count(diff);
@@ -461,7 +464,7 @@ public final class CommitPreparer {
       VersionBatch all = origins.stamped(rows, putOf);
       trackStations(all.rows());
       keys.add(all.rows());
-      PutDiff.Result diff = applyWithdrawals(all, putOf, diff(all, putOf, stored(all.rows())));
+      PutChanges diff = applyWithdrawals(all, putOf, diff(all, putOf, stored(all.rows())));
       ObservationBatch changed = applyDiff(all.rows(), diff, putOf);
       if (changed != null) {
         shares = PutShares.of(all.rows(), putOf, List.of(tallies), changed, days.networks());
@@ -473,7 +476,7 @@ public final class CommitPreparer {
       days.incoming(rows);
       keys.add(rows);
       try (VersionDiff difference = engine.difference(basis, incoming)) {
-        for (PutDiff.Result part = difference.next(); part != null; part = difference.next()) {
+        for (PutChanges part = difference.next(); part != null; part = difference.next()) {
           tallies[0] = tallies[0].plus(part.counts().get(0), 0);
           VersionBatch changed = part.changed();
           if (changed != null) {
@@ -487,8 +490,7 @@ public final class CommitPreparer {
     }
 
     /** Returns the final diff, recomputed with withdrawn cells as missing if there are any. */
-    private PutDiff.Result applyWithdrawals(
-        VersionBatch incoming, int[] putOf, PutDiff.Result plain) {
+    private PutChanges applyWithdrawals(VersionBatch incoming, int[] putOf, PutChanges plain) {
       return finalDiff(incoming, revised(incoming, plain), putOf, plain);
     }
 
@@ -496,10 +498,10 @@ public final class CommitPreparer {
      * Returns the final diff, allowing for revised rows, overridden cells and sources that repeat
      * themselves, and records the stored cells that it confirms.
      */
-    private PutDiff.Result finalDiff(
-        VersionBatch incoming, @Nullable VersionBatch revised, int[] putOf, PutDiff.Result plain) {
+    private PutChanges finalDiff(
+        VersionBatch incoming, @Nullable VersionBatch revised, int[] putOf, PutChanges plain) {
       VersionBatch rows = revised == null ? incoming : revised;
-      PutDiff.Result diff =
+      PutChanges diff =
           overriding(rows, putOf, revised == null ? plain : diff(rows, putOf, stored(rows.rows())));
       VersionBatch changed = diff.changed();
       if (changed != null) {
@@ -519,19 +521,19 @@ public final class CommitPreparer {
       return diff.extendingAtMost(plain);
     }
 
-    private PutDiff.Result diffWithout(SourceRepeats found, int[] putOfAll) {
+    private PutChanges diffWithout(SourceRepeats found, int[] putOfAll) {
       VersionBatch rows = found.rows();
       int[] putOf = Arrays.stream(found.keptRows()).map(row -> putOfAll[row]).toArray();
       if (putOf.length == 0) {
-        return new PutDiff.Result(
-            null, new boolean[0], Collections.nCopies(tallies.length, new PutDiff.Counts(0, 0, 0)));
+        return new PutChanges(
+            null, new boolean[0], Collections.nCopies(tallies.length, new PutCounts(0, 0, 0)));
       }
-      PutDiff.Result diff = overriding(rows, putOf, diff(rows, putOf, stored(rows.rows())));
+      PutChanges diff = overriding(rows, putOf, diff(rows, putOf, stored(rows.rows())));
       repeats.add(rows, putOf, diff);
       return diff;
     }
 
-    private PutDiff.Result overriding(VersionBatch rows, int[] putOf, PutDiff.Result own) {
+    private PutChanges overriding(VersionBatch rows, int[] putOf, PutChanges own) {
       return OverriddenCells.compare(
           new StoredVersions(engine, basis),
           rows,
@@ -540,7 +542,7 @@ public final class CommitPreparer {
           (warning, put) -> tallies[put] = tallies[put].warned(warning));
     }
 
-    private @Nullable VersionBatch revised(VersionBatch incoming, PutDiff.Result plain) {
+    private @Nullable VersionBatch revised(VersionBatch incoming, PutChanges plain) {
       var versions = new StoredVersions(engine, basis);
       return withdrawals.revise(incoming, plain, versions::of, versions.rank());
     }
@@ -560,7 +562,7 @@ public final class CommitPreparer {
           : engine.storedParts(basis, new KeyFilter(candidates), columns(candidates));
     }
 
-    private PutDiff.Result diff(VersionBatch incoming, int[] putOf, FoldedCursor parts) {
+    private PutChanges diff(VersionBatch incoming, int[] putOf, FoldedCursor parts) {
       try (parts) {
         days.incoming(incoming.rows());
         return PutDiff.diff(
@@ -576,13 +578,13 @@ public final class CommitPreparer {
      * Tallies a diff and uploads its changed rows. Returns those rows, or null if there are none.
      */
     private @Nullable ObservationBatch applyDiff(
-        ObservationBatch rows, PutDiff.Result diff, int[] putOf) {
+        ObservationBatch rows, PutChanges diff, int[] putOf) {
       long[] future = countFuture(rows, putOf);
       for (int put = 0; put < tallies.length; put++) {
         tallies[put] = tallies[put].plus(diff.counts().get(put), future[put]);
       }
       if (diff.counts().stream().anyMatch(put -> put.unchanged() + put.corrected() > 0)) {
-        Conflicts.collect(rows, putOf, conflicts);
+        PutDiff.conflicts(rows, putOf, conflicts);
       }
       AdjustedValueSearch.count(
           new StoredVersions(engine, basis), rows, diff, putOf, tallies, nowMicros);

@@ -20,7 +20,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.Channels;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.StoredVersions;
-import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.PutChanges;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
@@ -49,10 +49,7 @@ final class MovedCoordinates {
 
   /** Reports one warning per affected station, with the index of one of its incoming rows. */
   static void find(
-      StoredVersions store,
-      ObservationBatch rows,
-      PutDiff.Result diff,
-      ObjIntConsumer<Notice> warn) {
+      StoredVersions store, ObservationBatch rows, PutChanges diff, ObjIntConsumer<Notice> warn) {
     VersionBatch changed = diff.changed();
     if (changed == null || store.at().edits().isEmpty()) {
       return;

@@ -17,6 +17,7 @@ import org.mesohub.query.StoredVersions;
 import org.mesohub.segment.Batches;
 import org.mesohub.segment.FoldedBatch;
 import org.mesohub.segment.FoldedCursor;
+import org.mesohub.segment.PutChanges;
 import org.mesohub.segment.PutDiff;
 import org.mesohub.segment.RenamedRows;
 import org.mesohub.segment.RowKey;
@@ -39,10 +40,10 @@ final class OverriddenCells {
    * @param putOf per row, the index of its put
    * @param warn receives a warning and the index of its put
    */
-  static PutDiff.Result compare(
+  static PutChanges compare(
       StoredVersions store,
       VersionBatch incoming,
-      PutDiff.Result own,
+      PutChanges own,
       int[] putOf,
       ObjIntConsumer<String> warn) {
     if (own.changed() != null && !store.at().edits().isEmpty()) {
@@ -64,10 +65,10 @@ final class OverriddenCells {
     if (cells.isEmpty()) {
       return own;
     }
-    PutDiff.Result everyId = diff(store, incoming, putOf, puts, cells);
+    PutChanges everyId = diff(store, incoming, putOf, puts, cells);
     var current = new HashMap<>(cells);
     current.keySet().removeIf(key -> !ids.station(key).equals(key.station()));
-    PutDiff.Result result = diff(store, incoming, putOf, puts, current);
+    PutChanges result = diff(store, incoming, putOf, puts, current);
     boolean ignoresSome = !result.writesTheSame(everyId);
     for (int row = 0; ignoresSome && row < rows.rows(); row++) {
       RowKey key = RowKey.of(rows, row);
@@ -142,7 +143,7 @@ final class OverriddenCells {
   }
 
   /** Compares rows as if some cells were not stored. */
-  private static PutDiff.Result diff(
+  private static PutChanges diff(
       StoredVersions store,
       VersionBatch incoming,
       int[] putOf,

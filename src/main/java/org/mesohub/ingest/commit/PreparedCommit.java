@@ -14,7 +14,7 @@ import org.mesohub.proto.internal.v1.DayDelta;
 import org.mesohub.query.ComparedPut;
 import org.mesohub.query.PutKeys;
 import org.mesohub.segment.Conflicts;
-import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.PutChanges;
 import org.mesohub.segment.VersionBatch;
 
 /**
@@ -70,8 +70,8 @@ public record PreparedCommit(
    * into corrections.
    */
   PreparedCommit recounted(ComparedPut.Recount recount) {
-    PutDiff.Result before = recount.before();
-    PutDiff.Result after = recount.after();
+    PutChanges before = recount.before();
+    PutChanges after = recount.after();
     var deltas = new TreeMap<Integer, DayDelta.Builder>();
     days.forEach(day -> deltas.put(day.getEpochDay(), day.toBuilder()));
     VersionBatch changed = after.changed();

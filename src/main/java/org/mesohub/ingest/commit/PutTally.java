@@ -6,7 +6,7 @@ import org.mesohub.notice.Notice;
 import org.mesohub.notice.PutCode;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
-import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.PutCounts;
 import org.mesohub.segment.SourceRepeats;
 import org.mesohub.station.Renames;
 
@@ -56,7 +56,7 @@ public record PutTally(
         remarks);
   }
 
-  PutTally plus(PutDiff.Counts counts, long moreFuture) {
+  PutTally plus(PutCounts counts, long moreFuture) {
     var sum =
         new PutTally(
             stored + counts.stored() + counts.extended(),
@@ -90,9 +90,9 @@ public record PutTally(
   }
 
   /** Returns this tally with the earlier counts of some rows replaced by their new counts. */
-  PutTally recounted(PutDiff.Counts before, PutDiff.Counts after) {
+  PutTally recounted(PutCounts before, PutCounts after) {
     return plus(
-        new PutDiff.Counts(
+        new PutCounts(
             after.stored() - before.stored(),
             after.unchanged() - before.unchanged(),
             after.corrected() - before.corrected(),

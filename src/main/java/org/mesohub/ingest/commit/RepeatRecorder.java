@@ -17,7 +17,8 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.proto.internal.v1.RepeatedStation;
 import org.mesohub.proto.internal.v1.Repeats;
 import org.mesohub.segment.Origin;
-import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.PutChanges;
+import org.mesohub.segment.PutCounts;
 import org.mesohub.segment.RowHistory;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.VersionBatch;
@@ -112,7 +113,7 @@ public final class RepeatRecorder {
   }
 
   /** Adds sorted rows with the result of their comparison. */
-  void add(VersionBatch incoming, int[] putOf, PutDiff.Result diff) {
+  void add(VersionBatch incoming, int[] putOf, PutChanges diff) {
     ObservationBatch rows = incoming.rows();
     addNew(rows, putOf);
     if (diff.counts().stream().allMatch(c -> c.unchanged() + c.corrected() == 0)) {
@@ -135,7 +136,7 @@ public final class RepeatRecorder {
           break;
         }
       }
-      PutDiff.Counts counts = diff.counts().get(putOf[row]);
+      PutCounts counts = diff.counts().get(putOf[row]);
       if (counts.unchanged() + counts.corrected() > 0) {
         Put put = puts.computeIfAbsent(putOf[row], added -> new Put());
         if (!created) {

@@ -38,7 +38,6 @@ import org.mesohub.query.filter.RowPredicate;
 import org.mesohub.query.filter.VariableResolver;
 import org.mesohub.query.result.BatchHits;
 import org.mesohub.query.result.Projection;
-import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.result.SelectionVector;
 import org.mesohub.query.result.ValueChecks;
 
@@ -255,7 +254,7 @@ public final class Derivation {
     }
     boolean[] keep = predicate.matches(BatchHits.cells(filled), filled.rows());
     int[] picks = SelectionVector.of(keep, keep.length);
-    return picks == null ? all : ResultBatches.gather(all, picks);
+    return picks == null ? all : all.gather(picks);
   }
 
   private ObservationBatch project(ObservationBatch filled) {

@@ -18,7 +18,6 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.result.ResultBatches;
 
 /**
  * Completes the reports of stations that send a value only when it changes, each in a row of its
@@ -209,9 +208,7 @@ public final class HeldValues {
     }
     List<Column> read = rows.columns().stream().map(ColumnVector::column).toList();
     return filled(
-        ResultBatches.align(batch, columns, ResultBatches.positions(columns, read)),
-        kept.build().toArray(),
-        byRow);
+        batch.align(columns, AnswerBatch.positions(columns, read)), kept.build().toArray(), byRow);
   }
 
   private static AnswerBatch filled(AnswerBatch batch, int[] kept, Map<Integer, Report> byRow) {

@@ -15,7 +15,6 @@ import org.mesohub.query.filter.PredicateCompiler;
 import org.mesohub.query.filter.RowPredicate;
 import org.mesohub.query.result.BatchHits;
 import org.mesohub.query.result.Projection;
-import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.result.SelectionVector;
 
 /** Applies a query's conditions to the reports of {@link HeldValues}, and keeps its variables. */
@@ -39,7 +38,7 @@ public final class ReportFilter {
                         || column.equals(Quality.FAILED_CHECKS)
                         || column.equals(Quality.ADJUSTED))
             .toList();
-    this.positions = ResultBatches.positions(columns, all);
+    this.positions = AnswerBatch.positions(columns, all);
     this.predicate =
         PredicateCompiler.compile(Selection.ALL.filteredBy(null, where), all, InsideStations.NONE);
   }
@@ -63,6 +62,6 @@ public final class ReportFilter {
     AnswerBatch matching = picks == null ? reports : reports.gather(picks);
     return matching.rows().rows() == 0
         ? Optional.empty()
-        : Optional.of(ResultBatches.align(matching, columns, positions));
+        : Optional.of(matching.align(columns, positions));
   }
 }

@@ -53,7 +53,7 @@ public final class PredicateCompiler {
   private static List<ColumnPredicate> compile(Condition condition, List<Column> columns) {
     checkCount(condition);
     String name = condition.variable();
-    Named named = VariableResolver.inCondition(name).orElse(null);
+    Named named = ConditionNames.resolve(name).orElse(null);
     var tests = new ArrayList<ColumnPredicate>();
     List<Column> own = columns.stream().filter(c -> c.variable().equals(name)).toList();
     if (named != null && (own.isEmpty() || CommonNames.variables(name).isEmpty())) {

@@ -13,7 +13,7 @@ import org.mesohub.query.plan.OpenSlice;
 import org.mesohub.query.plan.QueryPlan;
 import org.mesohub.query.plan.StationMatcher;
 import org.mesohub.query.scan.ScanContext;
-import org.mesohub.segment.Chunk;
+import org.mesohub.segment.Block;
 
 /**
  * A key-only scan for the latest time of each station, for queries without conditions on values. A
@@ -79,7 +79,7 @@ public final class LatestKeyScan {
     }
   }
 
-  private static boolean mayHave(Chunk.Block block, BitSet wanted) {
+  private static boolean mayHave(Block block, BitSet wanted) {
     if (block.firstStation() > block.lastStation()) {
       return !wanted.isEmpty(); // of two days or more
     }

@@ -118,7 +118,7 @@ public final class LatestResultCursor implements Cursor<AnswerBatch> {
             .sorted(Comparator.comparing(row -> stations.get(station[row])))
             .mapToInt(Integer::intValue)
             .toArray();
-    return ResultBatches.gather(joined, order);
+    return joined.gather(order);
   }
 
   @Override

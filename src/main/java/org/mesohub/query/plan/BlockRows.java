@@ -9,7 +9,7 @@ import org.mesohub.query.DecodedChunk;
 import org.mesohub.query.result.ColumnarRows;
 import org.mesohub.query.result.SelectionVector;
 import org.mesohub.query.result.Vectors;
-import org.mesohub.segment.Chunk;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.PackedColumn;
 import org.mesohub.segment.PackedLongs;
 
@@ -19,7 +19,7 @@ import org.mesohub.segment.PackedLongs;
 public final class BlockRows implements ColumnarRows {
   private final OpenSlice slice;
   private final int index;
-  private final Chunk.Block block;
+  private final Block block;
   private final int rows;
   private final @Nullable ColumnVector[] columns;
   private int @Nullable [] station;
@@ -38,7 +38,7 @@ public final class BlockRows implements ColumnarRows {
     this.columns = new @Nullable ColumnVector[slice.chunk().columns().size()];
   }
 
-  public Chunk.Block block() {
+  public Block block() {
     return block;
   }
 

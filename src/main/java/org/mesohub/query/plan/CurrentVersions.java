@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.query.result.SelectionVector;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.Origin;
 
@@ -46,7 +47,7 @@ public final class CurrentVersions {
    *
    * @param station per row of the block, like {@code time}
    */
-  static CurrentVersions of(Chunk chunk, Chunk.Block block, int[] station, long[] time) {
+  static CurrentVersions of(Chunk chunk, Block block, int[] station, long[] time) {
     int count = block.rows();
     if (IntStream.range(VERSIONS_MIN - 1, count)
         .noneMatch(row -> sameKey(station, time, row, row - VERSIONS_MIN + 1))) {
@@ -76,7 +77,7 @@ public final class CurrentVersions {
   }
 
   /** Per row the last row of its chain. */
-  private static int[] chains(List<Origin> origins, Chunk.Block block, int[] station, long[] time) {
+  private static int[] chains(List<Origin> origins, Block block, int[] station, long[] time) {
     int[] origin = block.origin();
     var last = new int[block.rows()];
     Map<String, Integer> nextOfCluster = new HashMap<>();

@@ -12,6 +12,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.DecodedChunk;
 import org.mesohub.query.filter.BlockStats;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkOrigins;
 
@@ -153,7 +154,7 @@ public final class OpenSlice {
 
   /** The rows of a block with keys asked for; null when there is none. */
   public @Nullable BlockRows rows(int index) {
-    Chunk.Block block = chunk.block(index);
+    Block block = chunk.block(index);
     if (!slice.range().overlapsClosed(block.timeMinMicros(), block.timeMaxMicros())) {
       return null;
     }
@@ -243,7 +244,7 @@ public final class OpenSlice {
     ALL
   }
 
-  private Coverage coverage(Chunk.Block block) {
+  private Coverage coverage(Block block) {
     if (stations == null) {
       return Coverage.ALL;
     }
@@ -269,7 +270,7 @@ public final class OpenSlice {
   }
 
   /** How many days after its first row's a block's last row is: key order is day by day. */
-  public static int days(Chunk.Block block) {
+  public static int days(Block block) {
     return Day.epochDayOf(block.timeMaxMicros()) - Day.epochDayOf(block.timeMinMicros());
   }
 

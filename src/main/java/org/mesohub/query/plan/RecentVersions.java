@@ -17,6 +17,7 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.ChunkSource;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.Origin;
 
@@ -124,7 +125,7 @@ final class RecentVersions {
             .toArray();
     TimeRange range = day.range();
     for (int index = 0; index < chunk.blocks(); index++) {
-      Chunk.Block block = chunk.block(index);
+      Block block = chunk.block(index);
       if (!range.overlapsClosed(block.timeMinMicros(), block.timeMaxMicros())) {
         continue;
       }

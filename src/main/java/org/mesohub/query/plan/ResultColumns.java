@@ -22,7 +22,7 @@ import org.mesohub.query.ScanHint;
 import org.mesohub.query.result.ColumnList;
 import org.mesohub.query.result.Projection;
 import org.mesohub.query.result.Review;
-import org.mesohub.segment.Chunk;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ChunkSummary;
 
@@ -150,7 +150,7 @@ public final class ResultColumns {
     var slice = new OpenSlice(part, chunks, scope, false);
     List<Column> columns = slice.chunk().columns();
     for (int index = 0; index < slice.chunk().blocks(); index++) {
-      Chunk.Block block = slice.chunk().block(index);
+      Block block = slice.chunk().block(index);
       int[] open =
           IntStream.range(0, columns.size())
               .filter(c -> empty.contains(columns.get(c)) && !block.isAbsent(c))
@@ -168,7 +168,7 @@ public final class ResultColumns {
     }
   }
 
-  private static boolean hasCell(Chunk.Block block, int column, int @Nullable [] picks) {
+  private static boolean hasCell(Block block, int column, int @Nullable [] picks) {
     if (picks == null) {
       return true;
     }

@@ -8,6 +8,7 @@ import org.mesohub.catalog.RunRef;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.ChunkSource;
 import org.mesohub.query.DecodedChunk;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkSummary;
 
@@ -58,7 +59,7 @@ public record RunChunk(RunRef ref, int run, ChunkSummary summary, byte @Nullable
     long timeMax = Long.MIN_VALUE;
     boolean single = true;
     for (int b = 0; b < chunk.blocks(); b++) {
-      Chunk.Block block = chunk.block(b);
+      Block block = chunk.block(b);
       timeMin = Math.min(timeMin, block.timeMinMicros());
       timeMax = Math.max(timeMax, block.timeMaxMicros());
       single &=

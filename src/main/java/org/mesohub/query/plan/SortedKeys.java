@@ -15,7 +15,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.segment.Batches;
-import org.mesohub.segment.Chunk;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.RowKey;
 
 /** Keys in key order, possibly repeated, looked up block by block. Thread-safe. */
@@ -111,7 +111,7 @@ public final class SortedKeys {
   }
 
   /** Whether some key within a block's bounds may be among its rows. */
-  boolean mayOccur(Chunk.Block block, KeyFingerprints prints) {
+  boolean mayOccur(Block block, KeyFingerprints prints) {
     int from = position(block.first(), false);
     int end = position(block.last(), true);
     if (end - from > PROBES_PER_ROW_MAX * block.rows()) {

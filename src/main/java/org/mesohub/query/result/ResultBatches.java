@@ -8,7 +8,6 @@ import java.util.Objects;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
-import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.AnswerBatch;
@@ -17,7 +16,7 @@ import org.mesohub.segment.Batches;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
 
-/** Slices, aligns and concatenates result batches. */
+/** Makes result batches of a bounded size, and concatenates them. */
 public final class ResultBatches {
   public static final int ROWS_MAX = 8_192;
 
@@ -100,60 +99,8 @@ public final class ResultBatches {
   public static void split(AnswerBatch batch, List<AnswerBatch> into) {
     int rows = batch.rows().rows();
     for (int from = 0; from < rows; from += ROWS_MAX) {
-      into.add(slice(batch, from, Math.min(rows, from + ROWS_MAX)));
+      into.add(batch.part(from, Math.min(rows, from + ROWS_MAX)));
     }
-  }
-
-  /** Some rows; the whole batch when these are all. */
-  public static AnswerBatch slice(AnswerBatch batch, int from, int to) {
-    if (from == 0 && to == batch.rows().rows()) {
-      return batch;
-    }
-    var picks = new int[to - from];
-    for (int i = 0; i < picks.length; i++) {
-      picks[i] = from + i;
-    }
-    return gather(batch, picks);
-  }
-
-  /** The rows at some positions, in the order given. */
-  public static AnswerBatch gather(AnswerBatch batch, int[] picks) {
-    return new AnswerBatch(
-        StationSubset.reduced(Batches.gather(batch.rows(), picks, picks.length)),
-        batch.flags() == null ? null : SelectionVector.gather(batch.flags(), picks),
-        batch.origins(),
-        batch.origin() == null ? null : SelectionVector.gather(batch.origin(), picks),
-        batch.sources() == null ? null : batch.sources().gather(picks));
-  }
-
-  /** Per column its position in a header, -1 when it is not there. */
-  public static int[] positions(List<Column> columns, List<Column> header) {
-    return columns.stream().mapToInt(ColumnList.of(header)::indexOf).toArray();
-  }
-
-  /** The same rows under other columns, of which some may be absent; see {@link #positions}. */
-  public static AnswerBatch align(AnswerBatch batch, List<Column> columns, int[] positions) {
-    ObservationBatch rows = batch.rows();
-    if (isSame(positions, rows.columns().size())) {
-      return batch;
-    }
-    var vectors = new ArrayList<ColumnVector>(columns.size());
-    for (int i = 0; i < positions.length; i++) {
-      vectors.add(
-          positions[i] < 0
-              ? EmptyVectors.absent(columns.get(i), rows.rows())
-              : rows.columns().get(positions[i]));
-    }
-    return new AnswerBatch(
-        rows.withColumns(vectors), batch.flags(), batch.origins(), batch.origin(), batch.sources());
-  }
-
-  private static boolean isSame(int[] positions, int columns) {
-    boolean same = positions.length == columns;
-    for (int i = 0; i < positions.length; i++) {
-      same &= positions[i] == i;
-    }
-    return same;
   }
 
   /** One batch of all rows of some batches, with all their columns in order of first occurrence. */

@@ -31,7 +31,7 @@ public final class ResultSlicer {
     }
     int to = Math.min(rows.rows(), from + ResultBatches.rowsMax(rows.columns().size()));
     next = texts.isEmpty() ? to : endOfTexts(from, to);
-    return ResultBatches.slice(batch, from, next);
+    return batch.part(from, next);
   }
 
   private int endOfTexts(int from, int to) {

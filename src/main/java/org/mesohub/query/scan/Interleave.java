@@ -76,7 +76,7 @@ public final class Interleave implements Cursor<AnswerBatch> {
 
   private static AnswerBatch sorted(AnswerBatch all) {
     ObservationBatch keys = Batches.select(all.rows(), List.of());
-    return ResultBatches.gather(all, Sorter.sort(keys, Origin.unknown("")).inputRow());
+    return all.gather(Sorter.sort(keys, Origin.unknown("")).inputRow());
   }
 
   @Override

@@ -6,7 +6,6 @@ import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
-import org.mesohub.query.result.ResultBatches;
 import org.mesohub.query.result.ResultSlicer;
 
 /** The result of a query: the output of its scan in slices, up to the row limit. */
@@ -48,7 +47,7 @@ public final class ScanResultCursor implements Answer {
       return null;
     }
     if (batch.rows().rows() > left) {
-      batch = ResultBatches.slice(batch, 0, (int) left);
+      batch = batch.part(0, (int) left);
     }
     left -= batch.rows().rows();
     sources.add(batch);

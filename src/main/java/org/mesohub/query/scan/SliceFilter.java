@@ -13,7 +13,7 @@ import org.mesohub.query.plan.HourStations;
 import org.mesohub.query.plan.MergeGroup;
 import org.mesohub.query.plan.OpenSlice;
 import org.mesohub.query.result.SelectionVector;
-import org.mesohub.segment.Chunk;
+import org.mesohub.segment.Block;
 
 /**
  * Predicate pushdown below the merge: drops versions that do not match and whose keys no other
@@ -86,7 +86,7 @@ record SliceFilter(RowPredicate predicate, BitSet shared) {
     if (predicate.mayMatch(slice.stats(index, index + 1))) {
       return true;
     }
-    Chunk.Block block = slice.chunk().block(index);
+    Block block = slice.chunk().block(index);
     int next = shared.nextSetBit(OpenSlice.days(block) == 0 ? block.firstStation() : 0);
     return next >= 0 && (OpenSlice.days(block) > 0 || next <= block.lastStation());
   }

@@ -11,6 +11,7 @@ import org.mesohub.query.ChunkSource;
 import org.mesohub.query.plan.ChunkSlice;
 import org.mesohub.query.plan.Planner;
 import org.mesohub.query.plan.QueryPlan;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.Chunk;
 
 /** A key-only scan of stored rows. */
@@ -54,7 +55,7 @@ public record StoredKeyScan(Planner planner, ChunkSource chunks) {
 
   private static boolean forEach(Chunk chunk, TimeRange range, Visitor visitor) {
     for (int index = 0; index < chunk.blocks(); index++) {
-      Chunk.Block block = chunk.block(index);
+      Block block = chunk.block(index);
       if (!range.overlapsClosed(block.timeMinMicros(), block.timeMaxMicros())) {
         continue;
       }

@@ -1,9 +1,12 @@
 package org.mesohub.segment.chunk;
 
 import java.util.BitSet;
+import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ColumnVector;
-import org.mesohub.segment.Chunk;
+import org.mesohub.observation.StationKey;
+import org.mesohub.segment.Block;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.codec.ByteReader;
 
@@ -11,7 +14,7 @@ import org.mesohub.segment.codec.ByteReader;
  * A block of an opened chunk. Keeps what its columns share once decoded: runs of stations and state
  * patterns.
  */
-public final class ChunkBlock implements Chunk.Block {
+public final class ChunkBlock implements Block {
   private static final int PART_RUNS = 0;
   private static final int PART_TIMES = 1;
   private static final int PART_PATTERNS = 2;
@@ -19,7 +22,7 @@ public final class ChunkBlock implements Chunk.Block {
 
   private static final int[] NO_PATTERNS = {};
 
-  private final Chunk chunk;
+  private final Supplier<List<StationKey>> dictionary;
   private final byte[] bytes;
   private final ChunkHeader header;
   private final int index;
@@ -31,8 +34,9 @@ public final class ChunkBlock implements Chunk.Block {
 
   private volatile int @Nullable [] pattern;
 
-  public ChunkBlock(Chunk chunk, byte[] bytes, ChunkHeader header, int index) {
-    this.chunk = chunk;
+  public ChunkBlock(
+      Supplier<List<StationKey>> dictionary, byte[] bytes, ChunkHeader header, int index) {
+    this.dictionary = dictionary;
     this.bytes = bytes;
     this.header = header;
     this.index = index;
@@ -66,7 +70,7 @@ public final class ChunkBlock implements Chunk.Block {
   }
 
   private RowKey key(int station, long time) {
-    return new RowKey(chunk.stations().get(station), time);
+    return new RowKey(dictionary.get().get(station), time);
   }
 
   @Override

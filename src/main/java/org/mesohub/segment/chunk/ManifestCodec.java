@@ -11,7 +11,6 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ChunkLimits;
 import org.mesohub.segment.ChunkSummary;
 import org.mesohub.segment.CorruptChunkException;
-import org.mesohub.segment.Manifest;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.codec.ByteReader;
 import org.mesohub.segment.codec.ByteWriter;
@@ -33,13 +32,13 @@ public final class ManifestCodec {
 
   private ManifestCodec() {}
 
-  public static byte[] encode(Manifest manifest) {
+  public static byte[] encode(List<List<ChunkSummary>> runs) {
     var columnLists = new LinkedHashMap<List<Column>, Integer>();
     var networkLists = new LinkedHashMap<List<String>, Integer>();
     var body = new ByteWriter(4096);
     var hashes = new ByteWriter(4096);
-    body.varint(manifest.runs().size());
-    for (List<ChunkSummary> run : manifest.runs()) {
+    body.varint(runs.size());
+    for (List<ChunkSummary> run : runs) {
       body.varint(run.size());
       for (ChunkSummary chunk : run) {
         hashes.raw(chunk.id().hash());
@@ -48,7 +47,7 @@ public final class ManifestCodec {
         writeSummary(body, chunk);
       }
     }
-    checkLimits(manifest, hashes, body);
+    checkLimits(runs, hashes, body);
     var out = new ByteWriter(hashes.size() + 4096);
     out.raw(MAGIC);
     out.u8(VERSION);
@@ -59,8 +58,9 @@ public final class ManifestCodec {
     return out.toByteArray();
   }
 
-  private static void checkLimits(Manifest manifest, ByteWriter hashes, ByteWriter body) {
-    boolean empty = manifest.runs().isEmpty() || manifest.runs().stream().anyMatch(List::isEmpty);
+  private static void checkLimits(
+      List<List<ChunkSummary>> runs, ByteWriter hashes, ByteWriter body) {
+    boolean empty = runs.isEmpty() || runs.stream().anyMatch(List::isEmpty);
     if (empty) {
       throw new IllegalArgumentException("a manifest needs a run and each run a chunk");
     }
@@ -102,7 +102,7 @@ public final class ManifestCodec {
     to.signed(key.timeMicros());
   }
 
-  public static Manifest decode(byte[] bytes) {
+  public static List<List<ChunkSummary>> decode(byte[] bytes) {
     ByteReader reader = checkFrame(bytes);
     ByteReader tables = reader.section(PART_MAX);
     ByteReader body = reader.section(PART_MAX);
@@ -123,7 +123,7 @@ public final class ManifestCodec {
     }
     body.expectEnd();
     hashes.expectEnd();
-    return new Manifest(List.copyOf(runs));
+    return List.copyOf(runs);
   }
 
   private static ByteReader checkFrame(byte[] bytes) {

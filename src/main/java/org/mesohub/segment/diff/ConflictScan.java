@@ -30,7 +30,7 @@ public final class ConflictScan {
     this.columns = sorted.columns();
   }
 
-  /** See {@link Conflicts#collect}. */
+  /** Adds the conflicts to those of their puts. */
   public void collect(int[] putOf, Conflicts[] byPut) {
     Cells cells = null;
     int first = 0;

@@ -8,7 +8,8 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.Batches;
-import org.mesohub.segment.PutDiff;
+import org.mesohub.segment.PutChanges;
+import org.mesohub.segment.PutCounts;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.merge.SupersedingColumns;
 import org.mesohub.segment.vector.ColumnGather;
@@ -206,7 +207,7 @@ public final class DiffState {
   }
 
   /** Counts rows by put. */
-  public List<PutDiff.Counts> counts(int[] putOf, int puts) {
+  public List<PutCounts> counts(int[] putOf, int puts) {
     var stored = new long[puts];
     var unchanged = new long[puts];
     var corrected = new long[puts];
@@ -223,15 +224,15 @@ public final class DiffState {
         }
       }
     }
-    var counts = new ArrayList<PutDiff.Counts>(puts);
+    var counts = new ArrayList<PutCounts>(puts);
     for (int put = 0; put < puts; put++) {
-      counts.add(new PutDiff.Counts(stored[put], unchanged[put], corrected[put], extended[put]));
+      counts.add(new PutCounts(stored[put], unchanged[put], corrected[put], extended[put]));
     }
     return counts;
   }
 
   /** The rows to be written. */
-  public PutDiff.Result result(List<PutDiff.Counts> counts) {
+  public PutChanges result(List<PutCounts> counts) {
     var kept = new int[groups.count()];
     var row = new int[groups.count()];
     var created = new boolean[groups.count()];
@@ -244,7 +245,7 @@ public final class DiffState {
       }
     }
     VersionBatch changed = count == 0 ? null : changed(kept, row, count);
-    return new PutDiff.Result(changed, Arrays.copyOf(created, count), counts);
+    return new PutChanges(changed, Arrays.copyOf(created, count), counts);
   }
 
   /** Some groups as rows, their keys and origins taken from {@code row}. */

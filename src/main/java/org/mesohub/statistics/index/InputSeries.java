@@ -8,7 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.statistics.AmountNotices;
+import org.mesohub.statistics.BasisWords;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.Subject;
 
@@ -92,7 +92,7 @@ final class InputSeries {
     cells[++size * width - 1] = row.coverage();
     boolean repeats = size > 1 && bases.get(size - 2).equals(row.basis());
     bases.add(repeats ? bases.get(size - 2) : row.basis());
-    if (repeats ? doubtful.get(size - 2) : AmountNotices.isDoubtful(row.basis())) {
+    if (repeats ? doubtful.get(size - 2) : BasisWords.isDoubtful(row.basis())) {
       doubtful.set(size - 1);
     }
   }

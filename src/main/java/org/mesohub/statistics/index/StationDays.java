@@ -16,7 +16,7 @@ import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.StationTimeline;
-import org.mesohub.statistics.AmountNotices;
+import org.mesohub.statistics.BasisWords;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.StationZones;
 import org.mesohub.statistics.StatisticsRow;
@@ -33,8 +33,8 @@ final class StationDays {
   private static final List<String> NOTED =
       List.of(
           StationZones.ASSUMED,
-          AmountNotices.POSSIBLE_OUTAGE,
-          AmountNotices.DOUBTFUL,
+          BasisWords.POSSIBLE_OUTAGE,
+          BasisWords.DOUBTFUL,
           "derived",
           "adjusted");
 

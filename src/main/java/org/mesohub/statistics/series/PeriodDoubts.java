@@ -7,7 +7,7 @@ import java.util.function.BiPredicate;
 import org.mesohub.observation.Bisection;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
-import org.mesohub.statistics.AmountNotices;
+import org.mesohub.statistics.BasisWords;
 import org.mesohub.statistics.Measure;
 import org.mesohub.statistics.precipitation.Doubt;
 
@@ -76,7 +76,7 @@ final class PeriodDoubts {
       return "";
     }
     boolean returns = some.stream().anyMatch(one -> one.cause() == Doubt.Cause.RETURN);
-    return (returns ? " " + AmountNotices.POSSIBLE_OUTAGE : "") + " " + AmountNotices.DOUBTFUL;
+    return (returns ? " " + BasisWords.POSSIBLE_OUTAGE : "") + " " + BasisWords.DOUBTFUL;
   }
 
   long bytes() {

@@ -15,7 +15,6 @@ import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
@@ -23,6 +22,7 @@ import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.OwnNames;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.notice.Argument;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.PutCode;
@@ -232,7 +232,7 @@ public final class CfColumns {
       warn(
           variable,
           PutCode.NETCDF_UNITS_UNFIT.of(
-              RejectReporter.quote(variable.units()), new Argument.Variable(id)));
+              FieldText.quote(variable.units()), new Argument.Variable(id)));
     }
     return unit;
   }
@@ -342,7 +342,7 @@ public final class CfColumns {
         if (base == null || first == null) {
           return column;
         }
-        warn(variable, PutCode.NETCDF_FURTHER_SENSOR.of(RejectReporter.quote(first)));
+        warn(variable, PutCode.NETCDF_FURTHER_SENSOR.of(FieldText.quote(first)));
         return new CfColumn(
             base.withSensor(base.sensor() + shift),
             column.conversion(),
@@ -365,6 +365,6 @@ public final class CfColumns {
   }
 
   private static String quoted(CfVariable variable) {
-    return RejectReporter.quote(variable.name());
+    return FieldText.quote(variable.name());
   }
 }

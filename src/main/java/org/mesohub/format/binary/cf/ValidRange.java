@@ -1,7 +1,7 @@
 package org.mesohub.format.binary.cf;
 
 import org.mesohub.format.RowSink;
-import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.text.FieldText;
 
 /**
  * The valid values of a variable (CF 2.5.1 and 8.1).
@@ -22,6 +22,6 @@ public record ValidRange(double min, double max, boolean mayBeUnpacked) {
   public static void warn(String variable, RowSink sink) {
     sink.warn(
         "values of %s outside its valid_range, valid_min or valid_max are not stored"
-            .formatted(RejectReporter.quote(variable)));
+            .formatted(FieldText.quote(variable)));
   }
 }

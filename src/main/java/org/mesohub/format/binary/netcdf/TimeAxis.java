@@ -5,8 +5,8 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.binary.netcdf.Header.Variable;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.time.CfTimeUnits;
+import org.mesohub.format.text.FieldText;
 
 /** The meaning of a variable with units such as "seconds since 1970-01-01" (CF 4.4). */
 record TimeAxis(long originMicros, double microsPerUnit) {
@@ -67,8 +67,8 @@ record TimeAxis(long originMicros, double microsPerUnit) {
     return new FormatException(
         "the netCDF variable %s has the unsupported %s %s; write it in seconds since 1970-01-01 of the standard calendar"
             .formatted(
-                RejectReporter.quote(variable.name()),
+                FieldText.quote(variable.name()),
                 attribute,
-                RejectReporter.quote(variable.text(attribute))));
+                FieldText.quote(variable.text(attribute))));
   }
 }

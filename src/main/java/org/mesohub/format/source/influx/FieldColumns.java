@@ -18,7 +18,6 @@ import org.mesohub.format.FieldChanges.UnitSource;
 import org.mesohub.format.ReadField;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SensorRecord;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
@@ -35,6 +34,7 @@ import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.layout.columns.WeewxColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Glob;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.PlainNames;
@@ -192,7 +192,7 @@ final class FieldColumns {
         warnIfDoubtful(field, column, context.sensor);
       }
       destinations.put(field.key, new Destination(column, factor, field.heading.text()));
-      sink.note(RejectReporter.quote(field.heading.text()) + " is " + ColumnNames.describe(column));
+      sink.note(FieldText.quote(field.heading.text()) + " is " + ColumnNames.describe(column));
     }
     return destinations;
   }
@@ -256,7 +256,7 @@ final class FieldColumns {
               .formatted(
                   field.heading.text(),
                   ColumnNames.describe(column),
-                  RejectReporter.quote(tag),
+                  FieldText.quote(tag),
                   reference(tag.substring(tag.indexOf('=') + 1) + "." + field.heading.text())));
     }
   }

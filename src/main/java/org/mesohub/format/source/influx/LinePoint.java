@@ -3,7 +3,7 @@ package org.mesohub.format.source.influx;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.text.FieldText;
 
 /**
  * One line: {@code measurement[,tag=value...] field=value[,field=value...] [time]}.
@@ -65,7 +65,7 @@ record LinePoint(
         String key = key("tag");
         String value = name(", ");
         if (value.isEmpty() || tags.put(key, value) != null) {
-          throw new Invalid("tag " + RejectReporter.quote(key) + " is empty or given twice");
+          throw new Invalid("tag " + FieldText.quote(key) + " is empty or given twice");
         }
       }
       while (line.startsWith(" ", at)) {
@@ -75,12 +75,12 @@ record LinePoint(
       do {
         String key = key("field");
         if (fields.put(key, skip('"') ? string(key) : number(key)) != null) {
-          throw new Invalid("field " + RejectReporter.quote(key) + " is given twice");
+          throw new Invalid("field " + FieldText.quote(key) + " is given twice");
         }
       } while (skip(','));
       String time = line.substring(at).strip();
       if (!TIME.matcher(time).matches() || !(time.isEmpty() || skip(' '))) {
-        throw new Invalid("timestamp " + RejectReporter.quote(time) + " is not a whole number");
+        throw new Invalid("timestamp " + FieldText.quote(time) + " is not a whole number");
       }
       return new LinePoint(measurement, tags, fields, time);
     }
@@ -122,7 +122,7 @@ record LinePoint(
     private Value string(String key) throws Invalid {
       String text = until("\"", "\"\\");
       if (!skip('"')) {
-        throw new Invalid("field " + RejectReporter.quote(key) + " lacks its closing quote", true);
+        throw new Invalid("field " + FieldText.quote(key) + " lacks its closing quote", true);
       }
       return new Value(text, true);
     }
@@ -141,7 +141,7 @@ record LinePoint(
         default ->
             throw new Invalid(
                 "field %s has the value %s, which is no number, boolean or quoted string"
-                    .formatted(RejectReporter.quote(key), RejectReporter.quote(text)));
+                    .formatted(FieldText.quote(key), FieldText.quote(text)));
       };
     }
   }

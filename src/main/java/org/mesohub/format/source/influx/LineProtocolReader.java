@@ -23,10 +23,10 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.LineReader;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.source.influx.FieldColumns.Destination;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.format.text.LineSplitter;
 import org.mesohub.heap.HeapPlan;
 import org.mesohub.observation.ClockReading;
@@ -318,7 +318,7 @@ public final class LineProtocolReader extends LineReader {
       sink.applied(ReadOption.STATION);
       sink.warn(
           "lines of %s are not stored: this device of rtl_433 is no weather sensor"
-              .formatted(RejectReporter.quote(SensorTags.model(point))));
+              .formatted(FieldText.quote(SensorTags.model(point))));
       return new Shape(new Series("", Set.of()), "", Map.of(), null, Map.of());
     }
     List<String> naming = stationTags.in(point);
@@ -342,7 +342,7 @@ public final class LineProtocolReader extends LineReader {
             (tag, value) -> {
               if (!naming.contains(tag)) {
                 series.append(',').append(tag).append('=').append(value);
-                sink.note("tag " + RejectReporter.quote(tag) + " is not stored");
+                sink.note("tag " + FieldText.quote(tag) + " is not stored");
               }
             });
     String name = series.toString();
@@ -385,7 +385,7 @@ public final class LineProtocolReader extends LineReader {
               .formatted(
                   other.quoted(),
                   series.quoted(),
-                  RejectReporter.quote(station),
+                  FieldText.quote(station),
                   column.variable(),
                   separation("TAGVALUE", to)));
     }
@@ -456,9 +456,9 @@ public final class LineProtocolReader extends LineReader {
         ? null
         : "field %s of %s would replace the value that %s has for this station and time: %s"
             .formatted(
-                RejectReporter.quote(field),
-                RejectReporter.quote(series.name),
-                RejectReporter.quote(first.name),
+                FieldText.quote(field),
+                FieldText.quote(series.name),
+                FieldText.quote(first.name),
                 separation(difference(series, first), to));
   }
 

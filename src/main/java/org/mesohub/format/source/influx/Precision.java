@@ -2,7 +2,7 @@ package org.mesohub.format.source.influx;
 
 import java.util.Map;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Day;
 
 /** The unit of timestamps. */
@@ -32,7 +32,7 @@ record Precision(String name, long nanos) {
     if (nanos == null) {
       throw new FormatException(
           "precision %s is unknown: expected ns, us, ms, s, m or h"
-              .formatted(RejectReporter.quote(name)));
+              .formatted(FieldText.quote(name)));
     }
     return new Precision(unit, nanos);
   }
@@ -54,6 +54,6 @@ record Precision(String name, long nanos) {
   private LinePoint.Invalid misread(String time, String when) {
     return new LinePoint.Invalid(
         "timestamp %s in %s is %s: state its unit, as in precision=s or --time-format s"
-            .formatted(RejectReporter.quote(time), name, when));
+            .formatted(FieldText.quote(time), name, when));
   }
 }

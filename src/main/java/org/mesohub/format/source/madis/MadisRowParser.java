@@ -16,6 +16,7 @@ import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.text.BinaryDecimal;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.TimeRange;
@@ -184,7 +185,7 @@ final class MadisRowParser {
     if (!Units.convertible(usual.unit(), unit)) {
       sink.warn(
           "%s is not a known unit of %s: its values are stored with that unit, and are not converted or compared"
-              .formatted(RejectReporter.quote(unit), name));
+              .formatted(FieldText.quote(unit), name));
       sink.moved(column, stated);
     }
     return stated;

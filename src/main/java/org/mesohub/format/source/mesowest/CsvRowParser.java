@@ -11,6 +11,7 @@ import org.mesohub.format.source.contract.FusedFields;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.text.CsvFields;
 import org.mesohub.format.text.DecimalParser;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
@@ -90,12 +91,10 @@ public final class CsvRowParser {
     if (time == Timestamps.INVALID) {
       return isFile && CsvLayout.isHeading(fields.strings())
           ? null
-          : "time "
-              + RejectReporter.quote(b, timeAt, timeEnd)
-              + " is not a date yyyy-MM-dd HH:mm:ss";
+          : "time " + FieldText.quote(b, timeAt, timeEnd) + " is not a date yyyy-MM-dd HH:mm:ss";
     }
     if (time < TimeRange.TIME_MIN_MICROS || time >= TimeRange.TIME_END_MICROS) {
-      return "time " + RejectReporter.quote(b, timeAt, timeEnd) + " is not within 1800 to 2199";
+      return "time " + FieldText.quote(b, timeAt, timeEnd) + " is not within 1800 to 2199";
     }
     filler.startRow();
     int values = 0;
@@ -112,7 +111,7 @@ public final class CsvRowParser {
     if (networkEnd > network
         && (b[networkEnd - 1] > '9')
         && DecimalParser.isNotFinite(b, network, networkEnd)) {
-      return "MNET " + RejectReporter.quote(b, network, networkEnd) + " is not a number";
+      return "MNET " + FieldText.quote(b, network, networkEnd) + " is not a number";
     }
     return filler.endRow(
         b,
@@ -134,7 +133,7 @@ public final class CsvRowParser {
       filler.missing(column);
     } else {
       unreadable.add(
-          RejectReporter.number(
+          FieldText.number(
               CsvLayout.NAMES.get(field), state, b, fields.start(field), fields.end(field)));
       return false;
     }

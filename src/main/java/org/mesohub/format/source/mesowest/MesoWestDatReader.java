@@ -6,10 +6,10 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.read.TableReader;
 import org.mesohub.format.text.CsvFields;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
@@ -77,7 +77,7 @@ public final class MesoWestDatReader extends TableReader {
       return count <= TIME
           ? "row has " + count + " fields, expected " + columns.length
           : "time "
-              + RejectReporter.quote(fields.bytes(), fields.start(TIME), fields.end(TIME))
+              + FieldText.quote(fields.bytes(), fields.start(TIME), fields.end(TIME))
               + " is not yyyyMMdd/HHmm within 1800 to 2199";
     }
     headingLines = 0;

@@ -15,6 +15,7 @@ import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.text.DecimalParser;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Named;
@@ -137,8 +138,7 @@ public final class MesoWestRowParser {
       int column = columns[i];
       if (column >= 0 && !value(b, at, column)) {
         int result = number.parse(b, at, at + FIELD);
-        rejects.add(
-            line, RejectReporter.number(names.get(i), result, b, at, at + FIELD), b, off, len);
+        rejects.add(line, FieldText.number(names.get(i), result, b, at, at + FIELD), b, off, len);
         return;
       }
     }
@@ -306,7 +306,7 @@ public final class MesoWestRowParser {
   }
 
   private static String badTime(byte[] b, int at, long time) {
-    String quoted = RejectReporter.quote(b, at, at + 13);
+    String quoted = FieldText.quote(b, at, at + 13);
     if (time != Timestamps.INVALID) {
       return "time " + quoted + " is not within 1800 to 2199";
     }

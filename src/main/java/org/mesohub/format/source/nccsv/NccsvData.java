@@ -18,12 +18,12 @@ import org.mesohub.format.binary.cf.CfColumn;
 import org.mesohub.format.binary.cf.CfColumns;
 import org.mesohub.format.binary.cf.CfVariable;
 import org.mesohub.format.binary.cf.ValidRange;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.records.TableFeed;
 import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.mapping.ColumnMapping;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Day;
 
@@ -59,7 +59,7 @@ final class NccsvData {
       if (variable == null) {
         throw new FormatException(
             "the NCCSV heading in line %d has %s, which the metadata does not describe; correct the name, or add its *DATA_TYPE*"
-                .formatted(line, RejectReporter.quote(name)));
+                .formatted(line, FieldText.quote(name)));
       }
       variables.add(variable);
     }
@@ -185,8 +185,8 @@ final class NccsvData {
       if (rewritten == null) {
         return "time %s is not a time in the units %s"
             .formatted(
-                RejectReporter.quote(values.get(timeIndex)),
-                RejectReporter.quote(variables.get(timeIndex).text("units")));
+                FieldText.quote(values.get(timeIndex)),
+                FieldText.quote(variables.get(timeIndex).text("units")));
       }
       values.set(timeIndex, rewritten);
     }

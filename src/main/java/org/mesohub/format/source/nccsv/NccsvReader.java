@@ -13,10 +13,10 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.binary.cf.CfVariable;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.LineReader;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.DelimitedReader;
 import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.text.CsvFields;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.format.text.LineDecoder;
 import org.mesohub.format.text.LineSplitter;
 
@@ -165,7 +165,7 @@ public final class NccsvReader extends LineReader {
   private static FormatException unreadable(List<String> cells, long line) {
     return new FormatException(
         "the attribute %s of the NCCSV variable %s in line %d is too long or has a stray quote; correct it"
-            .formatted(cells.get(1), RejectReporter.quote(cells.get(0)), line));
+            .formatted(cells.get(1), FieldText.quote(cells.get(0)), line));
   }
 
   private void heading(List<String> cells, long line) {

@@ -8,12 +8,12 @@ import java.time.ZoneId;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.time.CfTimeUnits;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.PatternTimeSyntax;
 import org.mesohub.format.table.time.TimeSyntax;
 import org.mesohub.format.table.time.ZoneNames;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 
@@ -59,9 +59,9 @@ final class NccsvTime {
     return new FormatException(
         "the NCCSV variable %s has the unsupported %s %s; write its times as yyyy-MM-dd'T'HH:mm:ssZ"
             .formatted(
-                RejectReporter.quote(variable.name),
+                FieldText.quote(variable.name),
                 attribute,
-                RejectReporter.quote(variable.text(attribute))));
+                FieldText.quote(variable.text(attribute))));
   }
 
   /** The time of a decoded cell as the table reader knows it; null if it is none. */

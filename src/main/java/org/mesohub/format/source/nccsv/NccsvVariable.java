@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.binary.cf.ValidRange;
-import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.text.FieldText;
 
 /** A variable of an NCCSV file: the attributes that affect its values, and their decoding. */
 final class NccsvVariable {
@@ -150,7 +150,7 @@ final class NccsvVariable {
     if (value == null) {
       throw new FormatException(
           "the %s %s of the NCCSV variable %s is not a number; correct it"
-              .formatted(attribute, RejectReporter.quote(text), RejectReporter.quote(name)));
+              .formatted(attribute, FieldText.quote(text), FieldText.quote(name)));
     }
     return value.compareTo(neutral) == 0 ? null : value.stripTrailingZeros();
   }

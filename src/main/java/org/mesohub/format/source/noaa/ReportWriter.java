@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadOption;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.CellWriter;
 import org.mesohub.format.table.FieldReader;
@@ -19,6 +18,7 @@ import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.heading.ColumnNames;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ValueKind;
@@ -168,7 +168,7 @@ public final class ReportWriter implements FieldReader {
   }
 
   void reject(int index, String text, String fault) {
-    cells.reject(table.name(index) + " " + RejectReporter.quote(text) + " " + fault);
+    cells.reject(table.name(index) + " " + FieldText.quote(text) + " " + fault);
   }
 
   /** Counts values for a warning, which is their number followed by the finding. */

@@ -8,11 +8,11 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.read.TableReader;
 import org.mesohub.format.text.CsvFields;
 import org.mesohub.format.text.DecimalParser;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.format.text.LineSplitter;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -128,7 +128,7 @@ public final class OklahomaReader extends TableReader {
     }
     int minutes = number.parse(b, fields.start(time), fields.end(time));
     if (minutes < 0) {
-      return RejectReporter.number("TIME", minutes, b, fields.start(time), fields.end(time));
+      return FieldText.number("TIME", minutes, b, fields.start(time), fields.end(time));
     }
     long micros = base + Math.round(Decimal.toDouble(number.unscaled, minutes) * MINUTE);
     if (Math.abs(number.unscaled) > 1e9 || !TimeRange.ALL.contains(micros)) {

@@ -19,14 +19,14 @@ import org.mesohub.format.StationRecord;
 import org.mesohub.format.json.JsonCursor;
 import org.mesohub.format.read.AdjustedMark;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.read.LocalTimeResolver;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.text.DecimalParser;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.Units;
@@ -182,16 +182,16 @@ final class SynopticStation {
           case "QC" -> flags = skipped(json);
           case "UNITS" -> units = responseUnits.plus(json);
           case "STID",
-              "MNET_ID",
-              "MNET_SHORTNAME",
-              "NAME",
-              "STATE",
-              "COUNTRY",
-              "STATUS",
-              "TIMEZONE",
-              "LATITUDE",
-              "LONGITUDE",
-              "ELEVATION" ->
+                  "MNET_ID",
+                  "MNET_SHORTNAME",
+                  "NAME",
+                  "STATE",
+                  "COUNTRY",
+                  "STATUS",
+                  "TIMEZONE",
+                  "LATITUDE",
+                  "LONGITUDE",
+                  "ELEVATION" ->
               facts.put(name, json.text());
           default -> addOther(name, skipped(json));
         }
@@ -249,7 +249,7 @@ final class SynopticStation {
             elevation(),
             "",
             fact("STATUS"),
-            LocalTimeResolver.zone(zone) == null ? "" : zone);
+            TimeExpression.zone(zone).orElse(null) == null ? "" : zone);
     Map<String, String> attributes = new HashMap<>();
     addAttribute(attributes, "MNET_SHORTNAME", fact("MNET_SHORTNAME"));
     if (record.timeZone().isEmpty()) {
@@ -382,7 +382,7 @@ final class SynopticStation {
     if (values.hasValue() && values.count != times) {
       rejectCell.accept(
           "%s has %d values for %d times, so none of them was stored"
-              .formatted(RejectReporter.quote(name), values.count, times));
+              .formatted(FieldText.quote(name), values.count, times));
     }
     return values.count == times;
   }
@@ -413,7 +413,7 @@ final class SynopticStation {
         row.add(checks(name, column, failed));
       }
     } else if (value.hasValue()) {
-      rejectCell.accept(RejectReporter.quote(name) + " has a value, but no date_time");
+      rejectCell.accept(FieldText.quote(name) + " has a value, but no date_time");
     }
   }
 
@@ -513,7 +513,7 @@ final class SynopticStation {
     if (!usual.isEmpty() && !Units.convertible(usual, column.unit())) {
       sink.warn(
           "%s is not a known unit of %s: its values are stored with that unit, and are not converted or compared"
-              .formatted(RejectReporter.quote(column.unit()), variable));
+              .formatted(FieldText.quote(column.unit()), variable));
       sink.moved(column.withUnit(usual), column);
     }
     return column;

@@ -9,7 +9,7 @@ import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.LocalTimeResolver;
-import org.mesohub.format.read.RejectReporter;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Timestamps;
 
 /**
@@ -40,7 +40,7 @@ final class SynopticTimes {
     if (zone == null && offset < 0) {
       throw FormatException.asking(
           "the time "
-              + RejectReporter.quote(time)
+              + FieldText.quote(time)
               + " has no offset; nothing was stored: put the file with --zone UTC or the zone of"
               + " its stations, or request it without timeformat",
           Question.of(ReadOption.ZONE, "the times have no offset"));

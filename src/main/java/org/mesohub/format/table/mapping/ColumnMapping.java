@@ -6,6 +6,7 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.text.LineRules;
 import org.mesohub.observation.Column;
@@ -137,5 +138,10 @@ public record ColumnMapping(
   public boolean isOptional(Role role) {
     return source.hasOptionalColumns()
         && (role == Role.STATION ? !isStationList() : role.compareTo(Role.NAME) >= 0);
+  }
+
+  /** The columns that its lines name, in their order. */
+  public List<Column> named() {
+    return Stream.concat(values().values().stream(), constants().keySet().stream()).toList();
   }
 }

@@ -20,12 +20,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.MappedVariables;
-import org.mesohub.format.read.LocalTimeResolver;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.table.mapping.Target.Style;
 import org.mesohub.format.table.time.PatternTimeSyntax;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Verdict;
 
@@ -458,7 +458,7 @@ final class MappingParser {
   }
 
   private static @Nullable ZoneId zone(@Nullable String name) {
-    ZoneId zone = name == null ? null : LocalTimeResolver.zone(name);
+    ZoneId zone = name == null ? null : TimeExpression.zone(name).orElse(null);
     if (name != null && zone == null) {
       throw invalid(
           "the mapping's zone '" + name + "' is not known; write UTC, -07:00 or America/Denver");

@@ -16,7 +16,6 @@ import java.util.regex.PatternSyntaxException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.read.LocalTimeResolver;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.text.LineRules;
 import org.mesohub.observation.TimeExpression;
@@ -103,7 +102,7 @@ final class RuleParser {
       (name.startsWith("trace") ? traces : zeros).put(ofColumn.group(2), list(value));
     } else if (former.matches()) {
       formerUntilYear = Integer.parseInt(former.group(1));
-      if (!(LocalTimeResolver.zone(value) instanceof ZoneOffset offset)) {
+      if (!(TimeExpression.zone(value).orElse(null) instanceof ZoneOffset offset)) {
         throw badLine.apply("has the zone '" + value + "'; use an offset such as +01:00");
       }
       formerZone = offset;

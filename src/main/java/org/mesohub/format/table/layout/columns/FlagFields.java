@@ -12,7 +12,6 @@ import java.util.TreeSet;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import org.mesohub.format.FormatException;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.CellWriter;
 import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.KeyField;
@@ -21,6 +20,7 @@ import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TextField;
 import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.table.mapping.FlagCodes;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
@@ -229,7 +229,7 @@ public final class FlagFields {
       String list =
           shown.stream()
               .limit(CODES_SHOWN_MAX)
-              .map(RejectReporter::quote)
+              .map(FieldText::quote)
               .collect(Collectors.joining(", ", "", shown.size() > CODES_SHOWN_MAX ? ", ..." : ""));
       table.warn(PutCode.FLAG_CODES_UNKNOWN.of(list, table.name(index), consequence));
     }

@@ -14,7 +14,6 @@ import org.mesohub.format.FieldChanges.UnitSource;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReadField;
 import org.mesohub.format.SensorRecord;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Fields;
@@ -39,6 +38,7 @@ import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.table.mapping.Target.Style;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.notice.Argument;
 import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
@@ -262,7 +262,7 @@ final class MappedFields {
           if (code.isEmpty() && !column.unit().isEmpty()) {
             context.warn(
                 "the unit %s of '%s' is unknown, so %s is used"
-                    .formatted(RejectReporter.quote(text), name, column.unit()));
+                    .formatted(FieldText.quote(text), name, column.unit()));
           }
           return code.orElse("");
         });

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
-import org.mesohub.format.read.LocalTimeResolver;
 import org.mesohub.format.source.campbell.TableInterval;
 import org.mesohub.format.table.CellWriter;
 import org.mesohub.format.table.FieldReader;
@@ -29,6 +28,7 @@ import org.mesohub.format.table.layout.columns.TimeColumns;
 import org.mesohub.format.table.mapping.TimeConvention;
 import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeExpression;
 
 /** Plans the times and intervals of a mapped table. */
 final class MappedTimes {
@@ -123,7 +123,7 @@ final class MappedTimes {
       int seconds = 60 * (int) Math.round(hours * 60);
       return ZoneOffset.ofTotalSeconds(offset.group(1).equals("-") ? -seconds : seconds);
     }
-    ZoneId named = LocalTimeResolver.zone(text);
+    ZoneId named = TimeExpression.zone(text).orElse(null);
     if (named == null) {
       throw new FormatException(
           "the title's zone '%s' is not known; nothing was stored: correct it to an offset such as -07:00"

@@ -14,7 +14,6 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.Question;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.format.read.LocalTimeResolver;
 import org.mesohub.format.table.FieldReader;
 import org.mesohub.format.table.Fields;
 import org.mesohub.format.table.KeyField;
@@ -32,6 +31,7 @@ import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ColumnReport;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
+import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 
@@ -126,7 +126,7 @@ public final class IemLayout implements TableLayout {
       int arrow = comment.indexOf("->");
       if (comment.contains("Time Zone") && arrow > 0) {
         String name = comment.substring(arrow + 2).strip();
-        table.context().declaredZone = LocalTimeResolver.zone(name);
+        table.context().declaredZone = TimeExpression.zone(name).orElse(null);
         if (table.context().declaredZone == null) {
           throw new FormatException("the file's time zone is '" + name + "', which is unknown");
         }
@@ -135,7 +135,7 @@ public final class IemLayout implements TableLayout {
     Matcher named = ZONE_IN_HEADING.matcher(table.name(valid));
     ZoneId ofHeading =
         named.matches()
-            ? LocalTimeResolver.zone(named.group(1))
+            ? TimeExpression.zone(named.group(1)).orElse(null)
             : KeyHeadings.zone(table.heading(valid));
     return ofHeading == null ? table.context().declaredZone : ofHeading;
   }

@@ -18,7 +18,6 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReadOption;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
@@ -32,6 +31,7 @@ import org.mesohub.format.table.time.PatternTimeSyntax;
 import org.mesohub.format.table.time.TimeSample;
 import org.mesohub.format.table.time.TimeSyntax;
 import org.mesohub.format.table.time.ZoneNames;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.notice.PutCode;
 import org.mesohub.observation.TimeRange;
 
@@ -209,8 +209,8 @@ final class ListPeriods {
       fault =
           "the period from %s to %s is empty; its end%s must be after its start"
               .formatted(
-                  RejectReporter.quote(row.cell(from)),
-                  RejectReporter.quote(row.cell(to)),
+                  FieldText.quote(row.cell(from)),
+                  FieldText.quote(row.cell(to)),
                   inclusion > 0 ? "" : " is excluded, and");
       return null;
     }
@@ -226,7 +226,7 @@ final class ListPeriods {
     if (bound == null) {
       fault =
           "%s %s is not a year, a month such as 2024-07, or %s"
-              .formatted(table.name(index), RejectReporter.quote(cell), syntax.expected());
+              .formatted(table.name(index), FieldText.quote(cell), syntax.expected());
       return null;
     }
     if (index == to && bound.unit != null) {
@@ -253,7 +253,7 @@ final class ListPeriods {
             .formatted(
                 table.name(to),
                 inclusion > 0 ? "included, because the next period begins after it" : "excluded",
-                RejectReporter.quote(cell),
+                FieldText.quote(cell),
                 end.shown.toLocalDate());
     if (inclusion == 0) {
       context.warn(text + "; write the following date to include it");

@@ -17,7 +17,6 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.StationRecord;
-import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.read.Sentinels;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.DelimitedReader;
@@ -27,6 +26,7 @@ import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSection;
+import org.mesohub.format.text.FieldText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
@@ -222,8 +222,7 @@ public final class StationListSection implements TableSection {
       return null;
     }
     boolean isElevation = column.variable().equals(ELEVATION);
-    String name =
-        (isElevation ? "elevation" : column.variable()) + " " + RejectReporter.quote(cell);
+    String name = (isElevation ? "elevation" : column.variable()) + " " + FieldText.quote(cell);
     ValueRange possible = VariableDictionary.range(column).orElse(null);
     NumberSyntax numbers = context.numbers();
     boolean isLongitude = column.variable().equals("longitude");
