@@ -116,10 +116,10 @@ tests:
             exp_annotations: {summary: "No scrape job has a name that starts with mesohub. Check prometheus.yml."}
   - interval: 1m
     input_series:
-      - {series: 'mesohub_raft_leads{job="mesohub", instance="a"}', values: 0+0x70}
-      - {series: 'mesohub_raft_leads{job="mesohub", instance="b"}', values: 0+0x70}
-      - {series: 'mesohub_raft_leads{job="mesohub-2", instance="a"}', values: 0+0x70}
-      - {series: 'mesohub_raft_leads{job="mesohub-2", instance="b"}', values: 1+0x70}
+      - {series: 'mesohub_raft_is_leader{job="mesohub", instance="a"}', values: 0+0x70}
+      - {series: 'mesohub_raft_is_leader{job="mesohub", instance="b"}', values: 0+0x70}
+      - {series: 'mesohub_raft_is_leader{job="mesohub-2", instance="a"}', values: 0+0x70}
+      - {series: 'mesohub_raft_is_leader{job="mesohub-2", instance="b"}', values: 1+0x70}
     alert_rule_test:
       - {alertname: MesohubNoLeader, eval_time: 0m, exp_alerts: []}
       - alertname: MesohubNoLeader

@@ -76,9 +76,8 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: "No scrape job has a name that starts with mesohub. Check prometheus.yml."
-      # The older name, because the leader may still run 0.1.0 during a rolling upgrade.
       - alert: MesohubNoLeader
-        expr: max by (job) (mesohub_raft_leads) == 0
+        expr: max by (job) (mesohub_raft_is_leader) == 0
         for: 1m
         labels: {severity: critical}
         annotations:

@@ -49,7 +49,7 @@ public final class GrpcMetrics {
     this.inFlight = registry.gauge("mesohub.grpc.in.flight", new AtomicInteger());
     this.lastBackupSeconds =
         registry.gauge("mesohub.backup.last.success.timestamp.seconds", new AtomicLong());
-    this.shedCalls = registry.counter("mesohub.grpc.turned.away");
+    this.shedCalls = registry.counter("mesohub.grpc.shed");
     this.puts = registry.counter("mesohub.puts");
     this.stored = rows(registry, "stored");
     this.unchanged = rows(registry, "unchanged");
@@ -94,7 +94,7 @@ public final class GrpcMetrics {
   @Internal
   public void relayed(String path, String status, long nanos) {
     inFlight.decrementAndGet();
-    Timer.builder("mesohub.grpc.relayed")
+    Timer.builder("mesohub.grpc.proxied")
         .tags("method", path.substring(1), "status", status)
         .serviceLevelObjectives(LATENCY_BUCKETS)
         .register(registry)

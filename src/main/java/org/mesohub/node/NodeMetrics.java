@@ -106,11 +106,11 @@ final class NodeMetrics {
 
   private void log(RatisLog log) {
     gauge("mesohub.raft.term", log, l -> l.status().term());
-    gauge("mesohub.raft.leads", log, l -> l.reign() > 0 ? 1 : 0);
+    gauge("mesohub.raft.is.leader", log, l -> l.reign() > 0 ? 1 : 0);
     gauge("mesohub.raft.commit.index", log, l -> l.status().commitIndex());
     gauge("mesohub.raft.applied.index", log, l -> l.status().appliedIndex());
     gauge("mesohub.raft.voters", log, l -> l.status().voters().size());
-    gauge("mesohub.raft.trouble", log, l -> l.trouble().isPresent() ? 1 : 0);
+    gauge("mesohub.raft.log.unhealthy", log, l -> l.trouble().isPresent() ? 1 : 0);
   }
 
   private void disk(DiskSpaceMonitor disk) {
@@ -120,10 +120,10 @@ final class NodeMetrics {
   }
 
   private void upkeep(Upkeep upkeep) {
-    counter("mesohub.upkeep.compacted.days", upkeep, u -> u.counters().compacted().sum());
-    counter("mesohub.upkeep.collected.chunks", upkeep, u -> u.counters().collected().sum());
-    counter("mesohub.upkeep.dropped.days", upkeep, u -> u.counters().dropped().sum());
-    counter("mesohub.upkeep.failures", upkeep, u -> u.counters().failures().sum());
+    counter("mesohub.maintenance.compacted.days", upkeep, u -> u.counters().compacted().sum());
+    counter("mesohub.maintenance.collected.chunks", upkeep, u -> u.counters().collected().sum());
+    counter("mesohub.maintenance.dropped.days", upkeep, u -> u.counters().dropped().sum());
+    counter("mesohub.maintenance.failures", upkeep, u -> u.counters().failures().sum());
   }
 
   private void scrub(Scrub scrub) {
@@ -172,7 +172,7 @@ final class NodeMetrics {
   void results(ResultCache results) {
     counter("mesohub.cache.hits", results, r -> r.counts().hits());
     counter("mesohub.cache.misses", results, r -> r.counts().misses());
-    counter("mesohub.cache.shared", results, r -> r.counts().shared());
+    counter("mesohub.cache.coalesced", results, r -> r.counts().shared());
     counter("mesohub.cache.sent.bytes", results, r -> r.counts().bytes());
     counter("mesohub.cache.saved.seconds", results, r -> r.counts().savedMillis() / MILLIS);
     counter("mesohub.cache.evictions", results, r -> r.counts().held().evictions());
@@ -193,21 +193,21 @@ final class NodeMetrics {
 
   /** Registers whether the node is saturated: a gRPC or HTTP request is waiting for capacity. */
   void crowded(BooleanSupplier crowded) {
-    gauge("mesohub.crowded", crowded, c -> c.getAsBoolean() ? 1 : 0);
+    gauge("mesohub.saturated", crowded, c -> c.getAsBoolean() ? 1 : 0);
   }
 
   void repair(Repair repair, Surplus surplus, RepairScheduler repairs) {
-    gauge("mesohub.repair.chunks.short", repairs, r -> orNaN(r.lacking()));
-    gauge("mesohub.repair.whole", repairs, r -> r.isWhole() ? 1 : 0);
-    counter("mesohub.replication.surplus.removed", surplus, Surplus::removed);
+    gauge("mesohub.repair.under.replicated.chunks", repairs, r -> orNaN(r.lacking()));
+    gauge("mesohub.repair.fully.replicated", repairs, r -> r.isWhole() ? 1 : 0);
+    counter("mesohub.replication.excess.replicas.removed", surplus, Surplus::removed);
     counter("mesohub.repair.copies", repair, Repair::copies);
     gauge("mesohub.repair.round.checked", repair, r -> r.progress().checked());
     gauge(
-        "mesohub.repair.round.lacking",
+        "mesohub.repair.round.missing.replicas",
         repair,
         r -> r.progress().missing() - r.progress().copied());
     gauge("mesohub.repair.round.lost", repair, r -> r.progress().lost());
-    gauge("mesohub.repair.round.unheard", repair, r -> r.progress().unheard());
+    gauge("mesohub.repair.round.unreachable.replicas", repair, r -> r.progress().unheard());
   }
 
   private static double orNaN(long number) {
@@ -215,8 +215,9 @@ final class NodeMetrics {
   }
 
   void replication(ReplicationCounters counters) {
-    counter("mesohub.replication.chunks.whole", counters, c -> c.replicated().sum());
-    counter("mesohub.replication.chunks.short", counters, c -> c.underReplicated().sum());
+    counter("mesohub.replication.fully.replicated.chunks", counters, c -> c.replicated().sum());
+    counter(
+        "mesohub.replication.under.replicated.chunks", counters, c -> c.underReplicated().sum());
     counter("mesohub.replication.read.repairs", counters, c -> c.readRepairs().sum());
     counter("mesohub.replication.remote.reads", counters, c -> c.remoteReads().sum());
   }
@@ -278,13 +279,13 @@ final class NodeMetrics {
 
   private record PeerMeters(MeterRegistry registry, FederationApi federation, String cluster) {
     void register() {
-      gauge(PEERS + "current", state -> state, state -> state.isInOrder() ? 1 : 0);
-      counter("asked", Counts::asked);
-      counter("avoided", Counts::avoided);
-      counter("in.vain", Counts::inVain);
+      gauge(PEERS + "digest.fresh", state -> state, state -> state.isInOrder() ? 1 : 0);
+      counter("queries", Counts::asked);
+      counter("skipped", Counts::avoided);
+      counter("false.positives", Counts::inVain);
       counter("failed", Counts::failed);
       counter("rows", Counts::rows);
-      counter("repeated", Counts::repeated);
+      counter("retries", Counts::repeated);
       counter("hedged", Counts::hedged);
       syncGauges(PUSHES, PeerState::push);
       syncGauges(PULLS, PeerState::pull);
@@ -294,8 +295,8 @@ final class NodeMetrics {
     }
 
     private void syncGauges(String name, Function<PeerState, @Nullable Passed> direction) {
-      gauge(name + "behind", direction, Passed::behind);
-      gauge(name + "waiting", direction, p -> p.trouble().isEmpty() ? 0 : 1);
+      gauge(name + "lag.commits", direction, Passed::behind);
+      gauge(name + "stalled", direction, p -> p.trouble().isEmpty() ? 0 : 1);
       gauge(name + "rows", direction, Passed::rows);
     }
 

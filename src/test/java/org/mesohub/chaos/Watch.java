@@ -98,7 +98,7 @@ final class Watch implements AutoCloseable {
     long giveUp = System.nanoTime() + patienceMillis * 1_000_000;
     String why = "did not answer";
     while (System.nanoTime() < giveUp) {
-      String trouble = members.metric(number, "mesohub_raft_trouble");
+      String trouble = members.metric(number, "mesohub_raft_log_unhealthy");
       long before = applied(number);
       if (trouble.isEmpty() || before < 0) {
         pause(PERIOD_MILLIS);
@@ -123,7 +123,7 @@ final class Watch implements AutoCloseable {
     long giveUp = System.nanoTime() + patienceMillis * 1_000_000;
     while (System.nanoTime() < giveUp) {
       int leader = leader();
-      if (leader > 0 && members.metric(leader, "mesohub_repair_whole").equals("1.0")) {
+      if (leader > 0 && members.metric(leader, "mesohub_repair_fully_replicated").equals("1.0")) {
         return true;
       }
       pause(PERIOD_MILLIS);

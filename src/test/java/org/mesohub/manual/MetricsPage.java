@@ -24,8 +24,8 @@ final class MetricsPage {
       Map.of(
           "mesohub_damage_day_chunks", List.of("= gauge", "day", "network"),
           "process_cpu_seconds_total", List.of("= counter"),
-          "process_files_max_files", List.of("= gauge"),
-          "process_files_open_files", List.of("= gauge"),
+          "process_max_fds", List.of("= gauge"),
+          "process_open_fds", List.of("= gauge"),
           "process_resident_memory_bytes", List.of("= gauge"));
 
   private MetricsPage() {}
@@ -33,19 +33,14 @@ final class MetricsPage {
   static String text() throws IOException {
     Map<String, Set<String>> baseline = Surface.released("metric-labels.txt");
     Map<String, List<String>> metrics = new TreeMap<>();
-    Map<String, String> olderNames = new TreeMap<>();
+
     for (String line : Resources.lines(NodeRegistry.class, "metrics.tsv").toList()) {
-      String[] cells = line.split("\t"); // name, newer name, help
-      String name = cells[1].isEmpty() ? cells[0] : cells[1];
+      String[] cells = line.split("\t"); // name, help
+      String name = cells[0];
       List<String> typeAndLabels =
-          baseline.containsKey(name)
-              ? List.copyOf(baseline.get(name))
-              : BEYOND_BASELINE.get(cells[0]);
+          baseline.containsKey(name) ? List.copyOf(baseline.get(name)) : BEYOND_BASELINE.get(name);
       assertThat(typeAndLabels).as("%s in metric-labels.txt; see MonitoringIT", name).isNotNull();
-      metrics.put(name, metric(name, typeAndLabels, cells[2]));
-      if (!cells[1].isEmpty()) {
-        olderNames.put(name, cells[0]);
-      }
+      metrics.put(name, metric(name, typeAndLabels, cells[1]));
     }
     return """
         # Metrics and Prometheus alerts
@@ -56,11 +51,6 @@ final class MetricsPage {
         ## Metrics
 
         %s
-        ## Older names
-
-        Both names are exported, with the same samples.
-
-        %s
         ## Prometheus alerts
 
         [alerts.yml](../../deploy/monitoring/alerts.yml) has the expressions. An alert fires when its condition has held for the time given here.
@@ -68,10 +58,6 @@ final class MetricsPage {
         %s"""
         .formatted(
             Markdown.table("metric, type, labels, description", metrics.values().stream()),
-            Markdown.table(
-                "metric, older name",
-                olderNames.entrySet().stream()
-                    .map(e -> List.of(Markdown.code(e.getKey()), Markdown.code(e.getValue())))),
             alerts());
   }
 

@@ -268,12 +268,13 @@ class ClusterIT {
               .contains("mesohub_raft_voters 3.0")
               .contains("mesohub_scrub_rounds_total 1.0")
               .containsPattern("mesohub_bus_up\\{member=\"node[123]\"} 1.0")
-              .containsPattern("mesohub_raft_leads 0.0")
-              .contains("mesohub_repair_whole 0.0");
+              .containsPattern("mesohub_raft_is_leader 0.0")
+              .contains("mesohub_repair_fully_replicated 0.0");
         });
     eventually(
         "every chunk where it belongs",
-        () -> assertThat(leading().page("/metrics")).contains("mesohub_repair_whole 1.0"));
+        () ->
+            assertThat(leading().page("/metrics")).contains("mesohub_repair_fully_replicated 1.0"));
   }
 
   @Test

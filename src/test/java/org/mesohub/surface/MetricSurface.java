@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.mesohub.node.metrics.NodeRegistry;
 
 /** Mesohub's own metrics. Those of the JVM depend on its version and garbage collector. */
@@ -15,15 +14,14 @@ public final class MetricSurface {
 
   private MetricSurface() {}
 
-  /** The names and aliases in {@code metrics.tsv}, which MonitoringIT compares with a cluster's. */
+  /** The names in {@code metrics.tsv}, which MonitoringIT compares with a cluster's. */
   static Surface names() throws IOException {
     var surface = new Surface();
     try (var table = NodeRegistry.class.getResourceAsStream("metrics.tsv")) {
       new String(table.readAllBytes(), UTF_8)
           .lines()
           .filter(line -> line.startsWith("mesohub_"))
-          .flatMap(line -> Stream.of(line.split("\t")).limit(2))
-          .filter(name -> !name.isEmpty())
+          .map(line -> line.substring(0, line.indexOf('\t')))
           .forEach(surface::add);
     }
     return surface;

@@ -32,7 +32,7 @@ public record BackupLabel(
   /** The backup format that this release reads. */
   public static final int FORMAT = 1;
 
-  private static final String TITLE = "Mesohub backup; see docs/OPERATIONS.md\n";
+  private static final String TITLE = "Mesohub backup; see docs/operations/backup.md\n";
 
   public static BackupLabel of(BackupHeader header, ChunkId list) {
     return new BackupLabel(

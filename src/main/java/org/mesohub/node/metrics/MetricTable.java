@@ -6,18 +6,13 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Resources;
 
-/**
- * Applies the help text and aliases of {@code metrics.tsv} to a scrape in Prometheus text format.
- * An alias is a copy of the text, so its samples always equal those of the original.
- */
+/** Applies the help texts of {@code metrics.tsv} to a scrape in Prometheus text format. */
 final class MetricTable {
-  /** The alias is empty for a metric that has none. */
-  record Entry(String alias, String help) {}
-
-  static final Map<String, Entry> ENTRIES = load();
+  /** By the name of a metric. */
+  static final Map<String, String> TEXTS = load();
 
   private static final String HELP = "# HELP ";
-  private static final String TYPE = "# TYPE ";
+
   private static final String MAX = "_max";
 
   /** Micrometer starts every family with a help line, which may be blank. */
@@ -34,35 +29,28 @@ final class MetricTable {
 
   private static void annotate(String family, StringBuilder text) {
     String name = family.substring(HELP.length(), family.indexOf(' ', HELP.length()));
-    Entry entry = find(name);
-    if (entry == null) {
+    String help = find(name);
+    if (help == null) {
       text.append(family);
       return;
     }
-    String body = family.substring(family.indexOf('\n'));
-    text.append(HELP).append(name).append(' ').append(entry.help).append(body);
-    if (!entry.alias.isEmpty()) {
-      text.append(HELP).append(entry.alias).append(' ').append(entry.help);
-      text.append(" Same as ").append(name).append('.');
-      text.append(
-          body.replace("\n" + TYPE + name, "\n" + TYPE + entry.alias)
-              .replace("\n" + name, "\n" + entry.alias));
-    }
+    text.append(HELP)
+        .append(name)
+        .append(' ')
+        .append(help)
+        .append(family, family.indexOf('\n'), family.length());
   }
 
   /** Micrometer exports the recent maximum of a timer as a family of its own. */
-  private static @Nullable Entry find(String name) {
-    Entry timer =
-        name.endsWith(MAX) ? ENTRIES.get(name.substring(0, name.length() - MAX.length())) : null;
-    return timer == null
-        ? ENTRIES.get(name)
-        : new Entry(
-            timer.alias.isEmpty() ? "" : timer.alias + MAX, timer.help + " Recent maximum.");
+  private static @Nullable String find(String name) {
+    String timer =
+        name.endsWith(MAX) ? TEXTS.get(name.substring(0, name.length() - MAX.length())) : null;
+    return timer == null ? TEXTS.get(name) : timer + " Recent maximum.";
   }
 
-  private static Map<String, Entry> load() {
+  private static Map<String, String> load() {
     return Resources.lines(MetricTable.class, "metrics.tsv")
         .map(line -> line.split("\t", -1))
-        .collect(Collectors.toUnmodifiableMap(row -> row[0], row -> new Entry(row[1], row[2])));
+        .collect(Collectors.toUnmodifiableMap(row -> row[0], row -> row[1]));
   }
 }

@@ -18,6 +18,7 @@ public final class NodeRegistry extends PrometheusMeterRegistry {
 
   public NodeRegistry(String version) {
     super(PrometheusConfig.DEFAULT);
+    config().meterFilter(ProcessMetrics.STANDARD_NAMES);
     Gauge.builder("mesohub.build.info", () -> 1).tag("version", version).register(this);
   }
 
@@ -27,7 +28,7 @@ public final class NodeRegistry extends PrometheusMeterRegistry {
     freshness = new FreshnessMetrics(this, chunks, snapshots, clockMicros);
   }
 
-  /** Includes the help text and aliases of {@code metrics.tsv}. Blocks. */
+  /** Includes the help texts of {@code metrics.tsv}. Blocks. */
   @Override
   public String scrape() {
     refresh();

@@ -2,6 +2,7 @@ package org.mesohub.node.metrics;
 
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import io.micrometer.core.instrument.Meter;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.micrometer.core.instrument.binder.jvm.ClassLoaderMetrics;
@@ -12,11 +13,13 @@ import io.micrometer.core.instrument.binder.jvm.JvmThreadMetrics;
 import io.micrometer.core.instrument.binder.system.FileDescriptorMetrics;
 import io.micrometer.core.instrument.binder.system.ProcessorMetrics;
 import io.micrometer.core.instrument.binder.system.UptimeMetrics;
+import io.micrometer.core.instrument.config.MeterFilter;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -24,6 +27,19 @@ import java.util.regex.Pattern;
 final class ProcessMetrics implements AutoCloseable {
   private static final Path STATUS = Path.of("/proc/self/status");
   private static final Pattern RESIDENT = Pattern.compile("VmRSS:\\s+(\\d+) kB");
+
+  private static final Map<String, String> RENAMED =
+      Map.of("process.files.open", "process.open.fds", "process.files.max", "process.max.fds");
+
+  /** Gives Micrometer's meters the names that Prometheus has for them. */
+  static final MeterFilter STANDARD_NAMES =
+      new MeterFilter() {
+        @Override
+        public Meter.Id map(Meter.Id id) {
+          String name = RENAMED.get(id.getName());
+          return name == null ? id : id.withName(name).withBaseUnit(null);
+        }
+      };
 
   private final JvmGcMetrics collections = new JvmGcMetrics();
 

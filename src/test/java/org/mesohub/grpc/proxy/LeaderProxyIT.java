@@ -191,7 +191,7 @@ class LeaderProxyIT {
     assertThat(port.here.puts).isEmpty();
     assertThat(port.registry.scrape())
         .contains(
-            "mesohub_grpc_relayed_seconds_count{method=\"mesohub.v1.ObservationService/Put\",status=\"0\"}"
+            "mesohub_grpc_proxied_seconds_count{method=\"mesohub.v1.ObservationService/Put\",status=\"0\"}"
                 + " 1")
         .contains("mesohub_grpc_in_flight 0.0");
   }

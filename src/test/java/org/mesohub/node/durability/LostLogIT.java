@@ -164,10 +164,11 @@ class LostLogIT {
     recover(config, "--yes").succeeded();
     try (var node = start(config)) {
       node.compact();
-      assertThat(RecoveryRig.metric(node, "mesohub_upkeep_collected_chunks_total")).isZero();
+      assertThat(RecoveryRig.metric(node, "mesohub_maintenance_collected_chunks_total")).isZero();
       RecoveryRig.remove(SetAside.in(data).get(0).folder());
       node.compact();
-      assertThat(RecoveryRig.metric(node, "mesohub_upkeep_collected_chunks_total")).isPositive();
+      assertThat(RecoveryRig.metric(node, "mesohub_maintenance_collected_chunks_total"))
+          .isPositive();
       assertThat(all(node)).hasSize(5);
     }
   }
@@ -214,7 +215,8 @@ class LostLogIT {
       node.put(file("B", 0, LARGE));
       node.compact();
       rows = all(node);
-      assertThat(RecoveryRig.metric(node, "mesohub_upkeep_collected_chunks_total")).isPositive();
+      assertThat(RecoveryRig.metric(node, "mesohub_maintenance_collected_chunks_total"))
+          .isPositive();
       RecoveryRig.copy(data.resolve("mongo"), copy.resolve("mongo"));
     }
     config = RecoveryRig.configure(copy, "");

@@ -235,7 +235,7 @@ class SendBuffersIT {
       NodeFixture.eventually("a put", () -> one.put(generated()));
       // One host may have 1,000 relayed calls for each event loop, and the flood has them all.
       String elsewhere = "127.0.0.2";
-      NodeFixture follower = metric(one, "mesohub_raft_leads") == 1 ? other : one;
+      NodeFixture follower = metric(one, "mesohub_raft_is_leader") == 1 ? other : one;
       flood(
           follower, new Load("getHandler", CONTRACT, HTTP_2, 20, Reading.NEVER), CALLS, elsewhere);
       flood(

@@ -80,7 +80,7 @@ class MonitoringIT {
         () -> {
           scrapes = nodes.stream().map(node -> node.page("/metrics")).collect(Collectors.joining());
           return assertThat(scrapes)
-              .contains("jvm_gc_pause", "grpc_relayed", "grpc_calls", "http_requests", "STOPPED");
+              .contains("jvm_gc_pause", "grpc_proxied", "grpc_calls", "http_requests", "STOPPED");
         });
   }
 
@@ -135,24 +135,12 @@ class MonitoringIT {
   void everyMetricHasHelpText() {
     assertThat(matches("(?m)^# HELP (\\w+) \\S", scrapes))
         .containsAll(matches("(?m)^# TYPE (\\w+)", scrapes))
-        .containsAll(unconditional(MetricTable.ENTRIES.keySet().stream()));
+        .containsAll(unconditional(MetricTable.TEXTS.keySet().stream()));
   }
 
   @Test
   void typesAndLabelsAreThoseOfTheBaseline() throws Exception {
     MetricSurface.labels(scrapes).check("metric-labels.txt");
-  }
-
-  @Test
-  void aliasesHaveTheSamplesOfTheirOriginals() {
-    MetricTable.ENTRIES.forEach(
-        (name, entry) -> {
-          if (!entry.alias().isEmpty()) {
-            assertThat(matches("(?m)^(?:# TYPE )?" + entry.alias() + "(.*)", scrapes))
-                .isNotEmpty()
-                .isEqualTo(matches("(?m)^(?:# TYPE )?" + name + "(.*)", scrapes));
-          }
-        });
   }
 
   @Test
