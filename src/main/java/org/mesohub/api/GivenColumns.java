@@ -44,9 +44,7 @@ public final class GivenColumns {
     }
     return lines.isEmpty()
         ? header
-        : header
-            .setFormat(OptionGuard.markColumns(header.getFormat()))
-            .addAnswers(PutHeader.Answer.newBuilder().setLines(String.join("\n", lines)));
+        : header.addAnswers(PutHeader.Answer.newBuilder().setLines(String.join("\n", lines)));
   }
 
   /** The line of a mapping for a list of units. Throws {@link IllegalArgumentException}. */

@@ -7,9 +7,9 @@ import org.mesohub.proto.v1.Selection;
 
 /**
  * Converts time ranges to and from requests. A request has the plain fields {@code from_us} and
- * {@code to_us}, in which 0 may be 1970 or an omitted bound, and {@code range}, which replaces them
- * but which releases up to 0.4.0 ignore. The writers therefore always state the range in the plain
- * fields, and add {@code range} only where one of those is 0.
+ * {@code to_us}, in which 0 may be 1970 or an omitted bound, and {@code range}, which replaces
+ * them. A deletion needs the plain fields, so the writers always state the range in those, and add
+ * {@code range} only where one of them is 0.
  */
 public final class RangeCodec {
   /** An empty range that the plain fields cannot mistake for an open one. */

@@ -74,15 +74,10 @@ public final class ListCodec {
             : recorded.isBlank() ? RecordHistory.NONE : RecordHistory.of(recorded.description()));
   }
 
-  /**
-   * Returns the position from the station's records. Release 0.3.0 sends only one position, which
-   * must also stand for that of its station list.
-   */
+  /** The position from the station's records, which is absent if it is the listed one. */
   private static Description recorded(StationInfo station, Description listed) {
     if (!station.hasRecorded()) {
-      return station.getPlacesCount() > 0 && station.getSource().isEmpty()
-          ? Description.NONE
-          : listed;
+      return listed;
     }
     RecordedPosition own = station.getRecorded();
     return Description.of(

@@ -8,8 +8,6 @@ import io.vertx.core.net.SocketAddress;
 import io.vertx.grpc.client.GrpcClient;
 import io.vertx.grpc.client.GrpcClientOptions;
 import io.vertx.grpc.client.GrpcClientRequest;
-import io.vertx.grpc.client.InvalidStatusException;
-import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.ServiceMethod;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -141,13 +139,7 @@ public final class NodePeers implements AutoCloseable {
     @Override
     public Future<ProbeResponse> probe(String id) {
       var request = ProbeRequest.newBuilder().setNode(id).build();
-      return call(PortProbe.TOTAL_MS, NodeServiceGrpcClient.Probe, request)
-          .recover(
-              e ->
-                  e instanceof InvalidStatusException status
-                          && status.actualStatus() == GrpcStatus.UNIMPLEMENTED
-                      ? PeerNode.super.probe(id)
-                      : Future.failedFuture(e));
+      return call(PortProbe.TOTAL_MS, NodeServiceGrpcClient.Probe, request);
     }
 
     @Override

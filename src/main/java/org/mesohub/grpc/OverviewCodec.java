@@ -5,7 +5,6 @@ import java.util.EnumMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NoticeCodec;
-import org.mesohub.notice.Notice;
 import org.mesohub.overview.OpenFindings;
 import org.mesohub.overview.Overview;
 import org.mesohub.overview.Overview.Heading;
@@ -104,15 +103,8 @@ public final class OverviewCodec {
         header.getTotal(),
         counts,
         header.getUnchecked(),
-        notices(header),
+        NoticeCodec.read(header.getTypedNoticesList()),
         header.getCluster(),
         header.getIncompleteList());
-  }
-
-  /** An earlier release sends only the texts. */
-  private static List<Notice> notices(OverviewHeader header) {
-    return header.getTypedNoticesCount() > 0
-        ? NoticeCodec.read(header.getTypedNoticesList())
-        : header.getNoticesList().stream().map(Notice::note).toList();
   }
 }

@@ -18,10 +18,8 @@ public interface PeerNode {
     return info().map(NodeService::toProto);
   }
 
-  /** Has the node connect to every port of another member. Finds nothing on an older release. */
-  default Future<ProbeResponse> probe(String memberId) {
-    return Future.succeededFuture(ProbeResponse.getDefaultInstance());
-  }
+  /** Has the node connect to every port of another member. */
+  Future<ProbeResponse> probe(String memberId);
 
   /**
    * Whether no current or future reader on the node uses a catalogue state older than a runs epoch.

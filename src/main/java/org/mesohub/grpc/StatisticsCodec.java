@@ -72,7 +72,7 @@ public final class StatisticsCodec {
         .build();
   }
 
-  /** The columns of indices; empty unless all have a known kind, which releases to 0.3.0 omit. */
+  /** The columns of indices; empty for statistics, and if a kind is unknown. */
   public static List<IndexColumn> indexColumns(StatsHeader header) {
     var columns = new ArrayList<IndexColumn>();
     for (StatsHeader.Column one : header.getColumnsList()) {

@@ -19,7 +19,7 @@ class RangeCodecTest {
   private static final List<Long> BOUNDS = List.of(TIME_MIN_MICROS, -5L, 0L, 5L, TIME_END_MICROS);
 
   @Test
-  void a_written_range_means_the_same_to_every_release_and_gets_no_notice() {
+  void a_written_range_means_the_same_in_both_forms_and_gets_no_notice() {
     for (long from : BOUNDS) {
       for (long to : BOUNDS) {
         var range = new TimeRange(from, to);
@@ -80,7 +80,7 @@ class RangeCodecTest {
   }
 
   @Test
-  void a_deletion_may_not_rely_on_a_field_that_older_nodes_ignore() {
+  void a_deletion_must_confirm_its_range_in_the_plain_fields() {
     var from5 = Selection.Range.newBuilder().setFromUs(5);
     for (Selection.Builder rows :
         List.of(

@@ -1,5 +1,6 @@
 package org.mesohub.cli;
 
+import io.vertx.grpc.reflection.ReflectionService;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
@@ -68,10 +69,20 @@ public final class FakeNode implements AutoCloseable {
   private final HttpServer http;
 
   public FakeNode() {
+    this(false);
+  }
+
+  /**
+   * @param listsServices whether it has reflection, by which it looks like a release before 0.5.0
+   */
+  FakeNode(boolean listsServices) {
     GrpcServer grpc =
         GrpcServer.server(vertx, new GrpcServerOptions().setMaxMessageSize(32L << 20));
     grpc.addService(ObservationServiceGrpcService.of(new Service()));
     grpc.addService(ObjectServiceGrpcService.of(objects));
+    if (listsServices) {
+      grpc.addService(ReflectionService.v1());
+    }
     http =
         vertx
             .createHttpServer(new HttpServerOptions().setHost("127.0.0.1").setPort(0))

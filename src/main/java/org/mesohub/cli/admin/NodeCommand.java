@@ -234,8 +234,7 @@ public final class NodeCommand implements Runnable {
         }
         if (e.status().equals(GrpcStatus.UNIMPLEMENTED.name())) {
           throw CliException.refused(
-              "the node is standalone, or its release does not support membership changes;"
-                  + " use mesohub node invite, or configure cluster.members first");
+              "the node is standalone; use mesohub node invite, or configure cluster.members first");
         }
         begun |= e.kind() == CallException.Kind.INDETERMINATE;
         boolean nothingBegun = !begun && e.kind() == CallException.Kind.UNREACHABLE;

@@ -53,7 +53,8 @@ public final class StatusCommand extends ClientCommand {
       StatusResponse status =
           client.call(ObservationServiceGrpcClient.Status, StatusRequest.getDefaultInstance());
       ClusterStatusResponse cluster = cluster(client);
-      PeersResponse federation = peers(client);
+      PeersResponse federation =
+          client.call(FederationServiceGrpcClient.Peers, PeersRequest.getDefaultInstance());
       List<PeerStatus> peers = federation.getPeersList();
       Map<String, String> down = down(peers);
       if (json) {
@@ -97,7 +98,7 @@ public final class StatusCommand extends ClientCommand {
     return damaged ? ExitCode.PARTIAL : ExitCode.OK;
   }
 
-  /** Empty when the node is of a version that does not tell. */
+  /** Empty for a standalone node, which lacks the service. */
   static ClusterStatusResponse cluster(NodeClient client) {
     try {
       return client.call(
@@ -105,18 +106,6 @@ public final class StatusCommand extends ClientCommand {
     } catch (CallException e) {
       if (e.status().equals(GrpcStatus.UNIMPLEMENTED.name())) {
         return ClusterStatusResponse.getDefaultInstance();
-      }
-      throw e;
-    }
-  }
-
-  /** Empty when the node is of a version that does not tell. */
-  private static PeersResponse peers(NodeClient client) {
-    try {
-      return client.call(FederationServiceGrpcClient.Peers, PeersRequest.getDefaultInstance());
-    } catch (CallException e) {
-      if (e.status().equals(GrpcStatus.UNIMPLEMENTED.name())) {
-        return PeersResponse.getDefaultInstance();
       }
       throw e;
     }

@@ -94,13 +94,7 @@ final class BackupStream implements AutoCloseable {
                       return answering;
                     }),
             skipDamaged ? RepairCommand.PATIENCE : client.silenceMax());
-    var stream = new BackupStream(begun.request(), begun.answers());
-    if (withSecrets && !stream.header.getHasSecrets()) {
-      stream.close();
-      throw CliException.refused(
-          client.node() + " cannot back up its secrets: upgrade it, or omit --with-secrets");
-    }
-    return stream;
+    return new BackupStream(begun.request(), begun.answers());
   }
 
   BackupHeader header() {

@@ -86,6 +86,9 @@ public final class NodeClient implements AutoCloseable {
   /** The unanswered calls that another member could serve. */
   private final Map<Promise<?>, GrpcClientRequest<?, ?>> pending = new ConcurrentHashMap<>();
 
+  /** The {@link ReleaseCheck} of each node that has passed it, or is about to respond. */
+  private final Map<Target, Future<Boolean>> releaseChecks = new ConcurrentHashMap<>();
+
   private final Supplier<List<GrpcClient>> newClients;
 
   private final AtomicInteger calls = new AtomicInteger();
@@ -250,11 +253,27 @@ public final class NodeClient implements AutoCloseable {
       ServiceMethod<R, Q> method, Target target, boolean hasOthers) {
     contacts.dialling(target.node, target.address);
     Future<GrpcClientRequest<Q, R>> request =
-        verify(target).compose(member -> request(method, target));
+        verify(target)
+            .compose(member -> checkRelease(method, target))
+            .compose(supported -> request(method, target));
     // A node that hangs still accepts connections.
     return (hasOthers ? request.timeout(HANG_MILLIS, TimeUnit.MILLISECONDS) : request)
         .onFailure(e -> abandonIfHung(SocketAddress.inetSocketAddress(target.address), e))
         .recover(e -> diagnose(target, e).compose(Future::failedFuture));
+  }
+
+  /** Precedes the first call to a node, so that an older one receives none. */
+  private Future<?> checkRelease(ServiceMethod<?, ?> method, Target target) {
+    if (!ReleaseCheck.appliesTo(method)) {
+      return Future.succeededFuture();
+    }
+    return releaseChecks.compute(
+        target,
+        (key, last) ->
+            last != null && (!last.isComplete() || Boolean.TRUE.equals(last.result()))
+                ? last
+                : request(ReleaseCheck.METHOD, target)
+                    .compose(request -> ReleaseCheck.run(this, target.node, request)));
   }
 
   /** Precedes every call to a learned address, which another cluster may have taken over. */
@@ -393,7 +412,7 @@ public final class NodeClient implements AutoCloseable {
       return null;
     }
     if (status == GrpcStatus.UNIMPLEMENTED
-        && StatusText.of(response).matches("(?s).*(Settings|Answer)Service/.*")) {
+        && StatusText.of(response).contains("SettingsService/")) {
       return CallException.of(
           status, "the node at " + node() + " runs a release without this command: upgrade it");
     }
@@ -413,7 +432,7 @@ public final class NodeClient implements AutoCloseable {
           stated.status(), "the node reset the call (" + stated.status().name() + ")");
     }
     String cause =
-        String.valueOf(e.getMessage()).contains("content-type")
+        isNotGrpc(e)
             ? "the response is not gRPC: a proxy must pass gRPC to a running node"
             : e.getMessage();
     return CallException.lost(
@@ -424,7 +443,11 @@ public final class NodeClient implements AutoCloseable {
             + ")");
   }
 
-  private static CallException unreachable(String message) {
+  static boolean isNotGrpc(@Nullable Throwable e) {
+    return e != null && String.valueOf(e.getMessage()).contains("content-type");
+  }
+
+  static CallException unreachable(String message) {
     return new CallException(CallException.Kind.UNREACHABLE, "UNREACHABLE", message);
   }
 

@@ -99,7 +99,7 @@ public final class ResponseReader<R> implements AutoCloseable {
     return item.message();
   }
 
-  /** The node's profile of the read; null before the end, and from older releases. */
+  /** The node's profile of the read; null before the end, and if it sends none. */
   public @Nullable String serverTiming() {
     return response.trailers().get(ReadProfile.HEADER);
   }

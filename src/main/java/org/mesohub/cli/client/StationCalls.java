@@ -2,7 +2,6 @@ package org.mesohub.cli.client;
 
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.terminal.CliException;
@@ -24,7 +23,7 @@ import org.mesohub.station.NetworkDescription;
 
 /**
  * Blocking calls of {@code mesohub.v1.StationService}. They throw {@link CallException}, or {@link
- * CliException} if the node's release lacks the service.
+ * CliException} if the node's release cannot leave out private parts.
  */
 public final class StationCalls {
   /** Edits that the node accepts in one request. */
@@ -35,7 +34,7 @@ public final class StationCalls {
   /** Commits edits atomically. Every failure is a {@link CliException}. */
   public static EditResponse edit(NodeClient client, EditRequest request) {
     try {
-      return supported(client, () -> client.call(StationServiceGrpcClient.Edit, request));
+      return client.call(StationServiceGrpcClient.Edit, request);
     } catch (CallException e) {
       throw request.getDryRun()
           ? new CliException(e.exitCodeOfRead(), String.valueOf(e.getMessage()))
@@ -73,13 +72,9 @@ public final class StationCalls {
   }
 
   private static ListEditsResponse listing(NodeClient client, ListEditsRequest request) {
-    return supported(
-        client,
-        () -> {
-          var all = ListEditsResponse.newBuilder();
-          client.forEach(StationServiceGrpcClient.ListEdits, request, all::mergeFrom);
-          return all.build();
-        });
+    var all = ListEditsResponse.newBuilder();
+    client.forEach(StationServiceGrpcClient.ListEdits, request, all::mergeFrom);
+    return all.build();
   }
 
   /** Warnings of the listed adjustments that add up. */
@@ -96,8 +91,7 @@ public final class StationCalls {
   }
 
   public static ShowResponse show(NodeClient client, ShowRequest request) {
-    ShowResponse shown =
-        supported(client, () -> client.call(StationServiceGrpcClient.Show, request));
+    ShowResponse shown = client.call(StationServiceGrpcClient.Show, request);
     if (request.getOutside()) {
       requireOutside(shown.getOutside());
     }
@@ -107,41 +101,15 @@ public final class StationCalls {
   /** The configured descriptions of the caller's networks, by id. */
   public static Map<String, NetworkDescription> networks(NodeClient client) {
     var request = NetworksRequest.getDefaultInstance();
-    return supported(
-            client,
-            "descriptions of networks",
-            () -> client.call(StationServiceGrpcClient.Networks, request))
-        .getNetworksList()
-        .stream()
+    return client.call(StationServiceGrpcClient.Networks, request).getNetworksList().stream()
         .collect(Collectors.toMap(one -> one.getNetwork(), AnnouncementCodec::read));
   }
 
   /** All messages of a check, merged. */
   public static CheckResponse check(NodeClient client, CheckRequest request) {
-    return supported(
-        client,
-        "checks for this client",
-        () -> {
-          var all = CheckResponse.newBuilder();
-          client.forEach(CheckServiceGrpcClient.Check, request, all::mergeFrom);
-          return all.build();
-        });
-  }
 
-  private static <T> T supported(NodeClient client, Supplier<T> call) {
-    return supported(client, "station records, flags or adjustments", call);
-  }
-
-  private static <T> T supported(NodeClient client, String feature, Supplier<T> call) {
-    try {
-      return call.get();
-    } catch (CallException e) {
-      if (!e.status().equals("UNIMPLEMENTED")) {
-        throw e;
-      }
-      throw CliException.refused(
-          "the release of the node at %s has no %s; upgrade the node"
-              .formatted(client.node(), feature));
-    }
+    var all = CheckResponse.newBuilder();
+    client.forEach(CheckServiceGrpcClient.Check, request, all::mergeFrom);
+    return all.build();
   }
 }

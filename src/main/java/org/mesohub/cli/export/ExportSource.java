@@ -72,10 +72,7 @@ final class ExportSource {
         last = some;
       }
     }
-    if (last.getCluster().isEmpty()) {
-      throw new ExportException(
-          client.node() + " does not identify its days for an export; upgrade the cluster");
-    }
+
     return new Snapshot(
         last.getCluster(), last.getCommit(), days, new Restorations(last.getRestorationsList()));
   }

@@ -19,7 +19,7 @@ public final class ExplainOption {
     if (explain) {
       console.message(
           serverTiming == null
-              ? "--explain: the node's release does not explain reads; upgrade it"
+              ? "--explain: the response has no trailer server-timing; let the proxy pass it"
               : ReadProfile.describe(serverTiming));
     }
   }

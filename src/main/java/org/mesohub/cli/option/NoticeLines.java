@@ -41,7 +41,7 @@ public final class NoticeLines {
         .forEach(one -> console.message(NoticeText.of(console, one)));
   }
 
-  /** For the released fields of text, which are all that an older node sends. */
+  /** For the messages that a response has only as text. */
   public void sentences(List<String> lines) {
     lines.stream().filter(printed::add).forEach(console::message);
   }

@@ -22,7 +22,6 @@ import org.mesohub.cli.terminal.ProgressText;
 import org.mesohub.format.RowStyle;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.query.HistoryColumns;
 import org.mesohub.web.table.OutputFormat;
 import org.mesohub.web.table.OutputFormat.Trait;
 import picocli.CommandLine.Command;
@@ -216,9 +215,7 @@ public final class GetCommand implements Callable<Integer> {
                 console,
                 showProgress,
                 seconds -> ProgressText.download(contents.rows(), seconds))) {
-      if (deletions && !answer.columns().contains(HistoryColumns.DELETED)) {
-        throw CliException.refused("--deletions: the node's release cannot show them; upgrade it");
-      }
+
       writer.write(answer, principal ? principals() : null);
       if (showProgress && console.errTerminal()) {
         double seconds = meter.seconds();

@@ -80,7 +80,7 @@ public final class LatestCommand implements Callable<Integer> {
             .build();
     try (var answer =
         QueryResultReader.open(client, ObservationServiceGrpcClient.Latest, request)) {
-      ReadOptions.requireCommit(query.getAsOfCommit(), answer.header().getCommit());
+
       writer.write(answer);
       explain.print(console, answer.serverTiming());
       return answer.end();

@@ -8,7 +8,6 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.option.NoticeLines;
 import org.mesohub.cli.option.PeerOutcomeText;
-import org.mesohub.cli.terminal.CliException;
 import org.mesohub.format.ControlCodes;
 import org.mesohub.proto.v1.ListEditsRequest;
 import org.mesohub.proto.v1.QueryEnd;
@@ -77,8 +76,8 @@ public record ReadNotices(
           return;
         }
       }
-    } catch (CallException | CliException e) {
-      // The rows are complete; anonymous readers and older nodes cannot list edits.
+    } catch (CallException e) {
+      // The rows are complete; anonymous readers cannot list edits.
     }
   }
 }

@@ -79,14 +79,6 @@ public final class ReadOptions {
     }
   }
 
-  /** Fails if a node has ignored {@code --as-of}, as older releases do in some calls. */
-  public static void requireCommit(long requested, long read) {
-    if (requested != 0 && requested != read) {
-      throw CliException.refused(
-          "--as-of: the node's release supports it only for get; upgrade it");
-    }
-  }
-
   /** The query of the selected rows, with its range in a {@link #zone}. */
   public QueryRequest.Builder query(ZoneId zone) {
     return queryOfAllTimes().setSelection(filter.selection(zone));

@@ -14,13 +14,11 @@ import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.notice.Notice;
 import org.mesohub.notice.ReadCode;
-import org.mesohub.notice.Severity;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
-import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.quality.Target;
 import org.mesohub.query.Unadjustable;
@@ -123,8 +121,8 @@ public final class ResultContents {
     if (rows > 0 && hasVariables && (hasKeys || isCut)) {
       return List.of();
     }
-    // The limit is for older nodes, which ignore "explain" and run the query.
-    QueryRequest.Builder query = request.toBuilder().clearCountOnly().clearUnits().setLimit(1);
+
+    QueryRequest.Builder query = request.toBuilder().clearCountOnly().clearUnits();
     query
         .getExplainBuilder()
         .setZone(zone.getId())
@@ -138,7 +136,7 @@ public final class ResultContents {
       client.forEach(
           ObservationServiceGrpcClient.Query,
           query.build(),
-          one -> reasons.addAll(reasons(one.getEnd())));
+          one -> reasons.addAll(NoticeCodec.read(one.getEnd().getTypedNoticesList())));
     } catch (CallException e) {
       // A hint must not change the exit code.
     }
@@ -149,13 +147,6 @@ public final class ResultContents {
                   && one.code() != ReadCode.VARIABLE_DERIVABLE);
     }
     return rows == 0 && reasons.isEmpty() ? List.of(ReadCode.NO_ROWS.of()) : reasons;
-  }
-
-  /** A node of release 0.4.0 sends only sentences. */
-  private static List<Notice> reasons(QueryEnd end) {
-    return end.getTypedNoticesCount() > 0
-        ? NoticeCodec.read(end.getTypedNoticesList())
-        : end.getNoticesList().stream().map(line -> Notice.plain(Severity.NOTE, line)).toList();
   }
 
   private synchronized void count(int more) {

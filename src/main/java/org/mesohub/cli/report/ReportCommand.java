@@ -22,7 +22,6 @@ import org.mesohub.cli.option.StaleOption;
 import org.mesohub.cli.option.UnitsOption;
 import org.mesohub.cli.option.ZoneOption;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.TextTable;
 import org.mesohub.grpc.ReportCodec;
 import org.mesohub.notice.Notice;
@@ -157,13 +156,6 @@ public final class ReportCommand extends ClientCommand {
       for (ReportResponse next = messages.next(); next != null; next = messages.next()) {
         response.mergeFrom(next);
       }
-    } catch (CallException e) {
-      if (!e.status().equals("UNIMPLEMENTED")) {
-        throw e;
-      }
-      throw new CliException(
-          ExitCode.REFUSED,
-          "the node's release has no daily summary, which reports need; upgrade the node, or use the command of its release");
     }
   }
 

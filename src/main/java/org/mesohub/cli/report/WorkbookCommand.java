@@ -14,10 +14,8 @@ import org.mesohub.cli.option.StaleOption;
 import org.mesohub.cli.option.StationOptions;
 import org.mesohub.cli.option.UnitsOption;
 import org.mesohub.cli.option.ZoneOption;
-import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.proto.v1.ReportServiceGrpcClient;
-import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.WorkbookRequest;
 import org.mesohub.statistics.index.IndexRequest;
 import picocli.CommandLine.Command;
@@ -68,14 +66,11 @@ public final class WorkbookCommand extends ClientCommand {
   }
 
   private int copy(WorkbookRequest request, OutputStream out) throws IOException {
-    boolean isPlain = request.getZone().isEmpty() && request.getScope() == Scope.SCOPE_AUTO;
+
     try (var client = connection.connect(console);
         var parts = ResponseReader.open(client, ReportServiceGrpcClient.Workbook, request)) {
       for (var part = parts.next(); part != null; part = parts.next()) {
-        if (!isPlain && !part.getAppliesZoneAndScope()) {
-          throw CliException.refused(
-              "the node's release ignores --zone and --scope of a workbook; upgrade it, or remove them");
-        }
+
         part.getData().writeTo(out);
         new NoticeLines(console, false).received(part.getTypedNoticesList());
       }

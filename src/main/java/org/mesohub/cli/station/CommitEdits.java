@@ -1,7 +1,6 @@
 package org.mesohub.cli.station;
 
 import java.time.ZoneOffset;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -31,7 +30,7 @@ public final class CommitEdits {
     }
     List<StationEdit> edits;
     try {
-      edits = list(client, request);
+      edits = StationCalls.list(client, request.build());
     } catch (CallException e) {
       if (!e.status().equals("PERMISSION_DENIED")) {
         throw e;
@@ -44,19 +43,6 @@ public final class CommitEdits {
             Collectors.groupingBy(
                 edit -> edit.getStamp().getCommit(),
                 Collectors.collectingAndThen(Collectors.toList(), CommitEdits::summary)));
-  }
-
-  /** A node of 0.3.0 refuses the kind "release". */
-  private static List<StationEdit> list(NodeClient client, ListEditsRequest.Builder request) {
-    try {
-      return StationCalls.list(client, request.build());
-    } catch (CallException e) {
-      var kinds = new ArrayList<>(request.getKindsList());
-      if (!e.status().equals("INVALID_ARGUMENT") || !kinds.remove("release")) {
-        throw e;
-      }
-      return StationCalls.list(client, request.clearKinds().addAllKinds(kinds).build());
-    }
   }
 
   private static List<String> kinds(String commitKind) {

@@ -20,7 +20,6 @@ import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.read.ReadNotices;
 import org.mesohub.cli.read.ReadOptions;
 import org.mesohub.cli.read.ResultContents;
-import org.mesohub.cli.terminal.CliException;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.grpc.StatisticsCodec;
 import org.mesohub.observation.TimeRange;
@@ -37,7 +36,6 @@ import org.mesohub.statistics.StatisticsOption;
 import org.mesohub.statistics.StatisticsOptions;
 import org.mesohub.statistics.StatisticsRow;
 import org.mesohub.statistics.index.IndexColumn;
-import org.mesohub.statistics.index.IndexRequest;
 import org.mesohub.web.statistics.StatisticsFormats;
 import org.mesohub.web.statistics.StatisticsTable;
 import org.mesohub.web.table.OutputFormat;
@@ -118,8 +116,7 @@ final class StatsRead {
     try (NodeClient client = read.connect(console, tested);
         var messages = ResponseReader.open(client, ObservationServiceGrpcClient.Stats, request)) {
       QueryEnd end =
-          read.output.write(
-              console, contents::rows, out -> write(messages, request, format, contents, out));
+          read.output.write(console, contents::rows, out -> write(messages, format, contents, out));
       explain.print(console, messages.serverTiming());
       // Pooled rows do not name the stations that have contributed.
       QueryRequest named =
@@ -161,19 +158,13 @@ final class StatsRead {
 
   private QueryEnd write(
       ResponseReader<StatsResponse> messages,
-      StatsRequest request,
       OutputFormat format,
       ResultContents contents,
       OutputStream out)
       throws IOException {
     StatsHeader header = next(messages).getHeader();
-    ReadOptions.requireCommit(read.filter.asOf(), header.getAsOfCommit());
-    if (OverStations.isRequested(request.getBy())
-        && header.getColumnsList().stream()
-            .noneMatch(one -> one.getName().equals(OverStations.STATIONS.name()))) {
-      throw CliException.refused("--by: the node's release does not support it; upgrade it");
-    }
-    List<IndexColumn> indices = indexColumns(request, header);
+
+    List<IndexColumn> indices = StatisticsCodec.indexColumns(header);
     var table =
         !indices.isEmpty()
             ? StatisticsTable.ofIndices(indices)
@@ -210,24 +201,6 @@ final class StatsRead {
                   header.getRemovedValues(), header.getRemovedValues() == 1 ? "value" : "values"));
     }
     return message.getEnd();
-  }
-
-  /**
-   * A node of release 0.3.0 sends only the names of indices; the request then gives their kinds.
-   */
-  static List<IndexColumn> indexColumns(StatsRequest request, StatsHeader header) {
-    List<IndexColumn> sent = StatisticsCodec.indexColumns(header);
-    if (!sent.isEmpty() || request.getIndicesCount() == 0) {
-      return sent;
-    }
-    List<IndexColumn> parsed =
-        new IndexRequest(StatisticsCodec.options(request), SelectionOptions.nowMicros()).columns();
-    List<String> names = header.getColumnsList().stream().map(StatsHeader.Column::getName).toList();
-    if (!names.equals(parsed.stream().map(IndexColumn::name).toList())) {
-      throw CliException.refused(
-          "--index: the node has other columns for these indices; use a client of its release");
-    }
-    return parsed;
   }
 
   private static StatsResponse next(ResponseReader<StatsResponse> messages) {

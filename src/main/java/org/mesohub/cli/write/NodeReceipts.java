@@ -44,7 +44,7 @@ record NodeReceipts(NodeClient client) implements Receipts.Store {
     try {
       return client.call(ObservationServiceGrpcClient.FindPut, token).getCommitted();
     } catch (CallException e) {
-      if (e.status().equals("UNIMPLEMENTED")) {
+      if (e.status().equals("UNIMPLEMENTED")) { // a node of 0.5.0
         return false;
       }
       throw e;

@@ -255,9 +255,8 @@ public final class PutCommand extends ClientCommand {
 
   /**
    * Puts many files in order, and adds their exit codes. Leaves the files to the caller if they are
-   * few, and the rest of them if the node is too old. The file at which a series ends is put alone,
-   * with retries and its own message. Series that store nothing are retried with exponential
-   * backoff, counted in files.
+   * few. The file at which a series ends is put alone, with retries and its own message. Series
+   * that store nothing are retried with exponential backoff, counted in files.
    */
   private void putSeries(
       NodeClient client, Fetcher fetcher, List<Input> inputs, List<Integer> codes) {
@@ -273,9 +272,7 @@ public final class PutCommand extends ClientCommand {
               .toList();
       if (series.size() > 1) {
         SeriesUpload.Result result = SeriesUpload.send(client, series);
-        if (result.unsupported()) {
-          return;
-        }
+
         series.stream()
             .skip(result.stored())
             .limit(result.inDoubt())

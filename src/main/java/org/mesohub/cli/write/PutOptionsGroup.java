@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.GivenColumns;
-import org.mesohub.api.OptionGuard;
 import org.mesohub.api.PutOptions;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.option.SelectionOptions;
@@ -152,7 +151,7 @@ final class PutOptionsGroup {
     if ((replace || replaceAll) && (command == null || !command.name().equals("put"))) {
       throw CliException.usage("--replace works only with put, which reads whole files");
     }
-    String sheet = String.join("/", sheets);
+
     PutHeader.Builder header =
         PutHeader.newBuilder()
             .setSource(source.isEmpty() ? fileName : source)
@@ -161,10 +160,10 @@ final class PutOptionsGroup {
             .setKeepDeletions(command != null && command.name().equals("watch"))
             .setLicence(licence)
             .setDefaultNetwork(network)
-            .setFormat(OptionGuard.mark(format, sheet, accept || remember))
+            .setFormat(format)
             .setAccept(accept)
             .setRemember(remember)
-            .setSheet(sheet)
+            .setSheet(String.join("/", sheets))
             .setZone(zone)
             .setStation(station)
             .setTimeFormat(timeFormat)

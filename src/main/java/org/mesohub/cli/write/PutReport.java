@@ -115,7 +115,7 @@ final class PutReport {
     if (preview.getTablesCount() != 1 || preview.getTables(0).getDraft().isEmpty()) {
       throw new CliException(
           ExitCode.REFUSED,
-          "--save-mapping: the node gave no single mapping, because the format defines the columns, the tables differ or the node is older; omit it, or put one table or --sheet"
+          "--save-mapping: the node gave no single mapping, because the format defines the columns or the tables differ; omit it, or put one table or --sheet"
               + (preview.getRefusal().isEmpty() ? "" : "; " + preview.getRefusal()));
     }
     String text = preview.getTables(0).getDraft().strip() + "\n";

@@ -38,9 +38,8 @@ final class SeriesUpload {
    *
    * @param stored leading files that have their response
    * @param inDoubt files after these that may have been stored
-   * @param unsupported whether the node is too old for this call
    */
-  record Result(int stored, int inDoubt, boolean unsupported) {}
+  record Result(int stored, int inDoubt) {}
 
   private final NodeClient client;
   private final List<? extends Input> files;
@@ -51,7 +50,6 @@ final class SeriesUpload {
   /** Completes when the call has ended, with whether the files without response are not stored. */
   private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
 
-  private volatile boolean unsupported;
   private int sent;
   private int stored;
 
@@ -70,8 +68,7 @@ final class SeriesUpload {
       certain = false;
     }
     upload.deliverArrived();
-    return new Result(
-        upload.stored, certain ? 0 : Math.max(0, upload.sent - upload.stored), upload.unsupported);
+    return new Result(upload.stored, certain ? 0 : Math.max(0, upload.sent - upload.stored));
   }
 
   private boolean run() throws IOException {
@@ -116,10 +113,9 @@ final class SeriesUpload {
     response.endHandler(
         last -> {
           CallException failure = client.failure(response);
-          unsupported = failure != null && failure.status().equals("UNIMPLEMENTED");
+
           end(
               failure == null
-                  || unsupported
                   || failure.isCallerRefused()
                   || response.headers().contains(StatusText.FAILED_FILE)
                   || response.trailers().contains(StatusText.FAILED_FILE));

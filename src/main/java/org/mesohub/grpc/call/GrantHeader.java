@@ -16,11 +16,8 @@ import org.mesohub.api.Right;
 import org.mesohub.grpc.Principal;
 
 /**
- * The value of {@link ProxyHeaders#RIGHTS}: {@code read,put}, or {@code scoped=read,networks=A;B}.
- *
- * <p>Release 0.1 ignores items that it does not know. So during a rolling upgrade an old leader
- * refuses a scoped caller instead of giving it all networks. A second header would not do, because
- * an old follower would forward a client's forgery of it.
+ * The value of {@link ProxyHeaders#RIGHTS}: {@code read,put}, or {@code read,networks=A;B}. A
+ * member of 0.5.0 writes the rights of a scoped caller as {@code scoped=read}.
  */
 final class GrantHeader {
   private GrantHeader() {}
@@ -28,7 +25,7 @@ final class GrantHeader {
   static String write(Principal principal) {
     NetworkScope scope = principal.scope();
     var items = new ArrayList<String>();
-    principal.rights().forEach(right -> items.add((scope.isAll() ? "" : "scoped=") + right));
+    principal.rights().forEach(right -> items.add(right.toString()));
     if (scope.publicOnly()) {
       items.add("public=true");
     }

@@ -19,7 +19,6 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.GivenColumns;
-import org.mesohub.api.OptionGuard;
 import org.mesohub.api.PutOptions;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.hash.Sha256;
@@ -116,8 +115,7 @@ record UploadOptions(PutHeader header, String file, boolean strict, boolean isIg
             .setStation(text(given, "station"))
             .setZone(text(given, "zone").replace(' ', '+'))
             .setAboutUs(date(text(given, "date"), nowMicros))
-            .setFormat(
-                OptionGuard.mark(text(given, "format"), text(given, "sheet"), accept || remember))
+            .setFormat(text(given, "format"))
             .setAccept(accept)
             .setRemember(remember)
             .setReportQuestions(true)
@@ -263,7 +261,7 @@ record UploadOptions(PutHeader header, String file, boolean strict, boolean isIg
     update(digest, keys.get(0));
     update(digest, Boolean.toString(replace));
     KEY_SCOPE.forEach(name -> update(digest, text(given, name)));
-    // Without a sheet, a key has the token that older nodes derive from it.
+    // Absent options add nothing, so that stored keys keep their tokens.
     if (!text(given, "sheet").isEmpty()) {
       update(digest, text(given, "sheet"));
     }

@@ -89,17 +89,14 @@ public final class RequestCodec {
     return List.of();
   }
 
-  /**
-   * The rows of a deletion. One that relies on {@code range} is refused, because the same request
-   * would delete more at a node that ignores the field.
-   */
+  /** The rows of a deletion. If it has {@code range}, the plain fields must confirm it. */
   public static Selection deletion(org.mesohub.proto.v1.Selection rows) {
     Selection selection = selection(rows);
     boolean hasPlain = rows.getFromUs() != 0 || rows.getToUs() != 0;
     TimeRange plain = RangeCodec.readPlain(rows.getFromUs(), rows.getToUs());
     if (rows.hasRange() && !(hasPlain && plain.equals(selection.range()))) {
       throw invalid(
-          "selection.range: releases up to 0.4.0 ignore it and would delete other rows; state the same times in from_us and to_us, with %d for an open start and %d for an open end"
+          "selection.range: a deletion must confirm it; state the same times in from_us and to_us, with %d for an open start and %d for an open end"
               .formatted(TimeRange.TIME_MIN_MICROS, TimeRange.TIME_END_MICROS));
     }
     return selection;
@@ -219,8 +216,7 @@ public final class RequestCodec {
 
   /**
    * Interprets the bare numbers of a client's conditions in the query's units. Not for a query from
-   * another cluster, whose conditions are final: an older release sends bare numbers that ignore
-   * the units.
+   * another cluster, whose conditions are final.
    */
   public static Query inUnits(Query query) {
     return query.of(

@@ -111,18 +111,12 @@ class StatisticsOptionTest {
   }
 
   @Test
-  void indexColumnsComeFromTheHeaderOrForAnOldNodeFromTheRequest() {
+  void indexColumnsComeFromTheHeader() {
     StatisticsOptions options = parse("index=TXx,FirstFrost&departure");
-    StatsRequest request = StatisticsCodec.request(options).build();
     List<IndexColumn> columns = new IndexRequest(options, 0).columns();
     var header = StatsHeader.newBuilder();
     columns.forEach(one -> header.addColumns(StatisticsCodec.column(one)));
     assertThat(header.getColumns(0).getUnit()).isEqualTo("Cel");
     assertThat(StatisticsCodec.indexColumns(header.build())).isEqualTo(columns);
-
-    header.getColumnsBuilderList().forEach(one -> one.clearUnit().clearIndexKind());
-    assertThat(StatsRead.indexColumns(request, header.build())).isEqualTo(columns);
-    assertThatThrownBy(() -> StatsRead.indexColumns(request, header.removeColumns(0).build()))
-        .hasMessageContaining("other columns");
   }
 }

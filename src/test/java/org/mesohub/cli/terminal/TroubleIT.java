@@ -119,12 +119,6 @@ class TroubleIT {
   }
 
   @Test
-  void aCheckNeedsANodeThatRunsIt() {
-    assertThat(run("check", "--from", "2018-03-16")).isEqualTo(ExitCode.REFUSED);
-    assertThat(said()).contains("upgrade the node");
-  }
-
-  @Test
   void filesThatCannotBeWrittenOrNamedAreNoBugs() throws Exception {
     Files.createDirectory(folder.resolve(".mesohub-watch"));
     assertThat(run("watch", folder.toString())).isEqualTo(ExitCode.PARTIAL);

@@ -12,7 +12,7 @@ import org.mesohub.proto.v1.AddPeerRequest;
 
 class GrantHeaderTest {
   @Test
-  void a_principal_survives_the_proxy_and_a_scoped_one_has_no_right_at_an_old_leader() {
+  void a_principal_survives_the_proxy() {
     var scoped =
         new Principal(
             "feed",
@@ -24,9 +24,14 @@ class GrantHeaderTest {
     for (Principal principal : List.of(scoped, visitor, Principal.PUBLIC, Principal.ANONYMOUS)) {
       String header = GrantHeader.write(principal);
       assertThat(GrantHeader.read(principal.name(), header)).isEqualTo(principal);
-      assertThat(header.split(","))
-          .allMatch(item -> item.contains("=") != principal.scope().isAll());
     }
+  }
+
+  @Test
+  void the_scoped_rights_of_a_member_of_0_5_0_are_read() {
+    assertThat(GrantHeader.read("feed", "scoped=read,scoped=put,networks=a"))
+        .isEqualTo(
+            new Principal("feed", Set.of(Right.READ, Right.PUT), NetworkScope.of(Set.of("a")), ""));
   }
 
   @Test

@@ -38,6 +38,7 @@ import org.mesohub.node.AddressTranslator;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.placement.Membership;
+import org.mesohub.proto.internal.v1.ProbeResponse;
 import org.mesohub.proto.v1.AddNodeRequest;
 import org.mesohub.proto.v1.ClusterServiceGrpcClient;
 import org.mesohub.proto.v1.ClusterStatusRequest;
@@ -122,6 +123,11 @@ class ClusterServiceIT {
   private static final class FakePeer implements PeerNode {
     final List<Long> asked = new CopyOnWriteArrayList<>();
     final AtomicInteger prepared = new AtomicInteger();
+
+    @Override
+    public Future<ProbeResponse> probe(String memberId) {
+      return Future.succeededFuture(ProbeResponse.getDefaultInstance());
+    }
 
     @Override
     public Future<Info> info() {

@@ -153,11 +153,11 @@ class UploadOptionsTest {
   }
 
   @Test
-  void aSheetComesWithAFormatThatOnlyOlderNodesRefuse() {
+  void aSheetIsReadWithOrWithoutTheMarkOfRelease050() {
     PutHeader header = header("sheet=North/South&format=xlsx");
-    assertThat(header.getFormat()).isEqualTo("xlsx(--sheet needs a newer node)");
-    assertThat(header("sheet=North").getFormat()).isEqualTo("(--sheet needs a newer node)");
-    assertThat(RequestCodec.options(header, "").format()).isEqualTo("xlsx");
+    assertThat(header.getFormat()).isEqualTo("xlsx");
+    PutHeader marked = header.toBuilder().setFormat("xlsx(--sheet needs a newer node)").build();
+    assertThat(RequestCodec.options(marked, "").format()).isEqualTo("xlsx");
     assertThat(RequestCodec.options(header, "").hints().settings().sheets())
         .isEqualTo("North/South");
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.HttpProbe;
 
-/** Requests to the {@link FixedStore} get the responses of release 0.4.0. */
+/** Requests to the {@link FixedStore} get the responses of release 0.5.0. */
 class ReleasedRequestsIT {
 
   @TestFactory

@@ -18,9 +18,9 @@ import java.util.regex.Pattern;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 
-/** What release 0.4.0 responded, kept whole so that a failure can show the difference. */
+/** What release 0.5.0 responded, kept whole so that a failure can show the difference. */
 final class Responses {
-  private static final Path FILE = Corrections.FOLDER.resolve("requests-0.4.0.json.gz");
+  private static final Path FILE = Corrections.FOLDER.resolve("requests-0.5.0.json.gz");
 
   /** A command dates a report by the clock of its own process, which the tests do not stop. */
   private static final Pattern TODAY =

@@ -132,22 +132,20 @@ async function addNames(rules) {
 async function refresh() {
   hide();
   const own = turn;
-  /** @type {{rules?: Rule[], typedNotices?: import("../common/notices.js").Notice[], problems?: string[], error?: string}} */
+  /** @type {{rules?: Rule[], typedNotices?: import("../common/notices.js").Notice[], error?: string}} */
   const listing = await call("AlertService/List", {}).catch((cause) => ({ error: noticeText(cause) }));
   await addNames(listing.rules ?? []);
   if (own !== turn || list.closest("[hidden]")) return;
   timer = window.setTimeout(refresh, REFRESH_MS);
   if (drawn === JSON.stringify(listing)) return;
   drawn = JSON.stringify(listing);
-  const { rules, typedNotices: problems = [], problems: texts = [], error } = listing;
-  const untyped = problems.length ? [] : texts.map((text) => h("p", { className: "warning" }, sentence(text))); // from an older leader
+  const { rules, typedNotices: problems = [], error } = listing;
   if (error)
     list.replaceChildren(
       h("p", { className: "bad", role: "alert" }, `The alerts could not be loaded. ${sentence(error)}`),
     );
   else if (rules)
     replaceContent(list, [
-      ...untyped,
       h(
         "ul",
         { className: "entries" },

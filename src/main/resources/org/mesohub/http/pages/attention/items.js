@@ -3,7 +3,7 @@
 import { mergeAlerts, sensorItems } from "./sensors.js";
 import { conditionText } from "../alerts/words.js";
 import { MICROS, messages } from "../common/edits.js";
-import { argumentOf, noticeText, noticesOr } from "../common/notices.js";
+import { argumentOf, noticeText } from "../common/notices.js";
 import { askOverview } from "../common/overview-request.js";
 import { DAY, UTC, localTime, namedZone, parseTime } from "../common/time.js";
 import { span } from "../common/words.js";
@@ -126,8 +126,8 @@ function mergeProblems(problems) {
 
 /** @type {(network: string, limit: number, now: number, signal: AbortSignal) => Promise<{items: Item[], omitted: number, problems: string[]}>} */
 async function firingAlerts(network, limit, now, signal) {
-  /** @type {{rules?: any[], typedNotices?: Notice[], problems?: string[]}[]} */
-  const [{ rules = [], typedNotices = [], problems: texts = [] }] = await messages("AlertService/List", {}, signal);
+  /** @type {{rules?: any[], typedNotices?: Notice[]}[]} */
+  const [{ rules = [], typedNotices = [] }] = await messages("AlertService/List", {}, signal);
   const listed = rules.flatMap((rule) => (rule.stations ?? []).map((/** @type {any} */ firing) => ({ rule, firing })));
   const unlisted = rules.reduce((sum, rule) => sum + Number(rule.firing ?? 0), 0) - listed.length;
   const all = listed
@@ -140,7 +140,7 @@ async function firingAlerts(network, limit, now, signal) {
   );
   const items = shown.map(({ rule, firing }) => alertItem(rule, firing, rows.get(keyOf(firing)) ?? firing, now));
   const unchecked = rules.filter(({ state }) => state === "unknown").map(({ name }) => name);
-  const problems = typedNotices.length ? mergeProblems(typedNotices) : texts; // an older leader sends only texts
+  const problems = mergeProblems(typedNotices);
   if (unchecked.length) problems.push(`These alerts are not checked yet: ${unchecked.join(", ")}`);
   return { items, omitted: all.length - shown.length + Math.max(0, unlisted), problems };
 }
@@ -174,7 +174,7 @@ export async function attentionItems({ network, units, limit }, signal) {
     items: mergeAlerts([...alerts.items, ...rows.flatMap((/** @type {Row} */ row) => stationItems(row, now))]),
     omitted: alerts.omitted + lists[0].total + overview.total - rows.length,
     /** @type {(Notice | string)[]} */
-    notices: [...alerts.problems, ...noticesOr(overview.typed_notices, overview.notices).filter(isRelevant)],
+    notices: [...alerts.problems, ...overview.typed_notices.filter(isRelevant)],
     isComplete: !alerts.problems.length && !overview.unchecked && !overview.incomplete?.length,
     isChecking: Boolean(overview.unchecked),
     /** @type {Record<string, number>} */

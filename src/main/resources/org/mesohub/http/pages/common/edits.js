@@ -1,14 +1,13 @@
 /** Reads the histories and edits of stations. Without a token, there is less to show. */
 
 import { authorization, refusal, token, unreachable, url } from "./ask.js";
-import { noticesOr } from "./notices.js";
 import { may, signedIn } from "./session.js";
 
 /** @typedef {import("./search.js").Station} Station */
 /** @typedef {{variable: string, heightM?: string, model?: string, serial?: string}} Sensor */
 /** @typedef {{fromUs?: string, toUs?: string}} Bounds */
 /** @typedef {{checks?: string[], variables?: string[], alert?: string}} Dismissal */
-/** @typedef {{warnings?: string[], typedNotices?: import("./notices.js").Notice[]}} Edited An EditResponse. */
+/** @typedef {{typedNotices?: import("./notices.js").Notice[]}} Edited An EditResponse. */
 /**
  * @typedef {object} Edit A StationEdit, with its period in seconds; both ends are included, and may be infinite.
  * @property {string} id
@@ -38,7 +37,7 @@ export const MICROS = 1e6;
 export const PUBLIC = { name: "isPublic", label: "Show outside the organisation", type: "checkbox" };
 
 /** @type {(edited: Edited) => import("./notices.js").Notice[]} */
-export const warningsOf = ({ typedNotices, warnings }) => noticesOr(typedNotices, warnings);
+export const warningsOf = ({ typedNotices = [] }) => typedNotices;
 
 /** @type {(method: string, request: object, signal?: AbortSignal) => Promise<any[]>} */
 export async function messages(method, request, signal) {

@@ -19,9 +19,6 @@ const MICROS = 1e6;
 /** @type {(text: string) => Notice} A sentence without a code. */
 export const plain = (text) => ({ code: "text", statement: text });
 
-/** @type {(notices: Notice[] | undefined, texts?: string[]) => Notice[]} A leader of an earlier release sends only texts. */
-export const noticesOr = (notices, texts = []) => (notices?.length ? notices : texts.map(plain));
-
 /** @type {(notice: Notice, name: string) => Argument} */
 export const argumentOf = (notice, name) => notice.arguments?.find((one) => one.name === name) ?? {};
 

@@ -1,7 +1,7 @@
 /** The forms that give and revoke access. A role is a name for a set of rights. */
 
 import { FieldError, copyable, formDialog } from "../common/form.js";
-import { noticesOr, sentence } from "../common/notices.js";
+import { plain, sentence } from "../common/notices.js";
 import { keepToken, restart } from "../common/token.js";
 import { h } from "../common/words.js";
 import { call } from "../common/write.js";
@@ -34,7 +34,9 @@ export function roleOf({ rights = [] }) {
 
 /** @type {(change: {text: string, typedNotices?: import("../common/notices.js").Notice[]}) => HTMLElement[]} The node's result, a paragraph for each line. */
 export const paragraphs = ({ text, typedNotices }) =>
-  noticesOr(typedNotices, text.split("\n").filter(Boolean)).map((line) => h("p", {}, sentence(line)));
+  (typedNotices?.length ? typedNotices : text.split("\n").filter(Boolean).map(plain)).map((line) =>
+    h("p", {}, sentence(line)),
+  );
 
 /** @type {(...children: unknown[]) => HTMLElement} */
 export const result = (...children) => h("div", { className: "form" }, ...children);

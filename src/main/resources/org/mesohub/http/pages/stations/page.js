@@ -6,7 +6,7 @@ import { askPartial, url } from "../common/ask.js";
 import { firstSteps } from "./first-steps.js";
 import { markArrived, markLate, whileLate } from "../common/late.js";
 import { addStationDialog, timeZoneDialog } from "./network-forms.js";
-import { noticesOr, sentence } from "../common/notices.js";
+import { sentence } from "../common/notices.js";
 import { askOverview } from "../common/overview-request.js";
 import { COLUMNS, StationTable } from "./table.js";
 import { retiredList } from "./retired-list.js";
@@ -17,7 +17,7 @@ import { errorMessage } from "../common/widgets.js";
 import { count, h } from "../common/words.js";
 
 /**
- * @typedef {{time: string, cluster?: string, total: number, counts: Record<string, number>, unchecked: number, notices: string[], typed_notices?: import("../common/notices.js").Notice[],
+ * @typedef {{time: string, cluster?: string, total: number, counts: Record<string, number>, unchecked: number, typed_notices: import("../common/notices.js").Notice[],
  *   units: Record<string, string>, stations: import("./table.js").Row[]}} Overview
  */
 
@@ -277,8 +277,7 @@ async function refresh() {
 }
 
 /** @param {Overview} overview */
-function render({ cluster, total, counts, notices: texts, typed_notices: typed, units: codes, stations }) {
-  const sentences = noticesOr(typed, texts);
+function render({ cluster, total, counts, typed_notices: sentences, units: codes, stations }) {
   const all = Object.values(counts).reduce((sum, n) => sum + n, 0);
   const offset = Number(view.offset);
   const isEmptyNode = !all && !view.search && !view.network;

@@ -205,9 +205,7 @@ class Upload {
     if (variables.length) this.variables = variables;
     if (!sent && this.mapping()) return false; // detection has filled a gap, so the corrections apply now
     const columns = this.corrected();
-    const questions = (report.questions ?? report.preview.questions).filter(
-      ({ option }) => !columns.some(({ role }) => role === option),
-    );
+    const questions = report.questions.filter(({ option }) => !columns.some(({ role }) => role === option));
     /** @type {(question: Question) => boolean} Whether the column's own controls answer it. */
     const hasControl = ({ column, proposal }) =>
       this.corrections.has(column) ||

@@ -1,7 +1,6 @@
 /** Sends a file to POST /observations, and writes the command that does the same. */
 
 import { Refused, unreachable, url } from "../common/ask.js";
-import { noticesOr } from "../common/notices.js";
 import { uploadToken } from "../common/token.js";
 import { authorized } from "../common/write.js";
 
@@ -43,7 +42,7 @@ import { authorized } from "../common/write.js";
  * @property {string[]} otherReadings
  * @property {Notice[]} notes `send` puts their notices in place of the texts
  * @property {Notice[]} warnings likewise
- * @property {Question[]} [questions] all that are open; older nodes send none
+ * @property {Question[]} questions all that are open
  * @property {{line: number, reason: string, text: string}[]} firstRejects
  * @property {string} [error] why nothing can be stored
  * @property {Preview} preview only of a preview
@@ -93,12 +92,10 @@ export async function send(file, options, { signal, onProgress, key }) {
       }),
     uploadToken(),
   );
-  if (!key && !report.preview)
-    throw new Refused(501, "The cluster's leader is too old to preview a file. Upgrade it, or use the command below.");
-  /** @type {(isNote: boolean) => Notice[] | undefined} */
+  /** @type {(isNote: boolean) => Notice[]} */
   const typed = (isNote) =>
-    report.typedNotices?.filter((/** @type {Notice} */ { severity }) => (severity === "NOTE") === isNote);
-  return { ...report, notes: noticesOr(typed(true), report.notes), warnings: noticesOr(typed(false), report.warnings) };
+    report.typedNotices.filter((/** @type {Notice} */ { severity }) => (severity === "NOTE") === isNote);
+  return { ...report, notes: typed(true), warnings: typed(false) };
 }
 
 /** crypto.randomUUID needs HTTPS. */
