@@ -1,6 +1,5 @@
 package org.mesohub.cli;
 
-import io.vertx.grpc.reflection.ReflectionService;
 import com.google.protobuf.ByteString;
 import io.vertx.core.Completable;
 import io.vertx.core.Future;
@@ -10,6 +9,7 @@ import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.streams.ReadStream;
 import io.vertx.core.streams.WriteStream;
 import io.vertx.grpc.common.GrpcStatus;
+import io.vertx.grpc.reflection.ReflectionService;
 import io.vertx.grpc.server.GrpcServer;
 import io.vertx.grpc.server.GrpcServerOptions;
 import io.vertx.grpc.server.GrpcServerRequest;

@@ -27,7 +27,7 @@ class OlderNodeIT {
               false,
               Map.of("MESOHUB_NODE", node.address()));
 
-      assertThat(Cli.run(console, command.split(" "))).isEqualTo(ExitCode.REFUSED);
+      assertThat(Cli.run(command.split(" "), console)).isEqualTo(ExitCode.REFUSED);
       assertThat(err.toString(UTF_8)).contains(node.address(), "install 0.5.0");
       assertThat(node.queries).isEmpty();
       assertThat(node.headers).isEmpty();

@@ -5,6 +5,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.OlderReleases;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
@@ -35,7 +36,7 @@ public final class WhereArgument {
   }
 
   /**
-   * States the unit of bare numbers, so that {@link #check} knows it.
+   * States the unit of bare numbers, so that a node of an older release reads them alike.
    *
    * @param units the value of {@code --units}
    * @throws CliException when it is not a condition
@@ -115,7 +116,8 @@ public final class WhereArgument {
     try (var result = QueryResultReader.query(client, probe.setLimit(1).build())) {
       return result.columns();
     } catch (CallException e) {
-      if (Noticed.has(e, ReadCode.UNKNOWN_VARIABLE)) {
+      if (Noticed.has(e, ReadCode.UNKNOWN_VARIABLE)
+          || (e.isRequestWrong() && OlderReleases.lacksVariable(e))) {
         throw CliException.usage("--where: " + e.getMessage());
       }
       return null;

@@ -18,7 +18,7 @@ public final class LicenceNotes {
   public static List<String> lines(QueryEnd end) {
     Set<String> texts = new LinkedHashSet<>();
     end.getLicencesList().forEach(licensed -> texts.add(licensed.getLicence()));
-    if (texts.isEmpty()) { // a node that does not tell networks
+    if (texts.isEmpty()) { // the rows could not be assigned to networks
       end.getSourcesList().stream().map(Source::getLicence).forEach(texts::add);
     }
     if (texts.size() > 1 && end.getLicencesCount() > 0) {

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.OlderReleases;
 import org.mesohub.api.RangeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
@@ -343,8 +344,20 @@ public final class DeleteCommand extends ClientCommand {
   }
 
   private static DeleteResponse send(NodeClient client, DeleteRequest request) {
-    return client.await(
-        client.unary(ObservationServiceGrpcClient.Delete, request),
-        request.hasPurge() ? PURGE_PATIENCE : client.silenceMax());
+    if (!request.hasPurge()) {
+      return client.call(ObservationServiceGrpcClient.Delete, request);
+    }
+    try {
+      return client.await(
+          client.unary(ObservationServiceGrpcClient.Delete, request), PURGE_PATIENCE);
+    } catch (CallException e) {
+      if (OlderReleases.lacksPurge(e)) {
+        throw new CliException(
+            e.kind().exitCode(),
+            "the node or its leader is of a release without --purge; nothing was deleted, upgrade"
+                + " it first");
+      }
+      throw e;
+    }
   }
 }

@@ -164,7 +164,17 @@ class TroubleIT {
       HttpServer server =
           vertx
               .createHttpServer(new HttpServerOptions().setHost("127.0.0.1").setPort(0))
-              .requestHandler(request -> request.connection().close())
+              .requestHandler(
+                  request -> {
+                    if (request.path().startsWith("/mesohub.")) {
+                      request.connection().close();
+                    } else {
+                      request
+                          .response()
+                          .setStatusCode(404)
+                          .end(); // like a proxy that passes no reflection
+                    }
+                  })
               .listen()
               .toCompletionStage()
               .toCompletableFuture()
