@@ -258,7 +258,7 @@ class SharedOptionsIT {
         .contains("1965-01-01")
         .doesNotContain("1975");
     assertThat(post("Delete", "{'dryRun':true,'selection':{'range':{'toUs':'0'}}}"))
-        .contains("would delete other rows");
+        .contains("a deletion must confirm it");
     assertThat(ok("delete --dry-run --from 1960 --to 1970").out).startsWith("1 rows");
   }
 
