@@ -77,7 +77,7 @@ public record ReadNotices(
         }
       }
     } catch (CallException e) {
-      // The rows are complete; anonymous readers cannot list edits.
+      // The rows are complete, and a hint must not change the exit code.
     }
   }
 }

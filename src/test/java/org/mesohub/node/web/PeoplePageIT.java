@@ -189,7 +189,7 @@ class PeoplePageIT {
       post(http, "/observations", ROWS).expect(200);
       assertThat(http.get("/pages/network-ids").text()).contains("[\"town\"]");
       assertThat(http.get("/pages/network-ids?token=farmer-secret").text())
-          .contains("[\"planned\",\"valley\"]");
+          .contains("[\"planned\",\"town\",\"valley\"]");
       other.browser().open(http.url("/#/stations"));
       other.sees("PARK").seesNo("MILL");
 
