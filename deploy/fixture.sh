@@ -1,12 +1,12 @@
 #!/usr/bin/env bash
 # Writes a fixture of stored data with one release, for StoredFormatsIT to open with all later ones: a data folder after a graceful
 # stop, the same after kill -9, a backup, and what that release reads from them. The data is generated.
-# With PART, it holds only the backup that this function of the script fills.
+# With PART, it holds only what this function of the script stores, as a backup.
 #   deploy/fixture.sh JAR COMMIT [PART]
 set -euo pipefail
 [ $# -eq 2 ] || [ $# -eq 3 ] || { echo "usage: deploy/fixture.sh JAR COMMIT [PART]" >&2; exit 2; }
 jar=$(readlink -f "$1")
-target="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)/src/test/resources/org/mesohub/node/formats/$2.zip"
+target="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)/src/test/resources/org/mesohub/migration/formats/$2.zip"
 work=$(mktemp -d)
 node=
 peer=
@@ -213,7 +213,40 @@ marks() {
   mesohub adjust -s lab/A -v air_temperature --from 2024-02 --offset '1 Cel' --reason secret
 }
 
+# Also leaves a killed folder whose log, after its last snapshot, gives up a lost day and follows a peer's revert.
+lost() {
+  local config='data: lost\ncluster: {id: main}\nfederation: {acceptDeletionsFrom: [peer]}' header='network,station,time,air_temperature[Cel]'
+  local address offset
+  stop TERM
+  rm -r lost
+  start "$config"
+  { echo "$header"; seq 0 9 | sed 's/.*/lab,A,2018-03-16T0&:00:00Z,&.5/'; } | mesohub put -
+  mesohub compact
+  stop TERM
+  for offset in $(grep -abo MHCK lost/mongo/store.mv | cut -d: -f1); do
+    printf LOST | dd of=lost/mongo/store.mv bs=1 seek=$((offset + 8)) conv=notrunc status=none
+  done
+  start "$config"
+  { echo "$header"; seq 0 9 | sed 's/.*/lab,A,2018-03-17T0&:00:00Z,&.5/'; } | mesohub put -
+  mesohub scrub --now || true # it reports the damage
+  mesohub repair --drop-damaged --yes
+  address=$MESOHUB_NODE peer=$node
+  start "data: peer\ncluster: {id: peer}\npeers: [{cluster: main, endpoints: ['$address'], push: {}}]"
+  printf '%s\n' "$header" lab,B,2018-03-17T00:00Z,56.789 | mesohub put - --source right
+  printf '%s\n' "$header" lab,B,2018-03-17T01:00Z,56.789 | mesohub put - --source wrong
+  await_copies "$address" 2
+  mesohub revert --source wrong --yes
+  await_copies "$address" 1
+  stop TERM
+  node=$peer peer='' MESOHUB_NODE=$address
+  mesohub get -f csv >fixture/expected/get.csv
+  stop KILL
+  cp -r lost fixture/killed
+  start "$config"
+}
+
 pack() {
+  rm -f fixture/*/spare fixture/*/raft/*/in_use.lock # ballast, and the name of this machine
   mkdir -p "$(dirname "$target")"
   rm -f "$target"
   jar --create --no-manifest --file "$target" -C fixture .
@@ -285,5 +318,4 @@ fi
 if mesohub flag --help | grep -e --public >/dev/null; then
   separate_backup marks
 fi
-rm -f fixture/*/spare fixture/*/raft/*/in_use.lock # ballast, and the name of this machine
 pack

@@ -103,7 +103,8 @@ class ArchitectureTest {
           api config retrieval ingest objects upkeep deletion grpc forward host;
       coordination: concurrent tls proto segment placement catalog query store replication cluster api
           retrieval ingest upkeep grpc recovery host;
-      node: heap disk settings station concurrent proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
+      migration: proto observation station segment catalog query cluster api settings retrieval ingest service;
+      node: migration heap disk settings station concurrent proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination analysis;
       cli: disk forward http settings concurrent proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery

@@ -29,7 +29,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -45,7 +44,6 @@ import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
 import org.mesohub.catalog.Registers;
 import org.mesohub.catalog.Retention;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Threads;
 import org.mesohub.config.AlertSettings;
@@ -98,7 +96,6 @@ public final class AlertService implements Alerts {
    * @param node a view of all networks, which reads this cluster unless it is given a reach
    * @param healthWithin the stations of some networks, with findings that rest on no others
    * @param untracked the networks that {@code health} lacks
-   * @param featureLevel the highest that all voters support
    */
   public record Parts(
       Vertx vertx,
@@ -112,7 +109,6 @@ public final class AlertService implements Alerts {
       Supplier<Set<String>> untracked,
       CatalogueLog catalogue,
       BooleanSupplier isLeader,
-      IntSupplier featureLevel,
       MeterRegistry registry,
       LongSupplier clockMicros) {}
 
@@ -214,8 +210,7 @@ public final class AlertService implements Alerts {
         forget(name); // a former rule of this name may have covered other networks
       }
     }
-    new Settings(parts.catalogue(), parts.featureLevel())
-        .update(Settings.ALERT_RULES, name, old -> next);
+    new Settings(parts.catalogue()).update(Settings.ALERT_RULES, name, old -> next);
     readRules(parts.catalogue().state().registers());
     if (!names().contains(name)) {
       forget(name);
@@ -382,12 +377,7 @@ public final class AlertService implements Alerts {
     if (active().isEmpty()) {
       return;
     }
-    // Any register proves that all voters know them, even while one is down.
-    if (parts.catalogue().confirmed().registers().epoch() == 0
-        && parts.featureLevel().getAsInt() < Snapshots.WITH_REGISTERS) {
-      throw new IllegalStateException(
-          "a member does not respond, or runs a release that cannot store alerts; see status");
-    }
+    parts.catalogue().confirmed(); // the ledgers are read from a state that has every commit
     try {
       var round = evaluator.begin();
       for (Rule rule : active()) {

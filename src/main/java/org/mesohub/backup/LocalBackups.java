@@ -7,14 +7,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.IntSupplier;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Backups;
 import org.mesohub.api.Damage;
 import org.mesohub.api.Repairs;
 import org.mesohub.catalog.Registers;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.ingest.Committer;
 import org.mesohub.ingest.Leases;
@@ -54,8 +52,7 @@ public final class LocalBackups implements Backups {
       Leases leases,
       Pins pins,
       Committer committer,
-      Space space,
-      IntSupplier featureLevel) {}
+      Space space) {}
 
   private final Parts parts;
   private final QueryEngine queries;
@@ -183,10 +180,7 @@ public final class LocalBackups implements Backups {
 
   /** A backup must also succeed on a cluster that can commit nothing more. */
   private Future<Void> recordBackup() {
-    if (parts.featureLevel.getAsInt() < Snapshots.WITH_REGISTERS
-        && parts.catalogue.state().registers().epoch() == 0) {
-      return Future.succeededFuture();
-    }
+
     var now = ByteString.copyFromUtf8(Long.toString(service.nowMicros()));
     var entry =
         Entry.newBuilder().setSetRegister(parts.catalogue.state().registers().change(LAST, now));

@@ -162,14 +162,9 @@ final class LocalRestore implements Backups.Restore {
       throw ApiException.invalid(refusal);
     }
     BackedUpSettings.requireSameNames(here, backup);
-    int level = here.commit() == 0 ? 0 : RestoreOverlay.FEATURE_LEVEL;
-    int ofSettings = settings(here, backup).needsSettings() ? Snapshots.WITH_SETTINGS : 0;
-    if (parts.featureLevel().getAsInt()
-        < Math.max(Math.max(level, ofSettings), Snapshots.levelOf(backup))) {
+    if (!parts.committer().mayWrite(Snapshots.levelOf(backup))) {
       throw ApiException.unavailable(
-          "a node is unreachable, or runs a release that cannot read this backup"
-              + (level == 0 ? "" : " into a catalogue that is not empty")
-              + "; nothing was changed: try again when all run this release");
+          "not every member is known to read this backup; nothing was changed: start and upgrade all members");
     }
   }
 

@@ -204,11 +204,6 @@ final class RestoredSettings {
     return !TOKENS.in(added).isEmpty();
   }
 
-  /** Whether every member must be able to store settings. */
-  boolean needsSettings() {
-    return added.keySet().stream().anyMatch(name -> name.startsWith(Registers.SETTINGS));
-  }
-
   /** Administrators' tokens come first, so that one can repeat a restore that fails in between. */
   List<Entry.Builder> entries() {
     var names = new LinkedHashSet<String>();

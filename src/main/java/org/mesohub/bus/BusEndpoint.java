@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,6 +64,7 @@ public final class BusEndpoint {
   private final InboundExecutors executors;
   private final Map<FrameKind, Handler> handlers = new ConcurrentHashMap<>();
   private volatile @Nullable LongSupplier ownTerm;
+  private volatile Function<String, Optional<String>> exclusion = peerId -> Optional.empty();
   private @Nullable MessageConsumer<Frame> consumer;
 
   /**
@@ -115,6 +117,15 @@ public final class BusEndpoint {
     peers.remove(peerId);
   }
 
+  /** Sets the source of the reason, if any, why a peer may neither send nor get Raft messages. */
+  public void excludeBy(Function<String, Optional<String>> reasonByPeer) {
+    exclusion = reasonByPeer;
+  }
+
+  private Optional<String> exclusion(String peerId, FrameKind kind) {
+    return FrameKind.RAFT.contains(kind) ? exclusion.apply(peerId) : Optional.empty();
+  }
+
   /** Starts receiving. Only pings are served until handlers are set. */
   public synchronized Future<Void> start() {
     try {
@@ -154,6 +165,10 @@ public final class BusEndpoint {
     BusPeerState peer = peers.get(peerId);
     if (peer == null) {
       return CompletableFuture.failedFuture(new BusException("unknown node " + peerId));
+    }
+    Optional<String> excluded = exclusion(peerId, kind);
+    if (excluded.isPresent()) {
+      return CompletableFuture.failedFuture(new BusException(excluded.get()));
     }
     return send(peer, kind, term, message).thenApply(response -> response.payload().getBytes());
   }
@@ -273,11 +288,14 @@ public final class BusEndpoint {
       return;
     }
     BusPeerState peer = peers.get(frame.sender());
+    Optional<String> excluded = exclusion(frame.sender(), frame.kind());
     if (peer == null) {
       refuse(
           message,
           Refusal.NOT_A_MEMBER,
           "node " + frame.sender() + " is not a member of this cluster");
+    } else if (excluded.isPresent()) {
+      refuse(message, Refusal.NOT_A_MEMBER, excluded.get());
     } else if (frame.kind() == FrameKind.PING) {
       reply(message, frame, new byte[0]);
     } else if (frame.kind() == FrameKind.TERM) {

@@ -27,7 +27,7 @@ public record Registers(long epoch, TreePMap<String, Value> byName) {
   /** Name of the random value by which peers recognize that a cluster has another history. */
   public static final String CLUSTER_IDENTITY = "cluster/identity";
 
-  /** Prefix of the registers that need {@link Snapshots#WITH_SETTINGS}. */
+  /** Prefix of the registers that hold settings. */
   public static final String SETTINGS = "setting/";
 
   static final Registers EMPTY = new Registers(0, TreePMap.empty());
@@ -40,8 +40,7 @@ public record Registers(long epoch, TreePMap<String, Value> byName) {
   public record Value(long version, ByteString bytes) {}
 
   /**
-   * The entry that sets a register. Every voter must know {@link Snapshots#WITH_REGISTERS} before
-   * it is proposed.
+   * The entry that sets a register.
    *
    * @param basis version of the value that it takes the place of; 0: there was none
    * @param value empty: the register is gone

@@ -25,8 +25,6 @@ import org.pcollections.TreePMap;
  * commit.
  */
 public final class RestoreOverlay {
-  /** Level that every voter must know before a catalogue with commits is replaced. */
-  public static final int FEATURE_LEVEL = 12;
 
   /** Holds the basis commit, then the hash of the snapshot. */
   private static final String REGISTER = "restore/basis";

@@ -26,64 +26,10 @@ public final class Snapshots {
   public static final int FORMAT = 1;
 
   /**
-   * What this release may use of the catalogue; a snapshot that uses more is refused. From level 2
-   * on there are a floor, station descriptions, and days know what is superseded; level 3 is used
-   * while parts of a restore wait for the others; level 4 from when the catalogue names the
-   * members; level 5 from when it has registers, level 6 from when it has objects. Entries of
-   * levels 7 to 9 and 12 leave a state that older releases can read. Level 10 is used once there
-   * are deletions of other clusters, level 11 while there are reverts, level 13 once there are
-   * edits of stations, level 14 once stations are joined or ids released, level 17 once there is a
-   * rule of whole days.
+   * What this release may use of the catalogue; a snapshot that uses more is refused. The levels
+   * are listed in {@code docs/development/stored-formats.md}.
    */
   public static final int FEATURE_LEVEL = 20;
-
-  /** Level that every voter must know before the catalogue names the members. */
-  public static final int WITH_MEMBERS = 4;
-
-  /** Level that every voter must know before a register is set. */
-  public static final int WITH_REGISTERS = 5;
-
-  /** Level that every voter must know before there is an object. */
-  public static final int WITH_OBJECTS = 6;
-
-  /** Level that every voter must know before tokens are forgotten early. */
-  public static final int WITH_FORGETTING = 7;
-
-  /** Level that every voter must know before marks of clients are forgotten early. */
-  public static final int WITH_FORGOTTEN_MARKS = 8;
-
-  /** Level that every voter must know before the content of lost chunks is dropped. */
-  public static final int WITH_DROPPED_DAMAGE = 9;
-
-  /** Level that every voter must know before another cluster's deletion is applied. */
-  public static final int WITH_PEER_DELETIONS = 10;
-
-  /** Level that every voter must know before a revert of any cluster is applied. */
-  public static final int WITH_REVERTS = 11;
-
-  /** Level that every voter must know before puts of several sources share a commit. */
-  public static final int WITH_SHARED_SOURCES = 12;
-
-  /** Level that every voter must know before a station has a record or a rule. */
-  public static final int WITH_EDITS = 13;
-
-  /** Level that every voter must know before stations are joined or an id is released. */
-  public static final int WITH_DATED_IDS = 14;
-
-  /** Level that every voter must know before a setting is stored. */
-  public static final int WITH_SETTINGS = 15;
-
-  /** Level that every voter must know before a checkpoint has format 2. No snapshot uses it. */
-  public static final int WITH_JOURNAL_PAGES = 16;
-
-  /** Level that every voter must know before a flag or an adjustment covers whole days. */
-  public static final int WITH_DAY_RULES = 17;
-
-  /**
-   * Level that every voter must know before the log has the shared configuration. No snapshot uses
-   * it.
-   */
-  public static final int WITH_SHARED_CONFIGURATION = 18;
 
   /** Level that every voter must know before a chunk says how its values were read. */
   public static final int WITH_MEANINGS = 19;
@@ -91,8 +37,18 @@ public final class Snapshots {
   /** Level that every voter must know before an edit is marked public. */
   public static final int WITH_PUBLIC_EDITS = 20;
 
-  private static final int WITH_PARTS = 3;
+  // Every member reads these. A snapshot records them, so that no older release misreads it.
   private static final int WITHOUT_PARTS = 2;
+  private static final int WITH_PARTS = 3;
+  private static final int WITH_MEMBERS = 4;
+  private static final int WITH_REGISTERS = 5;
+  private static final int WITH_OBJECTS = 6;
+  private static final int WITH_PEER_DELETIONS = 10;
+  private static final int WITH_REVERTS = 11;
+  private static final int WITH_EDITS = 13;
+  public static final int WITH_DATED_IDS = 14;
+  private static final int WITH_SETTINGS = 15;
+  private static final int WITH_DAY_RULES = 17;
 
   private Snapshots() {}
 

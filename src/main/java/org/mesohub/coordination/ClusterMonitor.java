@@ -228,6 +228,7 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
         node -> !node.getLeader().isEmpty() && !node.getStoreFailed() && node.getFreeBytes() != 0;
     return log.status().voters().stream()
         .filter(id -> !membership.now().leaving().contains(id))
+        .filter(id -> membership.levels().refusal(id).isEmpty())
         .filter(id -> current(id).filter(works).isPresent())
         .collect(Collectors.toSet());
   }
@@ -254,6 +255,10 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
   }
 
   private List<String> problems(Member member) {
+    Optional<String> refusal = membership.levels().refusal(member.id());
+    if (refusal.isPresent()) {
+      return List.of(refusal.get());
+    }
     String cause = failures.get(member.id());
     return cause == null
         ? current(member.id())
@@ -288,8 +293,9 @@ public final class ClusterMonitor implements ClusterApi, PeerNode, AutoCloseable
   }
 
   /**
-   * Lowest feature level of some nodes; 0 while one has not told its own. One that has been silent
-   * for long counts no more: should it come back with an older release, it says what it needs.
+   * Lowest feature level of some nodes; the minimum while one has not told its own. One that has
+   * been silent for long counts no more: should it come back with an older release, it says what it
+   * needs.
    */
   public int featureLevel(List<String> nodes) {
     List<String> others =

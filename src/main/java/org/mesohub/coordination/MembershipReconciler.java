@@ -11,13 +11,11 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.catalog.Rosters;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.LogException;
 import org.mesohub.cluster.RaftConfig.Voter;
@@ -56,7 +54,7 @@ public final class MembershipReconciler implements AutoCloseable {
   private final RatisLog log;
   private final CatalogueLog catalogue;
   private final Supplier<Optional<String>> lacking;
-  private final IntSupplier featureLevel;
+
   private final boolean plaintext;
   private volatile long handedOverNanos = System.nanoTime() - HAND_OVER_PAUSE_NANOS;
   private final ScheduledExecutorService thread = Threads.scheduler("mesohub-members");
@@ -67,7 +65,6 @@ public final class MembershipReconciler implements AutoCloseable {
   /**
    * @param lacking why the chunks of members that leave are not all on others yet, as the leader's
    *     repair has found; empty when they are
-   * @param featureLevel lowest of all members; 0 while some has not told
    * @param plaintext whether members do not prove who they are, which is for loopback only
    */
   public MembershipReconciler(
@@ -75,13 +72,12 @@ public final class MembershipReconciler implements AutoCloseable {
       RatisLog log,
       CatalogueLog catalogue,
       Supplier<Optional<String>> lacking,
-      IntSupplier featureLevel,
       boolean plaintext) {
     this.membership = membership;
     this.log = log;
     this.catalogue = catalogue;
     this.lacking = lacking;
-    this.featureLevel = featureLevel;
+
     this.plaintext = plaintext;
   }
 
@@ -132,12 +128,11 @@ public final class MembershipReconciler implements AutoCloseable {
     }
   }
 
-  /** The configured members are the first ones, once all that vote understand that. */
+  /** The configured members are the first ones. */
   private void begin() {
     List<Member> configured = membership.now().all();
     List<String> ids = configured.stream().map(Member::id).toList();
-    if (featureLevel.getAsInt() >= Snapshots.WITH_MEMBERS
-        && ids.containsAll(log.status().voters())) {
+    if (ids.containsAll(log.status().voters())) {
       become(Roster.first(configured));
     }
   }
@@ -260,8 +255,7 @@ public final class MembershipReconciler implements AutoCloseable {
     Roster roster = catalogue.state().roster();
     if (roster.isNone()) {
       throw ApiException.unavailable(
-          "the member list is not committed yet: all members must run this release and have"
-              + " responded once; see status, then try again");
+          "the member list is not committed yet: see status, then try again");
     }
     Roster moved = membership.moved(roster);
     if (!moved.equals(roster)) {

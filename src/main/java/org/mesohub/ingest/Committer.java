@@ -95,7 +95,7 @@ public final class Committer implements AutoCloseable {
     queryDelayNanos = queueDelayNanos;
   }
 
-  /** Sets the lowest feature level of the voters, which decides what may share a commit. */
+  /** Sets the source of the lowest feature level of the voters. */
   public void limitTo(IntSupplier votersFeatureLevel) {
     featureLevel = votersFeatureLevel;
   }
@@ -105,8 +105,9 @@ public final class Committer implements AutoCloseable {
     commit.validateWith(records);
   }
 
-  int featureLevel() {
-    return featureLevel.getAsInt();
+  /** The gate of new stored formats: whether every voter is known to read a feature level. */
+  public boolean mayWrite(int level) {
+    return featureLevel.getAsInt() >= level;
   }
 
   /** Whether queries are currently waiting for CPU time. */
@@ -198,12 +199,12 @@ public final class Committer implements AutoCloseable {
     List<PutJob> jobs = List.of(first);
     boolean leftOver;
     try {
-      boolean supported = featureLevel.getAsInt() >= Snapshots.WITH_SHARED_SOURCES;
-      var group = new PutGroup(first, IngestLimits.GROUP_ROWS_MAX, supported);
+
+      var group = new PutGroup(first, IngestLimits.GROUP_ROWS_MAX);
       jobs = group.jobs();
       fill(group);
       leftOver = group.hasDeferred() || queue.peek() instanceof Exclusive;
-      commit.recordRepeats(supported);
+
       commit.commit(jobs);
     } catch (RuntimeException | Error e) {
       var failure = new IllegalStateException("the commit failed: " + e, e);

@@ -23,7 +23,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -273,8 +272,7 @@ public final class Ingest implements AutoCloseable {
         new Committer(
             new PutGroupCommit(catalogue, preparer, pins, rejects, space, clockMicros),
             settings.limits.waitingPutsMax());
-    this.editWriter =
-        new EditWriter(catalogue, stations, store, leases, pins, committer::featureLevel);
+    this.editWriter = new EditWriter(catalogue, stations, store, leases, pins, committer::mayWrite);
     this.stationPut = new StationPut(editWriter, rejects);
     this.cacheWarmer = new FollowerCacheWarmer(committer, preparer, engine, pins, catalogue::state);
     this.warmerSchedule =
@@ -354,7 +352,7 @@ public final class Ingest implements AutoCloseable {
   /** Whether every voter can read the meanings of values. */
   private boolean storesMeanings() {
     RememberedAnswers store = remembered;
-    return committer.featureLevel() >= Snapshots.WITH_MEANINGS
+    return committer.mayWrite(Snapshots.WITH_MEANINGS)
         || (store != null && store.records().needsMeanings());
   }
 
@@ -522,23 +520,14 @@ public final class Ingest implements AutoCloseable {
         : CompletableFuture.failedFuture(failure);
   }
 
-  /**
-   * Lists and reverts commits.
-   *
-   * @param featureLevel the lowest catalogue feature level of the voters
-   */
-  public Commits commits(IntSupplier featureLevel) {
+  /** Lists and reverts commits. */
+  public Commits commits() {
     return new CommitService(
-        vertx,
-        reverter,
-        new EditReverts(editWriter),
-        reverts,
-        settings.networks,
-        featureLevel,
-        sensors);
+        vertx, reverter, new EditReverts(editWriter), reverts, settings.networks, sensors);
   }
 
-  public StationEdits edits(Retrieval reads) {
+  public StationEdits edits(
+      Retrieval reads, Function<StoredVersions, EarlierRenames> earlierRenames) {
     return new EditService(
         vertx,
         editWriter,
@@ -547,7 +536,8 @@ public final class Ingest implements AutoCloseable {
         reads,
         editors,
         settings.networks,
-        () -> remembered == null ? null : remembered.records());
+        () -> remembered == null ? null : remembered.records(),
+        earlierRenames);
   }
 
   /** The edits that were committed after a commit, for other clusters. Blocks. */
@@ -653,9 +643,7 @@ public final class Ingest implements AutoCloseable {
   private final class SeriesTarget implements PutSeries.Target {
     @Override
     public boolean mayShare(PutInfo info, PutRows rows) {
-      return committer.featureLevel() >= Snapshots.WITH_SHARED_SOURCES
-          && committer.answerOf(info) == null
-          && spellings.areStored(rows.networks());
+      return committer.answerOf(info) == null && spellings.areStored(rows.networks());
     }
 
     @Override

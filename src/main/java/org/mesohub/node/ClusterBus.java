@@ -48,6 +48,7 @@ record ClusterBus(Vertx vertx, BusEndpoint endpoint, BusWatchdog watchdog, Lifel
                       clusterId,
                       members.selfId(),
                       members.others().stream().map(Member::id).toList());
+              endpoint.excludeBy(membership.levels()::refusal);
               membership.onChange(new PeerSetUpdater(endpoint));
               return endpoint
                   .start()

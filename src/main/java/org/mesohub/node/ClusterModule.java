@@ -17,7 +17,6 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.bus.BusWatchdog;
 import org.mesohub.catalog.CatalogueState;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.CatalogueMachine;
 import org.mesohub.cluster.LeaderChange;
@@ -157,12 +156,7 @@ final class ClusterModule implements AutoCloseable {
     this.nodes = new NodePeers(vertx, membership, config.tls(), ClusterMonitor.ANSWER_MS);
     this.reconciler =
         new MembershipReconciler(
-            membership,
-            log,
-            catalogue,
-            this::removalBlocker,
-            this::featureLevel,
-            config.tls() == null);
+            membership, log, catalogue, this::removalBlocker, config.tls() == null);
     this.monitor =
         new ClusterMonitor(
             vertx,
@@ -181,7 +175,7 @@ final class ClusterModule implements AutoCloseable {
             repairs::lacking,
             clockMicros);
     this.reads = new FollowerReads(log, catalogue, leadership, nodes, monitor, repair);
-    this.configuration = new ConfigurationLog(catalogue, this::featureLevel);
+    this.configuration = new ConfigurationLog(catalogue);
     leadership.askOthers(monitor::leaderOfOthers);
     monitor.replicasFrom(available -> repairs.replicasMin(available, limits));
   }
@@ -202,7 +196,7 @@ final class ClusterModule implements AutoCloseable {
     return leaving.isEmpty() ? staying : leaving;
   }
 
-  /** The highest feature level that all voters support; 0 until each has reported its own. */
+  /** The highest feature level that all voters are known to support. */
   int featureLevel() {
     return monitor.featureLevel(log.status().voters());
   }
@@ -283,7 +277,7 @@ final class ClusterModule implements AutoCloseable {
     repairs.start(state, chunks, leases);
   }
 
-  /** Requests that a member warm its caches for leadership; fails at once on an older release. */
+  /** Requests that a member warm its caches for leadership. */
   private CompletableFuture<?> prepare(String nodeId) {
     PeerNode peer = nodes.all().get(nodeId);
     return peer == null
@@ -412,18 +406,12 @@ final class ClusterModule implements AutoCloseable {
       public boolean isFull() {
         return shortage().isPresent();
       }
-
-      @Override
-      public int featureLevel() {
-        return ClusterModule.this.featureLevel();
-      }
     };
   }
 
-  /** Whether this node may replicate to peers: it leads, and all voters support registers. */
-  boolean mayReplicate(CatalogueState state) {
-    return log.reign() > 0
-        && (state.registers().epoch() > 0 || featureLevel() >= Snapshots.WITH_REGISTERS);
+  /** Whether this node may replicate to peers: it leads. */
+  boolean mayReplicate() {
+    return log.reign() > 0;
   }
 
   /** This node's role in the cluster. */

@@ -44,7 +44,7 @@ final class ConfigurationSync {
   private final ConfigSource source;
   private final MemberFolder folder;
   private final ConfigurationFollower follower;
-  private final ConfigurationCarryOver carryOver = new ConfigurationCarryOver();
+
   private final BooleanSupplier isManaged;
 
   /** The shared keys of the last start or reload. */
@@ -52,9 +52,6 @@ final class ConfigurationSync {
 
   /** Those of the first start: no edit, if the folder has no record of others. */
   private volatile SharedConfiguration initial = SharedConfiguration.getDefaultInstance();
-
-  /** For members of 0.4.0: when the loaded keys were edited; 0 if that is unknown. */
-  private volatile long editedMs;
 
   /**
    * What the follower is putting in force. It is recorded only once it is loaded: before that, the
@@ -82,9 +79,7 @@ final class ConfigurationSync {
     if (initial.getYaml().isEmpty()) {
       initial = shared;
     }
-    if (!shared.getYaml().equals(loaded.getYaml())) {
-      editedMs = 0;
-    }
+
     try {
       MemberRecord record = isManaged.getAsBoolean() ? folder.read() : null;
       isInvited = record != null && !record.getInviterFingerprint().isEmpty();
@@ -94,7 +89,7 @@ final class ConfigurationSync {
       }
     } finally {
       loaded = shared;
-      cluster.shared = known -> offer(cluster, known);
+      cluster.shared = this::offer;
       cluster.sharedProblem = this::problem;
     }
   }
@@ -112,16 +107,14 @@ final class ConfigurationSync {
     return isInvited && own.getOriginal();
   }
 
-  private SharedConfiguration offer(ClusterModule cluster, SharedConfiguration known) {
+  private SharedConfiguration offer(SharedConfiguration known) {
     SharedConfiguration own = loaded;
     if (lacksCopy(own)) {
       return SharedConfiguration.getDefaultInstance();
     }
-    var offer = own.toBuilder().setOriginal(!isManaged.getAsBoolean()).setChangedMs(editedMs);
+    var offer = own.toBuilder().setOriginal(!isManaged.getAsBoolean());
     if (known.getYaml().equals(own.getYaml())) {
       offer.clearFiles();
-    } else if (cluster.configuration.current().getHash().equals(ConfigurationLog.hash(own))) {
-      offer.setChangedMs(known.getChangedMs() + 1); // so a member of 0.4.0 follows the log too
     }
     return offer.build();
   }
@@ -252,41 +245,27 @@ final class ConfigurationSync {
     var copies = new TreeMap<String, SharedConfiguration>();
     members.others().forEach(other -> copies.put(other.id(), state.cluster.sharedOf(other, own)));
     copies.values().removeIf(copy -> copy.getYaml().isEmpty());
-    if (isEdited && editedMs == 0) { // a change that came from another member keeps its time
-      editedMs =
-          copies.values().stream()
-              .filter(copy -> isSame(copy, own) && copy.getChangedMs() > 0)
-              .mapToLong(SharedConfiguration::getChangedMs)
-              .max()
-              .orElseGet(System::currentTimeMillis);
-    }
-    SharedConfiguration observed = carryOver.changeFrom(own.getYaml(), copies).orElse(null);
+
     if (!lacksCopy(own)) {
       copies.put(members.selfId(), own);
     }
     SharedConfiguration agreed =
         ConfigurationCarryOver.agreed(members.all().stream().map(Member::id).toList(), copies)
             .orElse(null);
-    if (isManaged.getAsBoolean() && observed != null) {
-      follow(state, observed); // it then counts as an edit, so that a majority does not undo it
-      return "";
-    }
+
     if (isManaged.getAsBoolean() && !isEdited && agreed != null && !isSame(own, agreed)) {
       adopting = applied(agreed, 0);
       follow(state, agreed);
       return "";
     }
     follower.cancel();
-    if ((isEdited || isSame(own, agreed)) && state.cluster.configuration.isOpen()) {
+    if (isEdited || isSame(own, agreed)) {
       return propose(state);
-    }
-    if (isSame(own, agreed)) {
-      record(state, applied(own, 0));
     }
     copies.values().removeIf(copy -> isSame(copy, own) || copy.getOriginal());
     return copies.isEmpty() || !isManaged.getAsBoolean()
         ? advice(own)
-        : "its shared configuration differs from that of %s: start and upgrade all members"
+        : "its shared configuration differs from that of %s: start all members"
             .formatted(String.join(", ", copies.keySet()));
   }
 

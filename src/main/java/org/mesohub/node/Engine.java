@@ -3,10 +3,8 @@ package org.mesohub.node;
 import io.vertx.core.WorkerExecutor;
 import java.time.Duration;
 import java.util.concurrent.ExecutorService;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.WorkerPools;
 import org.mesohub.config.NodeConfig;
@@ -58,9 +56,6 @@ final class Engine {
   final Leases leases;
   final Pins pins;
   final Space space;
-
-  /** The highest that all voters support. */
-  final IntSupplier featureLevel;
 
   final DamageMonitor damage;
   final TileCache tiles;
@@ -125,7 +120,6 @@ final class Engine {
             cluster == null ? catalogue::linearizable : cluster.reads::barrier);
     leases = new Leases();
     space = disk.space(cluster == null ? null : cluster::shortage);
-    featureLevel = cluster == null ? () -> Snapshots.FEATURE_LEVEL : cluster::featureLevel;
   }
 
   /** Creates the background work that builds tiles, station summaries and daily summaries. */

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -22,7 +21,6 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.Overflow;
 import org.mesohub.api.SharedPeers;
 import org.mesohub.catalog.DayEntry;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
@@ -82,7 +80,7 @@ final class FederationModule {
   private final PeerRegistry registry;
   private final Principals principals;
   private final PeerCredentials credentials;
-  private final IntSupplier featureLevel;
+
   private volatile List<NodeConfig.Peer> trusted = List.of();
   private final ClusterName clusterName;
   private final Supplier<Names> names;
@@ -122,15 +120,14 @@ final class FederationModule {
     this.config = config;
     this.configuredPeers = withLoadedAuthorities(federation.peers());
     this.identifiedNanos = System.nanoTime() - IDENTIFY_NANOS;
-    this.featureLevel = cluster == null ? () -> Snapshots.FEATURE_LEVEL : cluster::featureLevel;
-    this.settings = new Settings(catalogue, featureLevel);
+
+    this.settings = new Settings(catalogue);
     this.settingsCalls = new SettingsCalls(vertx);
 
     this.links = new LinkModule(vertx, config, settings, cluster, clockMicros);
     this.appliedRoutes = links.routes();
     this.registry =
-        new PeerRegistry(
-            vertx, catalogue, () -> names.get().cluster(), federation.peers(), featureLevel);
+        new PeerRegistry(vertx, catalogue, () -> names.get().cluster(), federation.peers());
     this.names = names;
     this.principals = principals;
     this.credentials = new PeerCredentials(registry, catalogue, principals);
@@ -266,7 +263,7 @@ final class FederationModule {
     if (config.secure() != null) { // only then can callers present certificates
       credentials.checkCertificates(trusted);
       if (isLeader.getAsBoolean()) {
-        credentials.recordTokenHolders(featureLevel);
+        credentials.recordTokenHolders();
       }
     }
     identify();

@@ -76,8 +76,7 @@ final class MaintenanceModule {
             engine.reserve,
             engine.leases,
             engine.pins,
-            ingest.committer(),
-            engine.featureLevel),
+            ingest.committer()),
         engine.damage);
   }
 
@@ -92,8 +91,7 @@ final class MaintenanceModule {
             engine.leases,
             engine.pins,
             ingest.committer(),
-            engine.space,
-            engine.featureLevel),
+            engine.space),
         engine.queries,
         repairs,
         engine.damage);

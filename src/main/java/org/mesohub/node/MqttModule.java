@@ -5,7 +5,6 @@ import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.Registers;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.config.MqttSettings;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.mqtt.MqttSubscriber;
@@ -72,9 +71,7 @@ final class MqttModule {
     @Override
     public Future<Void> write(String name, byte[] value) {
       Registers registers = parts.catalogue().state().registers();
-      if (registers.epoch() == 0 && parts.featureLevel().getAsInt() < Snapshots.WITH_REGISTERS) {
-        return Future.succeededFuture();
-      }
+
       Registers.Value before = registers.get(name);
       var entry =
           Registers.entry(name, before == null ? 0 : before.version(), ByteString.copyFrom(value));

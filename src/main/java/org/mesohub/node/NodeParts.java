@@ -3,7 +3,6 @@ package org.mesohub.node;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.vertx.core.Vertx;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.mesohub.api.NodeApi;
 import org.mesohub.cluster.CatalogueLog;
@@ -16,7 +15,6 @@ import org.mesohub.format.profile.Profiles;
  *
  * @param config the one that the node started with
  * @param api as clients get it: it serves only views that name their caller
- * @param featureLevel the highest that all voters support
  */
 record NodeParts(
     Vertx vertx,
@@ -27,6 +25,5 @@ record NodeParts(
     Profiles profiles,
     Answers answers,
     BooleanSupplier isLeader,
-    IntSupplier featureLevel,
     MeterRegistry registry,
     LongSupplier clockMicros) {}

@@ -28,6 +28,8 @@ import org.mesohub.host.HostNames;
 import org.mesohub.host.NodeIdentity;
 import org.mesohub.ingest.Ingest;
 import org.mesohub.ingest.NetworkRules;
+import org.mesohub.migration.DisclosureUpgrade;
+import org.mesohub.migration.UnmarkedJoins;
 import org.mesohub.monitor.StationMonitor;
 import org.mesohub.node.Shutdown.Step;
 import org.mesohub.node.metrics.NodeRegistry;
@@ -44,7 +46,6 @@ import org.mesohub.retrieval.Preparer;
 import org.mesohub.retrieval.Retrieval;
 import org.mesohub.retrieval.StationDirectory;
 import org.mesohub.retrieval.StoredColumns;
-import org.mesohub.service.DisclosureUpgrade;
 import org.mesohub.service.FormerCopies;
 import org.mesohub.service.LocalCommitsAdapter;
 import org.mesohub.service.LocalNode;
@@ -124,7 +125,7 @@ final class NodeServices {
     ingest = ingest(engine);
     shutdown.add(Step.WRITE_PATH, ingest::close);
     ingest.compareIdsWith(engine.directory);
-    var settings = new Settings(catalogue, engine.featureLevel);
+    var settings = new Settings(catalogue);
     var networks = ComponentSettings.networks(config.networks(), names);
     var remembered =
         new RememberedAnswers(
@@ -133,7 +134,9 @@ final class NodeServices {
             id -> catalogue.state().edits().ledger().renames().current(id));
     var columns = new StoredColumns(catalogue::state, pins, engine.chunks, engine.queries);
     var answers = ingest.answerFrom(remembered, columns);
-    ingest.committer().limitTo(engine.featureLevel);
+    if (cluster != null) {
+      ingest.committer().limitTo(cluster::featureLevel);
+    }
     preparer = engine.preparer(ingest, cluster);
     shutdown.add(Step.PREPARATION, preparer::close);
     ObjectModule objects = objects(engine);
@@ -185,7 +188,6 @@ final class NodeServices {
             node.profiles(),
             answers,
             () -> cluster == null || cluster.leadership().isSelf(),
-            engine.featureLevel,
             registry,
             clockMicros);
     started(monitor)
@@ -277,7 +279,6 @@ final class NodeServices {
             started(monitor)::untracked,
             parts.catalogue(),
             parts.isLeader(),
-            parts.featureLevel(),
             registry,
             clockMicros),
         config.alerts());
@@ -318,7 +319,6 @@ final class NodeServices {
             engine.leases,
             engine.pins,
             engine.space,
-            engine.featureLevel,
             clockMicros),
         config.objects());
   }
@@ -382,7 +382,8 @@ final class NodeServices {
             objects,
             networks,
             disk::usedBytes,
-            started(ingest).commits(engine.featureLevel)),
+            started(ingest).commits(),
+            UnmarkedJoins::new),
         new LocalNode.Self(
             identity,
             config.nodeNumber(),
@@ -405,7 +406,7 @@ final class NodeServices {
 
   private FederationModule federation(
       Engine engine, LocalNode local, Upkeep upkeep, @Nullable ClusterModule cluster) {
-    BooleanSupplier mayReplicate = () -> cluster == null || cluster.mayReplicate(machine.state());
+    BooleanSupplier mayReplicate = () -> cluster == null || cluster.mayReplicate();
     var formerCopies = new FormerCopies(engine.catalogue, upkeep);
     var commits =
         new LocalCommitsAdapter(
@@ -416,7 +417,6 @@ final class NodeServices {
             engine.pins,
             started(ingest),
             mayReplicate,
-            engine.featureLevel,
             formerCopies::archive);
     var federation =
         new FederationModule(
@@ -442,12 +442,7 @@ final class NodeServices {
         .settingsCalls()
         .addAsync("RenameNetwork", RenameNetworkRequest.parser(), renames::rename);
     new RenameFollower(
-            engine.catalogue,
-            federation.settings(),
-            engine.stations,
-            upkeep,
-            federation.api(),
-            engine.featureLevel)
+            engine.catalogue, federation.settings(), engine.stations, upkeep, federation.api())
         .start(vertx, () -> cluster == null || cluster.leadership().isSelf());
     return federation;
   }

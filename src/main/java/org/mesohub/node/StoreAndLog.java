@@ -225,7 +225,7 @@ final class StoreAndLog {
       return started(guard).start(null);
     }
     started(guard).mark().ifPresent(cluster.leadership()::resume);
-    return started(guard).start(cluster.leadership()::freshAsOfMicros, cluster::featureLevel);
+    return started(guard).start(cluster.leadership()::freshAsOfMicros);
   }
 
   /** Completes when the log or the store has stopped; with the store's reason if both have. */

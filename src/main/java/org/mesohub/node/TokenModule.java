@@ -24,12 +24,12 @@ import org.mesohub.config.FirstToken;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.disk.DurableFile;
 import org.mesohub.grpc.Principals;
+import org.mesohub.migration.DisclosureUpgrade;
 import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.recovery.FolderOwner;
 import org.mesohub.retrieval.Blocking;
 import org.mesohub.service.AccessResumption;
 import org.mesohub.service.DisclosureChoices;
-import org.mesohub.service.DisclosureUpgrade;
 import org.mesohub.service.PublicNetworks;
 import org.mesohub.service.StoredTokens;
 import org.mesohub.settings.Names;
@@ -100,7 +100,8 @@ record TokenModule(
             catalogue,
             federation.access(),
             federation.clientApi(),
-            this::awaitMembers);
+            this::awaitMembers,
+            networks -> DisclosureUpgrade.acknowledge(catalogue, networks));
     choices.addTo(federation.settingsCalls());
     new PublicNetworks(choices).addTo(federation.settingsCalls());
     new DisclosureUpgrade(choices, clockMicros)

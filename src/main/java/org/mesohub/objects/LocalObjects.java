@@ -15,7 +15,6 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.catalog.CatalogueState;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.catalog.StoredObject;
 import org.mesohub.catalog.StoredObjects;
 import org.mesohub.concurrent.AsyncSemaphore;
@@ -165,12 +164,7 @@ public final class LocalObjects implements ObjectApi {
   }
 
   private void check(Wanted wanted) {
-    if (parts.catalogue().state().objects().isNone()
-        && parts.featureLevel().getAsInt() < Snapshots.WITH_OBJECTS) {
-      throw ApiException.unavailable(
-          "a node of the cluster is unreachable, or runs a release without object support: try"
-              + " again when all run this release");
-    }
+
     String id = wanted.id();
     int bytes = id.getBytes(StandardCharsets.UTF_8).length;
     if (bytes == 0

@@ -1,7 +1,6 @@
 package org.mesohub.objects;
 
 import io.vertx.core.Vertx;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.ingest.Leases;
@@ -15,7 +14,6 @@ import org.mesohub.store.ChunkStore;
  *
  * @param reserve the same store for what has to be written before space can be freed
  * @param pages where pages of manifests and of the index are read, and kept for a while
- * @param featureLevel what every voter can read of the catalogue; 0 while some has not told
  * @param clockMicros wall clock, microseconds since 1970
  */
 public record ObjectParts(
@@ -27,5 +25,4 @@ public record ObjectParts(
     Leases leases,
     Pins pins,
     Space space,
-    IntSupplier featureLevel,
     LongSupplier clockMicros) {}

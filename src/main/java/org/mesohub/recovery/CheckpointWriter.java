@@ -6,10 +6,8 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueImage;
 import org.mesohub.store.StoreException;
 import org.slf4j.Logger;
@@ -30,7 +28,7 @@ final class CheckpointWriter implements AutoCloseable {
 
   private final Checkpoints checkpoints;
   private final Supplier<CatalogueImage> applied;
-  private final IntSupplier featureLevel;
+
   private final ScheduledExecutorService thread = BackgroundThread.named("mesohub-checkpoint");
   private volatile Checkpoints.@Nullable Head latest;
   private volatile boolean requested;
@@ -41,14 +39,11 @@ final class CheckpointWriter implements AutoCloseable {
    * @param found the newest checkpoint in the store
    */
   CheckpointWriter(
-      Checkpoints checkpoints,
-      Checkpoints.@Nullable Head found,
-      Supplier<CatalogueImage> applied,
-      IntSupplier featureLevel) {
+      Checkpoints checkpoints, Checkpoints.@Nullable Head found, Supplier<CatalogueImage> applied) {
     this.checkpoints = checkpoints;
     this.latest = found;
     this.applied = applied;
-    this.featureLevel = featureLevel;
+
     thread.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
   }
 
@@ -127,7 +122,7 @@ final class CheckpointWriter implements AutoCloseable {
     long begin = System.nanoTime();
     CatalogueImage image = applied.get();
     if (isDue(image)) {
-      latest = checkpoints.write(image, featureLevel.getAsInt() >= Snapshots.WITH_JOURNAL_PAGES);
+      latest = checkpoints.write(image, true);
       currentNanos = begin;
     }
   }

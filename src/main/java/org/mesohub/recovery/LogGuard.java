@@ -11,10 +11,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueImage;
 import org.mesohub.cluster.CatalogueMachine;
 import org.mesohub.cluster.LogWitness;
@@ -70,15 +68,11 @@ public final class LogGuard implements AutoCloseable {
    * @return completes when the store is bound to the log by a checkpoint
    */
   public Future<Void> start(@Nullable LongSupplier freshAsOfMicros) {
-    return start(freshAsOfMicros, () -> freshAsOfMicros == null ? Snapshots.FEATURE_LEVEL : 0);
-  }
 
-  /** The same, with checkpoints in the newest format that the voters' feature level allows. */
-  public Future<Void> start(@Nullable LongSupplier freshAsOfMicros, IntSupplier featureLevel) {
     marks = new CommitMarkWriter(data, mark().orElse(null), machine::image, freshAsOfMicros);
     var started =
         new CheckpointWriter(
-            checkpoints, witness.found().checkpoint().orElse(null), machine::image, featureLevel);
+            checkpoints, witness.found().checkpoint().orElse(null), machine::image);
     writer = started;
     return future(started.bind());
   }

@@ -77,7 +77,7 @@ public record AccessList(
   }
 
   /** Those too that peers announce. */
-  List<String> known() {
+  public List<String> known() {
     var announced = federation.announced().stream().map(one -> one.network());
     return Stream.concat(stored(), announced).toList();
   }

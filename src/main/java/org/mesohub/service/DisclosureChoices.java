@@ -4,6 +4,8 @@ import static org.mesohub.api.ApiException.invalid;
 
 import java.util.List;
 import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -23,13 +25,15 @@ import org.mesohub.station.Disclosure;
  * Chooses what networks show outside the organisation. Blocks; call it on the leader.
  *
  * @param federated lists the stations of partners too
+ * @param onReview is told the names of a network whose choices an administrator has seen
  */
 public record DisclosureChoices(
     Settings settings,
     CatalogueLog catalogue,
     AccessList access,
     NodeApi federated,
-    Supplier<String> awaitMembers) {
+    Supplier<String> awaitMembers,
+    Consumer<Predicate<String>> onReview) {
   private static final long TIMEOUT_MS = 30_000;
 
   public void addTo(SettingsCalls calls) {
@@ -63,7 +67,7 @@ public record DisclosureChoices(
           });
       unconfirmed = awaitMembers.get();
     }
-    DisclosureUpgrade.acknowledge(catalogue, name -> storedName(name).equals(network));
+    onReview.accept(name -> storedName(name).equals(network));
     Publication.Builder listing =
         contents.publication(inForce(network)).setAlreadyPublic(isPublic(network));
     return listing.setText(listing.getText() + unconfirmed).build();
@@ -76,7 +80,7 @@ public record DisclosureChoices(
         "the sensor records");
   }
 
-  NetworkContents contents(String network) {
+  public NetworkContents contents(String network) {
     return NetworkContents.of(federated, network);
   }
 
@@ -91,14 +95,14 @@ public record DisclosureChoices(
   }
 
   /** The names under which choices for a network are stored. */
-  List<String> records(String network) {
+  public List<String> records(String network) {
     return settings.all(StoredDisclosures.KIND).keySet().stream()
         .filter(name -> storedName(name).equals(network))
         .toList();
   }
 
   /** Changes the choices for a network, and stores them under its present name. */
-  void update(String network, UnaryOperator<Disclosure> change) {
+  public void update(String network, UnaryOperator<Disclosure> change) {
     List<String> former = records(network).stream().filter(name -> !name.equals(network)).toList();
     Disclosure inherited =
         former.stream()
@@ -133,7 +137,7 @@ public record DisclosureChoices(
     return network;
   }
 
-  String storedName(String name) {
+  public String storedName(String name) {
     Selection named = Selection.ALL.withNetworks(Set.of(name));
     return access.local().canonical(named).networks().iterator().next();
   }

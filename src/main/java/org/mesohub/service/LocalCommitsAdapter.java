@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -46,24 +45,8 @@ public record LocalCommitsAdapter(
     Pins pins,
     Ingest ingest,
     BooleanSupplier leading,
-    IntSupplier featureLevel,
     Consumer<String> archive)
     implements LocalCommits {
-
-  public LocalCommitsAdapter {}
-
-  /** Of a node that archives no copies. */
-  public LocalCommitsAdapter(
-      Vertx vertx,
-      WorkerExecutor workers,
-      CatalogueLog catalogue,
-      QueryEngine engine,
-      Pins pins,
-      Ingest ingest,
-      BooleanSupplier leading,
-      IntSupplier featureLevel) {
-    this(vertx, workers, catalogue, engine, pins, ingest, leading, featureLevel, partner -> {});
-  }
 
   @Override
   public void archiveCopies(String partner) {
@@ -76,7 +59,7 @@ public record LocalCommitsAdapter(
 
   @Override
   public boolean guardsCopies() {
-    return featureLevel.getAsInt() >= Snapshots.WITH_PUBLIC_EDITS;
+    return ingest.committer().mayWrite(Snapshots.WITH_PUBLIC_EDITS);
   }
 
   @Override
@@ -87,7 +70,7 @@ public record LocalCommitsAdapter(
     var more =
         new Disclosure(
             false, present.indoor(), present.shown(), Set.copyOf(variables), present.attributes());
-    new Settings(catalogue, featureLevel)
+    new Settings(catalogue)
         .update(
             StoredDisclosures.KIND,
             network,
@@ -150,11 +133,7 @@ public record LocalCommitsAdapter(
 
   @Override
   public void deleteCopies(Tombstone deletion) {
-    int needed = deletion.retracts() ? Snapshots.WITH_REVERTS : Snapshots.WITH_PEER_DELETIONS;
-    if (featureLevel.getAsInt() < needed) {
-      throw ApiException.unavailable(
-          "a member of this cluster cannot apply deletions of other clusters: upgrade all members");
-    }
+
     var copies = new CopyDeletion(catalogue, engine, pins);
     boolean applied =
         withApiErrors(

@@ -41,6 +41,7 @@ import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.ReplicatedLog;
 import org.mesohub.deletion.Deletion;
 import org.mesohub.host.NodeIdentity;
+import org.mesohub.ingest.EarlierRenames;
 import org.mesohub.ingest.Ingest;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.observation.Day;
@@ -53,6 +54,7 @@ import org.mesohub.query.ChunkSource;
 import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.query.StoredVersions;
 import org.mesohub.replication.Scrub;
 import org.mesohub.retrieval.Retrieval;
 import org.mesohub.retrieval.StationDirectory;
@@ -95,46 +97,8 @@ public final class LocalNode implements NodeApi {
       ObjectModule objects,
       NetworkRules networks,
       Supplier<Long> diskBytes,
-      Commits commits) {
-    /** Of a node that cannot list or revert commits. */
-    public Parts(
-        Vertx vertx,
-        CatalogueLog catalogue,
-        ChunkSource chunks,
-        ChunkStore store,
-        RejectStore rejects,
-        Ingest ingest,
-        Retrieval retrieval,
-        StationDirectory stations,
-        Deletion deletion,
-        Upkeep upkeep,
-        Scrub scrub,
-        DamageMonitor damage,
-        Place place,
-        Backups backups,
-        ObjectModule objects,
-        NetworkRules networks,
-        Supplier<Long> diskBytes) {
-      this(
-          vertx,
-          catalogue,
-          chunks,
-          store,
-          rejects,
-          ingest,
-          retrieval,
-          stations,
-          deletion,
-          upkeep,
-          scrub,
-          damage,
-          place,
-          backups,
-          objects,
-          networks,
-          diskBytes,
-          Commits.NONE);
-    }
+      Commits commits,
+      Function<StoredVersions, EarlierRenames> earlierRenames) {
 
     private Parts reading(Retrieval other) {
       return reading(other, objects, networks);
@@ -164,7 +128,8 @@ public final class LocalNode implements NodeApi {
           otherObjects,
           names,
           diskBytes,
-          commits);
+          commits,
+          earlierRenames);
     }
   }
 
@@ -584,7 +549,7 @@ public final class LocalNode implements NodeApi {
 
   @Override
   public StationEdits edits() {
-    return parts.ingest.edits(parts.retrieval);
+    return parts.ingest.edits(parts.retrieval, parts.earlierRenames);
   }
 
   @Override

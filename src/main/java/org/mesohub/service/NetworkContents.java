@@ -29,7 +29,7 @@ import org.mesohub.station.Disclosure;
  * @param attributes the names of the free attributes
  * @param isIncomplete whether a cluster with its rows does not respond
  */
-record NetworkContents(
+public record NetworkContents(
     String network,
     List<StationInfo> stations,
     SortedSet<String> variables,
@@ -68,11 +68,11 @@ record NetworkContents(
         listed.peers().stream().anyMatch(PeerOutcome::isIncomplete));
   }
 
-  List<String> variables(Sensitivity kind) {
+  public List<String> variables(Sensitivity kind) {
     return variables.stream().filter(id -> Sensitivity.of(id) == kind).toList();
   }
 
-  boolean hasPrivateNotes() {
+  public boolean hasPrivateNotes() {
     return stations.stream()
         .flatMap(one -> one.history().notes().stream())
         .anyMatch(note -> Disclosure.DEFAULT.edit(note).isEmpty());
@@ -81,7 +81,7 @@ record NetworkContents(
   /**
    * What is withheld, with a line for each kind; a name is one that {@code access show} accepts.
    */
-  List<String> withheld(Disclosure disclosure) {
+  public List<String> withheld(Disclosure disclosure) {
     var lines = new ArrayList<String>();
     for (Sensitivity kind : Sensitivity.values()) {
       String label =

@@ -53,7 +53,7 @@ public record NetworkRenames(
 
   public CompletableFuture<Message> rename(String principal, RenameNetworkRequest request) {
     var rename = new NetworkRename(request.getNetwork(), request.getNewName());
-    settings.requireSupport();
+
     var record =
         CommitRecord.newBuilder()
             .setPrincipal(principal)
@@ -179,12 +179,12 @@ public record NetworkRenames(
       Partner partner = peers.get(rows.peer()).partner();
       boolean pushed = rows.hasPush() && mayPush(rows.peer(), network);
       boolean copied = rows.isPulled(network) || pushed;
-      boolean follows = !pushed && federation.followsRenames(rows.peer());
+
       refuseIf(
-          copied && !follows && partner != null && partner.granted(Grant.COPY).contains(network),
+          pushed && partner != null && partner.granted(Grant.COPY).contains(network),
           rename,
           rows.peer()
-              + " keeps a copy, and is not known to follow renames; try again when it is upgraded and connected, or have it delete the copy, and share the network without --allow copy");
+              + " keeps a pushed copy, which would not follow the rename; have it delete the copy, and share the network without --allow copy");
       // A former partner that has returned as an ordinary peer copies under the bare name.
       boolean apart = partner != null || peers.get(rows.peer()).isFormerPartner();
       if ((copied && !apart)
@@ -297,9 +297,7 @@ public record NetworkRenames(
                 .formatted(peer.cluster(), rename.from(), rename.to()));
       } else if (partner.shares().containsKey(rename.to())) {
         lines.add(
-            (federation.followsRenames(peer.cluster())
-                    ? "%1$s now reads it as %3$s@%4$s; %2$s@%4$s stays an alias there"
-                    : "%1$s now reads it as %3$s@%4$s; if it runs 0.4.0 or earlier, it must repeat its rules, tokens and shares of %2$s@%4$s under the new name")
+            "%1$s now reads it as %3$s@%4$s; %2$s@%4$s stays an alias there"
                 .formatted(peer.cluster(), rename.from(), rename.to(), names.get().cluster()));
       }
     }

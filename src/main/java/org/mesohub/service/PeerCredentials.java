@@ -4,12 +4,10 @@ import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.IntSupplier;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerSettings;
 import org.mesohub.api.SharedPeers;
 import org.mesohub.catalog.Registers;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.grpc.Principals;
@@ -22,12 +20,7 @@ import org.mesohub.tls.ClusterTrust;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * Ends the access of removed peers, and watches what trusted certificates grant. Thread-safe.
- *
- * <p>Removed peers and token holders are recorded in plain registers and not as settings, so that a
- * cluster without settings keeps its feature level.
- */
+/** Ends the access of removed peers, and watches what trusted certificates grant. Thread-safe. */
 public final class PeerCredentials implements SharedPeers {
   private static final Logger LOG = LoggerFactory.getLogger(PeerCredentials.class);
   private static final ByteString PRESENT = ByteString.copyFromUtf8("1");
@@ -128,12 +121,8 @@ public final class PeerCredentials implements SharedPeers {
   /**
    * Records which clusters have a token, so that losing it does not leave them their certificate.
    */
-  public synchronized void recordTokenHolders(IntSupplier featureLevel) {
-    // The level is unknown while a member is down, but any earlier register proves it.
-    boolean supported =
-        catalogue.state().registers().epoch() > 0
-            || featureLevel.getAsInt() >= Snapshots.WITH_REGISTERS;
-    if (supported && recording.isComplete()) {
+  public synchronized void recordTokenHolders() {
+    if (recording.isComplete()) {
       recording =
           Future.join(
               principals.unrecordedHolders().stream()

@@ -16,14 +16,12 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.PeerSettings;
 import org.mesohub.api.SharedPeers;
 import org.mesohub.catalog.Registers;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.config.ConfigException;
 import org.mesohub.config.ConfigFile;
@@ -79,35 +77,29 @@ public final class PeerRegistry implements SharedPeers {
   private final CatalogueLog catalogue;
   private final Supplier<String> cluster;
   private final List<NodeConfig.Peer> configured;
-  private final IntSupplier featureLevel;
+
   private final Settings settings;
   private final Supplier<PeerTable> table;
 
   /**
    * @param cluster name of this one
-   * @param featureLevel lowest of all members; 0 while some has not told
    */
   public PeerRegistry(
-      Vertx vertx,
-      CatalogueLog catalogue,
-      String cluster,
-      List<NodeConfig.Peer> configured,
-      IntSupplier featureLevel) {
-    this(vertx, catalogue, () -> cluster, configured, featureLevel);
+      Vertx vertx, CatalogueLog catalogue, String cluster, List<NodeConfig.Peer> configured) {
+    this(vertx, catalogue, () -> cluster, configured);
   }
 
   public PeerRegistry(
       Vertx vertx,
       CatalogueLog catalogue,
       Supplier<String> cluster,
-      List<NodeConfig.Peer> configured,
-      IntSupplier featureLevel) {
+      List<NodeConfig.Peer> configured) {
     this.vertx = vertx;
     this.catalogue = catalogue;
     this.cluster = cluster;
     this.configured = configured;
-    this.featureLevel = featureLevel;
-    this.settings = new Settings(catalogue, featureLevel);
+
+    this.settings = new Settings(catalogue);
     this.table =
         PeerTable.following(
             configured.stream().map(NodeConfig.Peer::cluster).toList(),
@@ -122,13 +114,12 @@ public final class PeerRegistry implements SharedPeers {
 
   /** Makes the identity; for the leader. Whether it comes to that is seen in {@link #identity}. */
   public void identify() {
-    if (featureLevel.getAsInt() >= Snapshots.WITH_REGISTERS) {
-      var random = new byte[IDENTITY_BYTES];
-      new SecureRandom().nextBytes(random);
-      catalogue
-          .submit(Registers.entry(IDENTITY, 0, ByteString.copyFrom(random)))
-          .onFailure(e -> LOG.debug("this cluster has no identity yet: {}", e.toString()));
-    }
+
+    var random = new byte[IDENTITY_BYTES];
+    new SecureRandom().nextBytes(random);
+    catalogue
+        .submit(Registers.entry(IDENTITY, 0, ByteString.copyFrom(random)))
+        .onFailure(e -> LOG.debug("this cluster has no identity yet: {}", e.toString()));
   }
 
   /** The registers that {@link #peers} reads. */
@@ -236,12 +227,7 @@ public final class PeerRegistry implements SharedPeers {
     if (others.size() >= PEERS_MAX) {
       throw invalid("the limit of " + others.size() + " peers is reached");
     }
-    if (featureLevel.getAsInt() < Snapshots.WITH_REGISTERS) {
-      throw ApiException.unavailable(
-          "a node of this cluster does not respond, or runs a release that cannot store peers in"
-              + " the catalogue: see status, then try again; or add the peer under peers in the"
-              + " configuration");
-    }
+
     boolean known = set(PREFIX + name, FederationCodec.write(peer).toByteString());
     LOG.info("peer {} was {}", name, known ? "updated" : "added");
     return "%s %s; it knows this cluster as %s"

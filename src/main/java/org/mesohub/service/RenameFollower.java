@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntSupplier;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.OwnerRenames;
@@ -16,7 +15,6 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.NameRegisters;
 import org.mesohub.catalog.NetworkRename;
 import org.mesohub.catalog.Registers;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.forward.ExchangedRows;
 import org.mesohub.observation.QualifiedName;
@@ -55,7 +53,6 @@ public final class RenameFollower {
   private final StationRegister stations;
   private final Upkeep upkeep;
   private final FederationApi federation;
-  private final IntSupplier featureLevel;
 
   /** The inputs of the last pass that succeeded. A pass that changes them is repeated. */
   private volatile List<?> followed = List.of();
@@ -65,14 +62,12 @@ public final class RenameFollower {
       Settings settings,
       StationRegister stations,
       Upkeep upkeep,
-      FederationApi federation,
-      IntSupplier featureLevel) {
+      FederationApi federation) {
     this.catalogue = catalogue;
     this.settings = settings;
     this.stations = stations;
     this.upkeep = upkeep;
     this.federation = federation;
-    this.featureLevel = featureLevel;
   }
 
   public void start(Vertx vertx, BooleanSupplier isLeader) {
@@ -136,10 +131,7 @@ public final class RenameFollower {
   private void follow(NetworkRename rename) {
     CatalogueState state = catalogue.confirmed();
     if (NetworkRenames.storedNetworks(state, stations).contains(rename.from())) {
-      if (featureLevel.getAsInt() < Snapshots.WITH_DAY_RULES) {
-        throw ApiException.unavailable(
-            "a member does not respond, or runs an older release: see mesohub status");
-      }
+
       if (hasRows(state, rename.from()) && hasRows(state, rename.to())) {
         // The copy under the new name is the later one, and two cannot be merged.
         rewrite(

@@ -7,11 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.IntSupplier;
 import java.util.stream.IntStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.Registers;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.hash.Sha256;
 import org.mesohub.proto.internal.v1.AppliedConfiguration;
@@ -42,16 +40,13 @@ public final class ConfigurationLog {
       new Settings.Kind<>("configuration-part", ConfigurationPart.parser(), BackupPolicy.never());
 
   private final CatalogueLog catalogue;
-  private final IntSupplier featureLevel;
+
   private final Settings settings;
 
-  /**
-   * @param featureLevel the lowest of all voters; 0 while one has not reported it
-   */
-  public ConfigurationLog(CatalogueLog catalogue, IntSupplier featureLevel) {
+  public ConfigurationLog(CatalogueLog catalogue) {
     this.catalogue = catalogue;
-    this.featureLevel = featureLevel;
-    this.settings = new Settings(catalogue, featureLevel);
+
+    this.settings = new Settings(catalogue);
   }
 
   /** Identifies a configuration: the paths in its YAML change with the content of its files. */
@@ -91,27 +86,15 @@ public final class ConfigurationLog {
     return !settings.all(NodeInvitations.KIND).isEmpty();
   }
 
-  /** Whether it accepts proposals. The first waits until every voter can follow the log. */
-  public boolean isOpen() {
-    return current().getVersion() > 0
-        || featureLevel.getAsInt() >= Snapshots.WITH_SHARED_CONFIGURATION;
-  }
-
   /**
    * Stores a member's configuration unless the log has a later one. Blocks; call it on the leader.
    */
   public synchronized ProposalOutcome propose(ConfigurationProposal proposal) {
     StoredConfiguration former = current(catalogue.confirmed().registers());
-    if (!isOpen()) {
-      throw ApiException.unavailable(
-          "a member has not responded, or runs an older release: see mesohub status");
-    }
+
     ByteString bytes =
-        proposal.getConfiguration().toBuilder()
-            .clearChangedMs()
-            .clearOriginal()
-            .build()
-            .toByteString();
+        proposal.getConfiguration().toBuilder().clearOriginal().build().toByteString();
+
     if (bytes.size() > BYTES_MAX) {
       return ProposalOutcome.newBuilder()
           .setRefusal(

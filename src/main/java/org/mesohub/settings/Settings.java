@@ -10,13 +10,11 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.catalog.Registers;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.concurrent.Optimistic;
 import org.mesohub.proto.internal.v1.Applied;
@@ -36,7 +34,6 @@ public final class Settings {
                   "the destinations of the alert rules %s, which fire without messages until they are set again"));
 
   private final CatalogueLog catalogue;
-  private final IntSupplier featureLevel;
 
   /** The settings of one type, each under a name. Thread-safe. */
   public static final class Kind<T extends Message> {
@@ -84,12 +81,8 @@ public final class Settings {
 
   private record Derived<V>(Registers registers, V value) {}
 
-  /**
-   * @param featureLevel the lowest of all voters; 0 while one has not reported it
-   */
-  public Settings(CatalogueLog catalogue, IntSupplier featureLevel) {
+  public Settings(CatalogueLog catalogue) {
     this.catalogue = catalogue;
-    this.featureLevel = featureLevel;
   }
 
   /** The settings of a kind that this node has applied. */
@@ -150,25 +143,8 @@ public final class Settings {
     return former.get();
   }
 
-  /** Fails as UNAVAILABLE unless every voter can store settings. */
-  public void requireSupport() {
-    if (featureLevel.getAsInt() < Snapshots.WITH_SETTINGS) {
-      throw ApiException.unavailable(
-          "a member of this cluster has not responded, or runs a release without replicated settings: see mesohub status, and start or upgrade it");
-    }
-  }
-
-  /** Whether every voter has reported a feature level. */
-  public boolean allVotersHave(int level) {
-    return featureLevel.getAsInt() >= level;
-  }
-
   private boolean set(String register, long basis, ByteString value) {
-    // With a setting stored, every voter has had the level; a revocation must not wait for one that
-    // is down.
-    if (catalogue.state().registers().startingWith(Registers.SETTINGS).isEmpty()) {
-      requireSupport();
-    }
+
     Applied result =
         catalogue.propose(
             Entry.newBuilder()

@@ -13,8 +13,7 @@ import org.mesohub.proto.internal.v1.NameSetting;
 import org.mesohub.proto.internal.v1.TokenSetting;
 
 /**
- * What the replicated log says about credentials. The records of peers are plain registers, which
- * do not raise the feature level.
+ * What the replicated log says about credentials. The records of peers are plain registers.
  *
  * @param invited the names of invited partners, by the fingerprints of their keys
  * @param removed the peers that were removed, and have not been added or configured again

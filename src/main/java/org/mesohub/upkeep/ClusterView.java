@@ -1,6 +1,5 @@
 package org.mesohub.upkeep;
 
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.ingest.Space;
 import org.mesohub.retrieval.Pins;
 
@@ -27,9 +26,6 @@ public interface ClusterView {
    */
   boolean isFull();
 
-  /** What every voter knows of the catalogue: see {@link Snapshots#FEATURE_LEVEL}. */
-  int featureLevel();
-
   /** A node without others. */
   static ClusterView alone(Pins pins, Space space) {
     return new ClusterView() {
@@ -46,11 +42,6 @@ public interface ClusterView {
       @Override
       public boolean isFull() {
         return space.shortage().isPresent();
-      }
-
-      @Override
-      public int featureLevel() {
-        return Snapshots.FEATURE_LEVEL;
       }
     };
   }

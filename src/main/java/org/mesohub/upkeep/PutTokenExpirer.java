@@ -4,7 +4,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.catalog.TokenWindow;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.LogException;
@@ -55,13 +54,13 @@ final class PutTokenExpirer implements AutoCloseable {
         return;
       }
       OptionalLong idle = catalogue.state().tokens().marksToForget(room);
-      if (idle.isPresent() && cluster.featureLevel() >= Snapshots.WITH_FORGOTTEN_MARKS) {
+      if (idle.isPresent()) {
         catalogue.propose(
             Entry.newBuilder()
                 .setForgetMarks(ForgetMarks.newBuilder().setUpToUs(idle.getAsLong())));
       }
       OptionalInt kept = catalogue.state().tokens().crowd(room);
-      if (kept.isPresent() && cluster.featureLevel() >= Snapshots.WITH_FORGETTING) {
+      if (kept.isPresent()) {
         catalogue.propose(
             Entry.newBuilder().setForgetTokens(ForgetTokens.newBuilder().setKeep(kept.getAsInt())));
         LOG.info("the oldest put tokens were expired early because the token limit was reached");

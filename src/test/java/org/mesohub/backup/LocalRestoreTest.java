@@ -11,7 +11,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.CatalogueMachine;
 import org.mesohub.cluster.LogException;
@@ -83,8 +82,7 @@ class LocalRestoreTest {
               to.leases,
               to.pins,
               to.committer,
-              Space.UNLIMITED,
-              () -> Snapshots.FEATURE_LEVEL);
+              Space.UNLIMITED);
       var restore =
           new LocalRestore(
               parts, new QueryEngine(to.chunks), new AtomicBoolean(), ServiceAccess.NONE);

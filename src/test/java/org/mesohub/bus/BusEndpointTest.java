@@ -10,6 +10,7 @@ import io.vertx.core.eventbus.DeliveryContext;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
@@ -197,5 +198,20 @@ class BusEndpointTest {
 
   private static void await(Future<?> future) throws Exception {
     future.await(60, TimeUnit.SECONDS);
+  }
+
+  @Test
+  void anExcludedPeerExchangesGreetingsButNoRaftMessages() throws Exception {
+    a.serve((kind, message) -> CompletableFuture.completedFuture(message));
+    b.serve((kind, message) -> CompletableFuture.completedFuture(message));
+    a.answerGreetings(message -> message);
+    a.excludeBy(peer -> Optional.of(peer + " is too old"));
+
+    assertThatThrownBy(
+            () -> a.call("b", FrameKind.APPEND, 1, new byte[1]).get(60, TimeUnit.SECONDS))
+        .hasRootCauseMessage("b is too old");
+    assertThatThrownBy(() -> b.call("a", FrameKind.VOTE, 1, new byte[1]).get(60, TimeUnit.SECONDS))
+        .hasRootCauseMessage("b is too old");
+    assertThat(b.greet("a", new byte[2]).get(60, TimeUnit.SECONDS)).hasSize(2);
   }
 }

@@ -130,7 +130,7 @@ class CatalogueTest {
     assertThat(apply(late).getRefused().getReason()).isEqualTo("TOKEN_EXPIRED");
     assertThat(result(commit(state, stored("o"), List.of(3), put(1, token("c", 8, "bytes")))))
         .isEqualTo(ResultCase.REPLAYED);
-    assertThat(Snapshots.levelOf(state)).isLessThan(Snapshots.WITH_FORGETTING);
+    assertThat(Snapshots.levelOf(state)).isEqualTo(2);
   }
 
   @Test
@@ -148,7 +148,7 @@ class CatalogueTest {
     assertThat(result(early7)).isEqualTo(ResultCase.DONE);
     Entry late7 = commit(state, stored("p"), List.of(3), put(1, token("late", 7, "bytes")));
     assertThat(apply(late7).getRefused().getReason()).isEqualTo("TOKEN_EXPIRED");
-    assertThat(Snapshots.levelOf(state)).isLessThan(Snapshots.WITH_FORGOTTEN_MARKS);
+    assertThat(Snapshots.levelOf(state)).isEqualTo(2);
   }
 
   @Test

@@ -12,7 +12,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.ingest.IngestWorld.Row;
 import org.mesohub.ingest.buffer.PutRows;
 
@@ -68,8 +67,8 @@ class GroupingTest {
   }
 
   @Test
-  void with_an_older_voter_each_source_has_its_own_entry_of_limited_rows() throws Exception {
-    world.committer.limitTo(() -> Snapshots.WITH_SHARED_SOURCES - 1);
+  void an_entry_has_a_limited_number_of_rows() throws Exception {
+
     hold();
     var puts = new ArrayList<CompletableFuture<PutOutcome>>();
     puts.add(put(null, "a", new Row("A", 0, 1)));
@@ -88,7 +87,7 @@ class GroupingTest {
       assertThat(outcome(put).stored()).isPositive();
     }
     assertThat(puts.stream().map(put -> put.join().commit()))
-        .containsExactly(1L, 2L, 2L, 1L, 1L, 1L, 1L, 1L, 1L, 1L, 1L, 1L, 3L);
+        .containsExactly(1L, 1L, 1L, 1L, 1L, 1L, 1L, 1L, 1L, 1L, 1L, 1L, 2L);
   }
 
   @Test

@@ -112,9 +112,7 @@ class ClusterIT {
     NodeFixture first = leader();
     var follower = new StationCalls(follower());
     follower.node().put(file("A", 3, "50"));
-    // Refused until the leader knows the feature levels of the others.
-    long flag =
-        eventually("a flag", () -> follower.edit(StationCalls.flag("1/A", "BAD"))).getCommit();
+    long flag = follower.edit(StationCalls.flag("1/A", "BAD")).getCommit();
     long list = follower.list("long.csv", StationCalls.longList("1", "Old")).getCommit();
     follower.edit("station: 'S7' from_us: 5 describe {name: 'New'}");
     List<StationEdit> edits = follower.edits("");

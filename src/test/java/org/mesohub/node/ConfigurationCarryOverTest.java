@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.BiFunction;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.proto.internal.v1.SharedConfiguration;
@@ -20,8 +18,7 @@ class ConfigurationCarryOverTest {
     for (int i = 0; i < each.length; i++) {
       if (!each[i].equals("-")) {
         copies.put(
-            Character.toString('a' + i),
-            SharedConfiguration.newBuilder().setYaml(each[i]).setChangedMs(i).build());
+            Character.toString('a' + i), SharedConfiguration.newBuilder().setYaml(each[i]).build());
       }
     }
     return copies;
@@ -45,27 +42,5 @@ class ConfigurationCarryOverTest {
             ConfigurationCarryOver.agreed(members, copies(contents))
                 .map(SharedConfiguration::getYaml))
         .isEqualTo(Optional.ofNullable(expected));
-  }
-
-  @Test
-  void only_a_copy_that_changes_from_the_own_content_is_a_change() {
-    var carryOver = new ConfigurationCarryOver();
-    BiFunction<String, String, String> change =
-        (own, others) ->
-            carryOver
-                .changeFrom(own, copies(others))
-                .map(SharedConfiguration::getYaml)
-                .orElse("none");
-
-    assertThat(change.apply("first", "first -")).isEqualTo("none");
-    assertThat(change.apply("first", "first stale")).isEqualTo("none");
-    assertThat(change.apply("first", "second stale")).isEqualTo("second");
-    assertThat(change.apply("first", "- stale"))
-        .as("while its author restarts")
-        .isEqualTo("second");
-    assertThat(change.apply("first", "first stale")).as("taken back").isEqualTo("none");
-    assertThat(change.apply("first", "third stale")).isEqualTo("third");
-    assertThat(change.apply("third", "third stale")).isEqualTo("none");
-    assertThat(change.apply("first", "third stale")).as("undone here").isEqualTo("none");
   }
 }

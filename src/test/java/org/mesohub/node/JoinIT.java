@@ -130,14 +130,11 @@ class JoinIT {
         .doesNotExist();
     assertThat(problem("a")).isEmpty();
 
-    var ofOlderRelease =
-        SharedConfiguration.newBuilder().setYaml("{}").setChangedMs(Long.MAX_VALUE - 1).build();
     ClusterModule caller = nodes.get("c").node().cluster();
     SharedConfiguration offered =
-        caller.sharedOf(caller.membership().now().all().get(1), ofOlderRelease);
-    assertThat(offered.getChangedMs())
-        .as("what a polling member adopts")
-        .isGreaterThan(ofOlderRelease.getChangedMs());
+        caller.sharedOf(
+            caller.membership().now().all().get(1),
+            SharedConfiguration.newBuilder().setYaml("{}").build());
     assertThat(offered.getFilesMap().values())
         .extracting(ByteString::toStringUtf8)
         .containsExactly("second-guest-token");

@@ -10,24 +10,35 @@ class FeatureLevelsTest {
 
   @Test
   void the_oldest_release_among_those_named_counts() {
-    levels.told("a", 7);
-    levels.told("b", 9);
-    levels.told("gone", 2);
-    assertThat(levels.lowest(8, List.of("a", "b"))).isEqualTo(7);
-    assertThat(levels.lowest(8, List.of("b"))).isEqualTo(8);
-    assertThat(levels.lowest(8, List.of())).isEqualTo(8);
+    levels.told("a", 19);
+    levels.told("b", 21);
+    levels.told("gone", 18);
+    assertThat(levels.lowest(20, List.of("a", "b"))).isEqualTo(19);
+    assertThat(levels.lowest(20, List.of("b"))).isEqualTo(20);
+    assertThat(levels.lowest(20, List.of())).isEqualTo(20);
   }
 
   @Test
-  void one_that_has_not_told_holds_everything_back() {
-    levels.told("a", 8);
-    assertThat(levels.lowest(8, List.of("a", "b"))).isZero();
+  void one_that_has_not_told_has_the_minimum_and_is_not_refused() {
+    levels.told("a", 20);
+    assertThat(levels.lowest(20, List.of("a", "b"))).isEqualTo(18);
+    assertThat(levels.refusal("b")).isEmpty();
   }
 
   @Test
   void one_that_comes_back_with_an_older_release_lowers_it() {
-    levels.told("a", 8);
-    levels.told("a", 5);
-    assertThat(levels.lowest(8, List.of("a"))).isEqualTo(5);
+    levels.told("a", 20);
+    levels.told("a", 18);
+    assertThat(levels.lowest(20, List.of("a"))).isEqualTo(18);
+  }
+
+  @Test
+  void one_below_the_minimum_is_refused_until_it_is_upgraded() {
+    levels.told("a", 17);
+    assertThat(levels.refusal("a").orElseThrow()).contains("node a", "install 0.5.0");
+    assertThat(levels.lowest(20, List.of("a"))).isEqualTo(18);
+
+    levels.told("a", 18);
+    assertThat(levels.refusal("a")).isEmpty();
   }
 }

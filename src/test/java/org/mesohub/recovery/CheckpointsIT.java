@@ -8,7 +8,6 @@ import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -135,15 +134,14 @@ class CheckpointsIT {
   }
 
   @Test
-  void usesFormatTwoOnlyWhileAllVotersCanReadIt() {
-    var formats = new ArrayList<Integer>();
-    for (int level : new int[] {13, 16, 0, 15}) {
-      new CheckpointWriter(checkpoints, null, () -> image(1, 300), () -> level).close();
-      formats.add(checkpoints.heads().get(0).content().getFormat());
-      assertNewest(image(1, 300));
-    }
+  void aCheckpointOfFormatOneRemovesThePagesOfFormatTwo() {
+    new CheckpointWriter(checkpoints, null, () -> image(1, 300)).close();
+    assertThat(checkpoints.heads().get(0).content().getFormat()).isEqualTo(2);
+    assertNewest(image(1, 300));
 
-    assertThat(formats).containsExactly(1, 2, 1, 1);
+    checkpoints.write(image(1, 300));
+    assertThat(checkpoints.write(image(1, 300)).content().getFormat()).isOne();
+    assertNewest(image(1, 300));
     assertThat(pages()).isEmpty();
   }
 

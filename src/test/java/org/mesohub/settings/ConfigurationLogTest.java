@@ -8,7 +8,6 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.CatalogueMachine;
 import org.mesohub.cluster.ReplicatedLog;
@@ -23,7 +22,7 @@ class ConfigurationLogTest {
       AppliedConfiguration.newBuilder().setReplaceableVersion(Long.MAX_VALUE).build();
 
   private final CatalogueMachine machine = new CatalogueMachine();
-  private int level = Snapshots.WITH_SHARED_CONFIGURATION;
+
   private long term = 1;
   private long entries;
 
@@ -51,8 +50,7 @@ class ConfigurationLogTest {
                   return new LogStatus("n", "n", "LEADER", term, entries, entries, List.of("n"));
                 }
               },
-              machine),
-          () -> level);
+              machine));
 
   private static SharedConfiguration keys(String yaml) {
     return SharedConfiguration.newBuilder().setYaml(yaml).build();
@@ -153,18 +151,6 @@ class ConfigurationLogTest {
 
     assertThat(propose("b", "guest", applied("guest", checkpoint + 1))).isZero();
     assertThat(stored()).isEqualTo(keys("no guest"));
-  }
-
-  @Test
-  void only_the_first_version_waits_for_all_members() {
-    level = Snapshots.WITH_DAY_RULES;
-    assertThatThrownBy(() -> propose("a", "guest", FOUNDING)).hasMessageContaining("older release");
-    level = Snapshots.WITH_SHARED_CONFIGURATION;
-    long first = propose("a", "guest", FOUNDING);
-
-    level = 0;
-
-    assertThat(propose("a", "revoked", applied("guest", first))).isGreaterThan(first);
   }
 
   @Test

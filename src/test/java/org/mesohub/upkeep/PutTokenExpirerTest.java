@@ -7,7 +7,6 @@ import io.vertx.core.Future;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.mesohub.catalog.Entries;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.catalog.TokenWindow;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.cluster.CatalogueMachine;
@@ -25,7 +24,6 @@ class PutTokenExpirerTest {
   private int entries;
   private long nowMicros;
   private long reign = 1;
-  private int level = Snapshots.WITH_FORGETTING;
 
   private final CatalogueLog log =
       new CatalogueLog(
@@ -64,11 +62,6 @@ class PutTokenExpirerTest {
         public boolean isFull() {
           return false;
         }
-
-        @Override
-        public int featureLevel() {
-          return level;
-        }
       };
 
   private void put(int sequence) {
@@ -86,7 +79,7 @@ class PutTokenExpirerTest {
   }
 
   @Test
-  void theLeaderMakesRoomForTokensOnceEveryVoterKnowsHow() {
+  void theLeaderMakesRoomForTokens() {
     try (var keeper = new PutTokenExpirer(log, cluster, ROOM << 11)) {
       for (int i = 0; i < 60; i++) {
         put(i);
@@ -94,9 +87,7 @@ class PutTokenExpirerTest {
       keeper.look();
       assertThat(entries).as("there is room").isEqualTo(60);
       put(60);
-      level--;
-      keeper.look();
-      level++;
+
       reign = 0;
       keeper.look();
       assertThat(machine.state().tokens().size()).isEqualTo(61);
@@ -116,9 +107,8 @@ class PutTokenExpirerTest {
       }
       nowMicros += 3 * TokenWindow.KEPT_MICROS;
       put("c", 1);
-      keeper.look();
-      assertThat(verdict("client 0")).as("while a voter does not know how").startsWith("Expired");
-      level = Snapshots.WITH_FORGOTTEN_MARKS;
+      assertThat(verdict("client 0")).startsWith("Expired");
+
       keeper.look();
       assertThat(verdict("client 0")).startsWith("New");
       assertThat(verdict("client " + (2 * ROOM - 1))).startsWith("Expired");

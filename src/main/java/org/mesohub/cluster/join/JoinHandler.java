@@ -72,6 +72,11 @@ final class JoinHandler {
     try {
       Greeting request = Greeting.parseFrom(message);
       membership.levels().told(request.getNode(), request.getFeatureLevel());
+      Optional<String> refusal = membership.levels().refusal(request.getNode());
+      if (refusal.isPresent()) {
+        // Unlike a new verdict, an error reaches the log of the older release.
+        throw new IllegalStateException(refusal.get());
+      }
       verdict = verdict(request);
       seenGeneration = seenGeneration(request, verdict);
     } catch (IOException e) {

@@ -152,7 +152,13 @@ public final class JoinHandshake {
               + " first start this node without cluster.members; to join one, list some of its"
               + " nodes");
     }
-    this.broadcaster = new JoinRound(vertx, config, peers, incarnations);
+    this.broadcaster =
+        new JoinRound(
+            vertx,
+            config,
+            peers,
+            incarnations,
+            refusal -> mayOpen.tryFail(new IllegalStateException(refusal)));
     this.handler = new JoinHandler(config, membership, incarnations, () -> incarnation, () -> log);
     calls.answerGreetings(handler::handle);
   }
@@ -181,7 +187,7 @@ public final class JoinHandshake {
 
   /**
    * Completes when the log may open; true when it is to open as a non-voter. Fails when the folder
-   * must not be used.
+   * must not be used, or the cluster runs a release that is too old.
    */
   public Future<Boolean> mayOpen() {
     if (incarnation.standing() == Standing.MEMBER
@@ -403,6 +409,9 @@ public final class JoinHandshake {
     broadcast(Step.HELLO)
         .onSuccess(
             tally -> {
+              if (mayOpen.future().isComplete()) {
+                return;
+              }
               seenGeneration = Math.max(seenGeneration, tally.seenGeneration());
               if (tally.isConfirmedNonVoter() && !tally.hasIncarnationMismatch()) {
                 open(seenGeneration == 0 ? Standing.ADDED : Standing.JOINING, tally);

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.catalog.Rosters;
 import org.mesohub.catalog.Snapshots;
@@ -17,6 +18,7 @@ import org.mesohub.cluster.PeerCalls;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.storage.Incarnation;
 import org.mesohub.cluster.storage.PeerIncarnations;
+import org.mesohub.placement.FeatureLevels;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Membership;
 import org.mesohub.proto.internal.v1.Greeting;
@@ -38,14 +40,25 @@ final class JoinRound {
   private final PeerCalls calls;
   private final Membership membership;
   private final PeerIncarnations incarnations;
+  private final Consumer<String> onOlderCluster;
   private volatile String lastError = "";
 
-  JoinRound(Vertx vertx, RaftConfig config, RaftConfig.Peers peers, PeerIncarnations incarnations) {
+  /**
+   * @param onOlderCluster is told the refusal if a round finds that the cluster depends on members
+   *     whose release is too old
+   */
+  JoinRound(
+      Vertx vertx,
+      RaftConfig config,
+      RaftConfig.Peers peers,
+      PeerIncarnations incarnations,
+      Consumer<String> onOlderCluster) {
     this.vertx = vertx;
     this.config = config;
     this.calls = peers.calls();
     this.membership = peers.membership();
     this.incarnations = incarnations;
+    this.onOlderCluster = onOlderCluster;
   }
 
   /**
@@ -111,18 +124,38 @@ final class JoinRound {
             future.result().ifPresent(response -> responses.put(peer, response));
           }
         });
+    removeOlderMembers(responses);
     return vertx.executeBlocking(() -> recordResponses(responses, self));
   }
 
   /**
-   * Records the responders' incarnations, feature levels and member lists. A NEW responder's
-   * incarnation is trusted only while this node is NEW too, since it may otherwise have lost a log.
+   * Records the responders' feature levels, and disregards those that are too low. The cluster
+   * depends on such members if one has a leader, or if the rest are no majority. One that merely
+   * returns to an upgraded cluster must not keep others from starting.
+   */
+  private void removeOlderMembers(Map<String, GreetingAnswer> responses) {
+    FeatureLevels levels = membership.levels();
+    responses.forEach((id, response) -> levels.told(id, response.getFeatureLevel()));
+    List<String> older =
+        responses.keySet().stream()
+            .filter(id -> responses.get(id).getFeatureLevel() < FeatureLevels.MINIMUM)
+            .toList();
+    if (2 * older.size() >= membership.now().all().size()
+        || older.stream().anyMatch(id -> responses.get(id).getCurrent())) {
+      levels.refusal(older.get(0)).ifPresent(onOlderCluster);
+    }
+    older.forEach(responses::remove);
+  }
+
+  /**
+   * Records the responders' incarnations and member lists. A NEW responder's incarnation is trusted
+   * only while this node is NEW too, since it may otherwise have lost a log.
    */
   private JoinTally recordResponses(Map<String, GreetingAnswer> responses, Incarnation self)
       throws IOException {
     for (Map.Entry<String, GreetingAnswer> entry : responses.entrySet()) {
       GreetingAnswer response = entry.getValue();
-      membership.levels().told(entry.getKey(), response.getFeatureLevel());
+
       boolean reliable =
           response.getStanding() == Standing.MEMBER
               || response.getStanding() == Standing.ADDED

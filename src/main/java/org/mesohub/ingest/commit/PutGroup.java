@@ -35,7 +35,7 @@ public final class PutGroup {
 
   private final PutJob first;
   private final int rowsMax;
-  private final boolean mixesOrigins;
+
   private final List<PutJob> jobs = new ArrayList<>();
   private final Set<PutOptions.Token> tokens = new HashSet<>();
 
@@ -49,13 +49,10 @@ public final class PutGroup {
   private long rows;
   private boolean open;
 
-  /**
-   * @param mixesOrigins whether puts with another source or licence may join
-   */
-  public PutGroup(PutJob first, int rowsMax, boolean mixesOrigins) {
+  public PutGroup(PutJob first, int rowsMax) {
     this.first = first;
     this.rowsMax = rowsMax;
-    this.mixesOrigins = mixesOrigins;
+
     this.open =
         PutGroupCommit.isSmall(first)
             && !first.rows().withdrawals().replacesSource()
@@ -92,9 +89,7 @@ public final class PutGroup {
     if (indexed == 0 && origin.equals(Stamp.of(first))) {
       return true;
     }
-    if (!mixesOrigins) {
-      return false;
-    }
+
     for (; indexed < jobs.size(); indexed++) {
       Stamp own = Stamp.of(jobs.get(indexed));
       ObservationBatch batch = jobs.get(indexed).rows().inMemory();

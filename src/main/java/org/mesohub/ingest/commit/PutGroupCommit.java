@@ -53,7 +53,7 @@ public final class PutGroupCommit {
   private final Space space;
   private final LongSupplier clockMicros;
   private final RepeatSelection repeats = new RepeatSelection();
-  private boolean recordsRepeats;
+
   private volatile SensorRecords sensors = SensorRecords.NONE;
 
   public PutGroupCommit(
@@ -78,11 +78,6 @@ public final class PutGroupCommit {
 
   public static boolean isSmall(PutJob job) {
     return isSmall(job.info(), job.rows());
-  }
-
-  /** Sets whether every voter keeps repeated cells in a revert, so that they are recorded. */
-  public void recordRepeats(boolean supported) {
-    recordsRepeats = supported;
   }
 
   /** Sets the records that a put must have been read by. Thread-safe. */
@@ -243,8 +238,7 @@ public final class PutGroupCommit {
     if (attempt == 0) {
       storeRejects(jobs, prepared);
     }
-    Applied applied =
-        submit(jobs, prepared, recordsRepeats ? repeats.of(jobs, prepared) : List.of());
+    Applied applied = submit(jobs, prepared, repeats.of(jobs, prepared));
     return switch (applied.getResultCase()) {
       case DONE -> List.of();
       case CONFLICT, REPLAYED -> jobs;
@@ -282,8 +276,7 @@ public final class PutGroupCommit {
   }
 
   /**
-   * Commits the puts of a {@link FileGroup}, all or none, and releases their chunk leases. Needs
-   * the feature level of shared sources.
+   * Commits the puts of a {@link FileGroup}, all or none, and releases their chunk leases.
    *
    * @return false if there is a write conflict, a put is refused, or the entry cannot record as
    *     much as the puts would alone; the jobs are then left as they were

@@ -50,7 +50,7 @@ public record EditCopies(EditWriter writer) {
    * stamps.
    *
    * @param from the cluster that sent them
-   * @return false if a member of this cluster cannot store edits
+   * @return false if a member of this cluster cannot store them
    */
   public boolean store(List<Edit> edits, String from) {
     return writer.isSupported(writer.catalogue().state(), edits)

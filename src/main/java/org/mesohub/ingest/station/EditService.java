@@ -12,12 +12,14 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.StationEdits;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.ingest.EarlierRenames;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
@@ -50,7 +52,8 @@ public record EditService(
     Retrieval retrieval,
     Executor changes,
     NetworkRules networks,
-    Supplier<@Nullable SensorStore> sensors)
+    Supplier<@Nullable SensorStore> sensors,
+    Function<StoredVersions, EarlierRenames> earlierRenames)
     implements StationEdits {
   /** Corrects the rank of restored values where joined stations overlap. Blocks. */
   public interface Reranker {
@@ -87,8 +90,11 @@ public record EditService(
                   writer.catalogue().confirmed();
                   return reranked(
                       writer.retrying(
-                          state ->
-                              new Editor(writer, new StoredVersions(engine, state), named).run()),
+                          state -> {
+                            var stored = new StoredVersions(engine, state);
+                            return new Editor(writer, stored, earlierRenames.apply(stored), named)
+                                .run();
+                          }),
                       request.principal());
                 },
                 changes),
@@ -130,7 +136,7 @@ public record EditService(
           Predicate<StationKey> selected = selected(filter, ledger.renames());
           Map<Edit, String> warnings =
               filter.kinds().equals(Set.of("rename"))
-                  ? new UnmarkedJoins(new StoredVersions(engine, state)).warnings(selected)
+                  ? earlierRenames.apply(new StoredVersions(engine, state)).warnings(selected)
                   : Map.of();
           return (filter.withdrawn() ? ledger.all() : ledger.inForce())
               .stream()

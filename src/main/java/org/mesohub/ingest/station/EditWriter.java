@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
@@ -45,7 +45,7 @@ import org.mesohub.store.ChunkStore;
 /**
  * Writes station edits, by compare-and-set on the state that they were compared with. Blocks.
  *
- * @param featureLevel the lowest catalogue feature level of the voters
+ * @param mayWrite whether every voter reads a feature level
  */
 public record EditWriter(
     CatalogueLog catalogue,
@@ -53,7 +53,7 @@ public record EditWriter(
     ChunkStore store,
     Leases leases,
     Pins pins,
-    IntSupplier featureLevel) {
+    IntPredicate mayWrite) {
   /** Most networks in a journal record; more might not fit in a log entry. */
   private static final int RECORDED_NETWORKS_MAX = 4_096;
 
@@ -106,37 +106,10 @@ public record EditWriter(
         && now.edits().commit() == state.edits().commit();
   }
 
-  public boolean isSupported(CatalogueState state) {
-    return !state.edits().isEmpty() || featureLevel.getAsInt() >= Snapshots.WITH_EDITS;
-  }
-
   /** Whether every member can store some edits. */
   boolean isSupported(CatalogueState state, List<Edit> edits) {
     int level = Snapshots.levelOf(edits);
-    return featureLevel.getAsInt() >= level || Snapshots.levelOf(state) >= level;
-  }
-
-  /** Throws UNAVAILABLE unless every member can store edits. */
-  public void requireSupport(CatalogueState state) {
-    requireSupport(state, List.of());
-  }
-
-  private void requireSupport(CatalogueState state, List<Edit> edits) {
-    if (!isSupported(state, edits)) {
-      throw ApiException.unavailable(
-          "not every member is known to support %s of stations; nothing was stored: start and upgrade all members"
-              .formatted(
-                  feature(isSupported(state) ? Snapshots.levelOf(edits) : Snapshots.WITH_EDITS)));
-    }
-  }
-
-  private static String feature(int level) {
-    return switch (level) {
-      case Snapshots.WITH_PUBLIC_EDITS -> "public notes and reasons";
-      case Snapshots.WITH_DAY_RULES -> "rules for whole days";
-      case Snapshots.WITH_DATED_IDS -> "joins and released ids";
-      default -> "dated records and rules";
-    };
+    return mayWrite.test(level) || Snapshots.levelOf(state) >= level;
   }
 
   /** Stamps edits as a new batch with a random id. */
@@ -164,7 +137,10 @@ public record EditWriter(
       Map<Stamp, List<Edit>> shortened,
       CommitRows.Builder command,
       CommitRecord.Builder record) {
-    requireSupport(state, edits);
+    if (!isSupported(state, edits)) {
+      throw ApiException.unavailable(
+          "not every member is known to support public notes and reasons of stations; nothing was stored: start and upgrade all members");
+    }
 
     long before =
         shortened.isEmpty()

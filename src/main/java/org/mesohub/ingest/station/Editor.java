@@ -15,6 +15,7 @@ import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.StationEdits.Outcome;
 import org.mesohub.api.StationEdits.Request;
 import org.mesohub.catalog.CatalogueState;
+import org.mesohub.ingest.EarlierRenames;
 import org.mesohub.notice.ChangeCode;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
@@ -41,7 +42,7 @@ final class Editor {
   private final EditWriter writer;
   private final CatalogueState state;
   private final Request request;
-  private final UnmarkedJoins unmarked;
+  private final EarlierRenames unmarked;
   private final List<Edit> added = new ArrayList<>();
   private final Set<Edit> withdrawn = new LinkedHashSet<>();
 
@@ -60,16 +61,16 @@ final class Editor {
 
   private int unchanged;
 
-  Editor(EditWriter writer, StoredVersions stored, Request request) {
+  Editor(EditWriter writer, StoredVersions stored, EarlierRenames unmarked, Request request) {
     this.writer = writer;
     this.state = stored.at();
-    this.unmarked = new UnmarkedJoins(stored);
+    this.unmarked = unmarked;
     this.request = request;
   }
 
   /** Runs the attempt; returns null on a write conflict. */
   @Nullable Outcome run() {
-    writer.requireSupport(state);
+
     request.edits().forEach(edit -> pending.merge(content(edit), 1, Integer::sum));
     for (Edit edit : request.edits()) {
       pending.computeIfPresent(content(edit), (same, count) -> count == 1 ? null : count - 1);

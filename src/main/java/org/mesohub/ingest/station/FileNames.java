@@ -61,7 +61,7 @@ public record FileNames(EditWriter writer) {
                               ""));
                     }
                   });
-          if (edits.isEmpty() || !writer.isSupported(state)) {
+          if (edits.isEmpty()) {
             return 0;
           }
           var record =

@@ -5,12 +5,10 @@ import io.vertx.core.Vertx;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Commits;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.ingest.sensor.SensorService;
 import org.mesohub.ingest.station.EditReverts;
@@ -21,7 +19,6 @@ import org.mesohub.retrieval.ApiErrors;
  * Implements {@link Commits} on the leader.
  *
  * @param reverts runs one revert at a time, which may take minutes
- * @param featureLevel the lowest catalogue feature level of the voters
  * @param sensors null where the node has no sensor records
  */
 public record CommitService(
@@ -30,7 +27,6 @@ public record CommitService(
     EditReverts edits,
     Executor reverts,
     NetworkRules networks,
-    IntSupplier featureLevel,
     @Nullable SensorService sensors)
     implements Commits {
   @Override
@@ -43,13 +39,7 @@ public record CommitService(
 
   @Override
   public Future<Reverted> revert(Revert request) {
-    if (featureLevel.getAsInt() < Snapshots.WITH_REVERTS) {
-      return Future.failedFuture(
-          new Refusals(request)
-              .because(
-                  Reason.UNAVAILABLE,
-                  "not every member is known to support reverts; start and upgrade all members"));
-    }
+
     return ApiErrors.translated(
         Future.fromCompletionStage(
             CompletableFuture.completedFuture(request).thenApplyAsync(this::run, reverts),

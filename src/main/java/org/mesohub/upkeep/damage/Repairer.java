@@ -7,13 +7,11 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.BiFunction;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Damage;
 import org.mesohub.api.Repairs;
 import org.mesohub.catalog.CatalogueState;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.CatalogueLog;
 import org.mesohub.ingest.Committer;
 import org.mesohub.ingest.Leases;
@@ -40,19 +38,14 @@ public final class Repairer {
   /** Attempts beside the puts, and as many again while puts wait. */
   private static final int ATTEMPTS = 3;
 
-  /**
-   * What repairs work with.
-   *
-   * @param featureLevel what every voter knows of the catalogue
-   */
+  /** What repairs work with. */
   public record Parts(
       CatalogueLog catalogue,
       ChunkSource chunks,
       ChunkStore store,
       Leases leases,
       Pins pins,
-      Committer committer,
-      IntSupplier featureLevel) {}
+      Committer committer) {}
 
   private final Parts parts;
   private final DamageMonitor monitor;
@@ -91,11 +84,7 @@ public final class Repairer {
       return null;
     }
     DropPlan plan = DropPlan.ofDeletion(pinned, parts.chunks, monitor.check(), deleted);
-    if (plan.entries().isEmpty()) {
-      return null;
-    }
-    requireFeatureLevel();
-    return plan;
+    return plan.entries().isEmpty() ? null : plan;
   }
 
   /** Gives up the lost rows that a committed deletion covers. */
@@ -146,7 +135,7 @@ public final class Repairer {
       if (dryRun || plan.entries().isEmpty()) {
         return all;
       }
-      requireFeatureLevel();
+
       var upload = new RunUpload(parts.store, parts.leases, parts.catalogue::state, Runnable::run);
       return Leases.releaseAfter(() -> commit(plan, days, upload), upload::release)
           ? new Repairs.Dropped(
@@ -186,13 +175,5 @@ public final class Repairer {
       }
     }
     return true;
-  }
-
-  private void requireFeatureLevel() {
-    if (parts.featureLevel.getAsInt() < Snapshots.WITH_DROPPED_DAMAGE) {
-      throw ApiException.unavailable(
-          "a member is unreachable, or runs a release that cannot drop lost chunks; try again"
-              + " when all run this release");
-    }
   }
 }

@@ -85,7 +85,7 @@ class GenerationsIT {
 
   @Test
   void a_folder_of_the_first_release_becomes_generation_1() throws IOException {
-    unpack("/org/mesohub/node/formats/f50ea64.zip");
+    unpack("/org/mesohub/migration/formats/f50ea64.zip");
     assertThat(listed()).containsExactly("1");
     run("backup", "--keep=2", "--replace").succeeded();
     assertFirstGenerationRestores();

@@ -8,7 +8,6 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.PutOutcome;
-import org.mesohub.catalog.Snapshots;
 import org.mesohub.cluster.LogException;
 import org.mesohub.ingest.IngestWorld;
 import org.mesohub.ingest.IngestWorld.Row;
@@ -104,7 +103,7 @@ class SucceededLeaderTest {
                 world,
                 world.leases,
                 world.pins,
-                () -> Snapshots.FEATURE_LEVEL),
+                level -> true),
             world);
     PutInfo info = IngestWorld.info(null, "s", "?");
     stations.commit(info, List.of(named("old")));

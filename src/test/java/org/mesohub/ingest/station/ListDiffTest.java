@@ -3,12 +3,14 @@ package org.mesohub.ingest.station;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -17,17 +19,20 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Edits;
 import org.mesohub.catalog.Snapshots;
+import org.mesohub.catalog.StationDescription;
+import org.mesohub.catalog.StationPages;
 import org.mesohub.ingest.IngestWorld;
 import org.mesohub.ingest.commit.StationPut;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.CommitRecord;
 import org.mesohub.proto.internal.v1.CommitRows;
+import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.proto.internal.v1.StationsDelta;
 import org.mesohub.retrieval.DescribedStations;
 import org.mesohub.retrieval.StationRegister;
 import org.mesohub.station.Change;
@@ -42,7 +47,12 @@ class ListDiffTest {
   private final AtomicInteger level = new AtomicInteger(Snapshots.FEATURE_LEVEL);
   private final EditWriter writer =
       new EditWriter(
-          world.catalogue, new StationRegister(world), world, world.leases, world.pins, level::get);
+          world.catalogue,
+          new StationRegister(world),
+          world,
+          world.leases,
+          world.pins,
+          needed -> level.get() >= needed);
 
   @AfterEach
   void close() {
@@ -88,14 +98,14 @@ class ListDiffTest {
     return writer.described(world.state());
   }
 
-  /** The oracle is the merge of release 0.2.0. Half of the lists are put before the upgrade. */
+  /** The oracle is the merge of release 0.2.0. Half of the lists are stored as it did. */
   @ParameterizedTest
   @ValueSource(longs = {1, 2, 3, 4})
   void undated_lists_count_and_describe_as_they_did_without_records(long seed) {
     var random = new Random(seed);
     var oracle = new HashMap<StationKey, Description>();
     for (int round = 0; round < 60; round++) {
-      level.set(round < 30 ? Snapshots.WITH_EDITS - 1 : Snapshots.WITH_EDITS);
+
       var list = new ArrayList<Edit>();
       long[] counts = new long[3];
       for (int station = random.nextInt(3); station < 3 + round / 10; station++) {
@@ -110,11 +120,15 @@ class ListDiffTest {
         list.add(line(key, values));
       }
 
-      PutOutcome outcome = put(list);
+      if (round < 30) {
+        storeUndated(oracle);
+      } else {
+        PutOutcome outcome = put(list);
 
-      assertThat(new long[] {outcome.stored(), outcome.unchanged(), outcome.corrected()})
-          .as("round %d", round)
-          .isEqualTo(counts);
+        assertThat(new long[] {outcome.stored(), outcome.unchanged(), outcome.corrected()})
+            .as("round %d", round)
+            .isEqualTo(counts);
+      }
       oracle.forEach(
           (key, own) -> {
             var twin = new StationKey(key.network().equals("net") ? "NET" : "net", key.station());
@@ -122,24 +136,28 @@ class ListDiffTest {
                 .isEqualTo(
                     RecordHistory.of(own.orElse(oracle.getOrDefault(twin, Description.NONE))));
           });
-      assertThat(Snapshots.levelOf(world.state()) <= level.get()).isTrue();
     }
   }
 
-  @Test
-  void dates_are_refused_until_all_members_support_them_and_then_whoever_is_down() {
-    var key = new StationKey("net", "A");
-    List<Edit> list = List.of(dated(key, 5, Description.of("1", "2")));
-    level.set(Snapshots.WITH_EDITS - 1);
-    assertThatThrownBy(() -> put(list))
-        .isInstanceOf(ApiException.class)
-        .hasMessageContaining("upgrade all members");
-
-    level.set(Snapshots.WITH_EDITS);
-    put(list);
-    level.set(0);
-
-    assertThat(put(List.of(dated(key, 9, Description.of("3", "2")))).corrected()).isOne();
+  private void storeUndated(Map<StationKey, Description> all) {
+    var descriptions = new ArrayList<StationDescription>();
+    new TreeMap<>(all)
+        .forEach((key, own) -> descriptions.add(new StationDescription(key, own, "list")));
+    var delta = StationsDelta.newBuilder();
+    world.state().stationPages().forEach(id -> delta.addBasis(ByteString.copyFrom(id.hash())));
+    assertThat(
+            writer.propose(
+                upload -> {
+                  StationPages.encode(descriptions)
+                      .forEach(
+                          page -> delta.addPages(ByteString.copyFrom(upload.addPage(page).hash())));
+                  return Entry.newBuilder()
+                      .setCommitRows(
+                          CommitRows.newBuilder()
+                              .setCondemnEpoch(world.state().condemnEpoch())
+                              .setStations(delta));
+                }))
+        .isNotNull();
   }
 
   @Test

@@ -199,6 +199,6 @@ class ReverterTest {
     put(1);
     assertThat(Snapshots.levelOf(at.state())).isEqualTo(2);
     at.revert(commit(1));
-    assertThat(Snapshots.levelOf(at.state())).isEqualTo(Snapshots.WITH_REVERTS);
+    assertThat(Snapshots.levelOf(at.state())).isEqualTo(11);
   }
 }

@@ -21,7 +21,7 @@ public record Client(int port, String token, List<String> options) {
 
   record Result(int code, String out, String err) {}
 
-  Client(int port, String token) {
+  public Client(int port, String token) {
     this(port, token, List.of());
   }
 

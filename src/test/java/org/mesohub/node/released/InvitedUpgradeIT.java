@@ -26,10 +26,10 @@ import org.mesohub.config.MemberFolder;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
 
-/** A rolling upgrade of three invited members of 0.4.0, with a revocation at each stage. */
+/** A rolling upgrade of three invited members of 0.5.0, with a revocation at each stage. */
 @Tag("slow")
 class InvitedUpgradeIT {
-  private static final Path OLD = Path.of("target/tools/releases/mesohub-0.4.0.jar");
+  private static final Path OLD = Path.of("target/tools/releases/mesohub-0.5.0.jar");
   private static final String OPS = "token-of-the-operator";
 
   @TempDir Path folder;

@@ -1,10 +1,11 @@
-package org.mesohub.node;
+package org.mesohub.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
@@ -21,6 +22,12 @@ import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.FreePorts;
 import org.mesohub.config.ConfigSource;
+import org.mesohub.config.MemberFolder;
+import org.mesohub.node.HttpProbe;
+import org.mesohub.node.NodeFixture;
+import org.mesohub.node.RecoveryRig;
+import org.mesohub.node.StationCalls;
+import org.mesohub.node.Supervisor;
 import org.mesohub.proto.v1.StationPeriod;
 import org.mesohub.recovery.Checkpoints;
 import org.mesohub.store.CheckpointStore;
@@ -117,6 +124,27 @@ class StoredFormatsIT {
     try (var node = new NodeFixture(folder.resolve("empty"))) {
       RecoveryRig.run(node, "restore", folder.resolve("backup").toString()).succeeded();
       assertWhole(node);
+    }
+  }
+
+  /** The log has the entries {@code drop_damaged} and {@code retract_copies} after its snapshot. */
+  @Test
+  void dropped_days_and_retracted_copies_stay_gone() throws IOException {
+    unpack("54985146");
+    String rows = Files.readString(folder.resolve("expected/get.csv"));
+    assertThat(rows)
+        .contains("A,2018-03-17", "B,2018-03-17T00")
+        .doesNotContain("2018-03-16", "B,2018-03-17T01");
+    try (var node = RecoveryRig.start(RecoveryRig.configure(folder.resolve("killed"), ""))) {
+      assertReads(node, "get.csv", "get", "-f", "csv");
+      node.compact();
+      node.restart();
+      assertReads(node, "get.csv", "get", "-f", "csv");
+      RecoveryRig.run(node, "scrub", "--now").succeeded();
+    }
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("lost").toString()).succeeded();
+      assertReads(node, "get.csv", "get", "-f", "csv");
     }
   }
 
@@ -254,7 +282,7 @@ class StoredFormatsIT {
         NodeFixture.eventually(
             "the founder's configuration, in the log",
             () -> {
-              assertThat(member.node().cluster().configuration.current().getVersion()).isPositive();
+              assertThat(appliedVersion(member)).isPositive();
               return assertThat(member.config().tokens())
                   .extracting("secret")
                   .containsExactly("the-current-token");
@@ -271,6 +299,15 @@ class StoredFormatsIT {
                   .isEqualTo(rows));
     } finally {
       NodeFixture.await(Future.join(founder.close(), invited.close()));
+    }
+  }
+
+  private static long appliedVersion(Supervisor member) {
+    try {
+      var applied = new MemberFolder(member.config().data()).applied();
+      return applied == null ? 0 : applied.getVersion();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 

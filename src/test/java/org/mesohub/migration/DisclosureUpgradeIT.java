@@ -1,4 +1,4 @@
-package org.mesohub.node.access;
+package org.mesohub.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.node.NodeFixture.eventually;
@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.access.Client;
 
 /**
  * What the networks of release 0.5.0 show; {@code deploy/fixture-published.sh} makes the fixture.
@@ -27,8 +28,7 @@ class DisclosureUpgradeIT {
 
   @BeforeEach
   void unpack() throws IOException {
-    try (var zip =
-        new ZipInputStream(NodeFixture.class.getResourceAsStream("formats/published.zip"))) {
+    try (var zip = new ZipInputStream(getClass().getResourceAsStream("formats/published.zip"))) {
       for (ZipEntry entry = zip.getNextEntry(); entry != null; entry = zip.getNextEntry()) {
         if (entry.isDirectory()) {
           Files.createDirectories(folder.resolve(entry.getName()));

@@ -1,4 +1,4 @@
-package org.mesohub.service;
+package org.mesohub.migration;
 
 import com.google.protobuf.ByteString;
 import io.vertx.core.Vertx;
@@ -21,6 +21,8 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.query.Selection;
 import org.mesohub.retrieval.Blocking;
+import org.mesohub.service.DisclosureChoices;
+import org.mesohub.service.NetworkContents;
 import org.mesohub.settings.StoredAccess;
 import org.mesohub.settings.StoredDisclosures;
 import org.mesohub.station.Disclosure;
@@ -75,7 +77,7 @@ public final class DisclosureUpgrade {
   }
 
   /** Removes the notices of some networks. Blocks. */
-  static void acknowledge(CatalogueLog catalogue, Predicate<String> networks) {
+  public static void acknowledge(CatalogueLog catalogue, Predicate<String> networks) {
     names(catalogue.state().registers(), WITHHELD).stream()
         .filter(networks)
         .forEach(name -> set(catalogue, WITHHELD + name, ByteString.EMPTY));

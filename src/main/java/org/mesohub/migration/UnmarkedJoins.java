@@ -1,4 +1,4 @@
-package org.mesohub.ingest.station;
+package org.mesohub.migration;
 
 import java.util.HashMap;
 import java.util.List;
@@ -9,6 +9,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.ingest.EarlierRenames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -34,12 +35,9 @@ import org.mesohub.station.StoredId;
  * <p>They are not amended automatically, because that would prevent a rollback, and change values
  * for which users may have compensated.
  */
-record UnmarkedJoins(StoredVersions stored) {
-  /**
-   * Returns a warning, with the command that amends it, for each unmarked join in force among the
-   * stations.
-   */
-  Map<Edit, String> warnings(Predicate<StationKey> stations) {
+public record UnmarkedJoins(StoredVersions stored) implements EarlierRenames {
+  @Override
+  public Map<Edit, String> warnings(Predicate<StationKey> stations) {
     List<Edit> renames =
         ledger().inForce().stream()
             .filter(edit -> isPlain(edit) && stations.test(edit.station()))
@@ -62,11 +60,8 @@ record UnmarkedJoins(StoredVersions stored) {
     return warnings;
   }
 
-  /**
-   * The stored rename that a requested join repeats, with its join; null for none, or if its new id
-   * had no rows here.
-   */
-  @Nullable Edit amended(Edit requested) {
+  @Override
+  public @Nullable Edit amended(Edit requested) {
     Edit last =
         ledger().renames().events(requested.station()).stream()
             .filter(
