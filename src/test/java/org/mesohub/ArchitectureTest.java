@@ -99,11 +99,11 @@ class ArchitectureTest {
       recovery: settings disk concurrent proto observation segment placement catalog query tls store cluster config
           retrieval upkeep grpc;
       host: disk concurrent placement tls store cluster config ingest recovery;
-      service: concurrent access placement heap hash recovery settings proto observation station segment catalog query routing tls store replication cluster
+      service: quality concurrent access placement heap hash recovery settings proto observation station segment catalog query routing tls store replication cluster
           api config retrieval ingest objects upkeep deletion grpc forward host;
       coordination: concurrent tls proto segment placement catalog query store replication cluster api
           retrieval ingest upkeep grpc recovery host;
-      migration: proto observation station segment catalog query cluster api settings retrieval ingest service;
+      migration: proto observation station segment catalog query cluster api settings retrieval ingest grpc service;
       node: migration heap disk settings station concurrent proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
           replication cluster api access admission config retrieval cache ingest objects upkeep deletion
           backup http grpc forward recovery host service coordination analysis;

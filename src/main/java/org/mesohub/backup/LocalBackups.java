@@ -180,7 +180,6 @@ public final class LocalBackups implements Backups {
 
   /** A backup must also succeed on a cluster that can commit nothing more. */
   private Future<Void> recordBackup() {
-
     var now = ByteString.copyFromUtf8(Long.toString(service.nowMicros()));
     var entry =
         Entry.newBuilder().setSetRegister(parts.catalogue.state().registers().change(LAST, now));

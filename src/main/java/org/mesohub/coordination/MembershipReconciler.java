@@ -54,7 +54,6 @@ public final class MembershipReconciler implements AutoCloseable {
   private final RatisLog log;
   private final CatalogueLog catalogue;
   private final Supplier<Optional<String>> lacking;
-
   private final boolean plaintext;
   private volatile long handedOverNanos = System.nanoTime() - HAND_OVER_PAUSE_NANOS;
   private final ScheduledExecutorService thread = Threads.scheduler("mesohub-members");
@@ -77,7 +76,6 @@ public final class MembershipReconciler implements AutoCloseable {
     this.log = log;
     this.catalogue = catalogue;
     this.lacking = lacking;
-
     this.plaintext = plaintext;
   }
 

@@ -199,12 +199,10 @@ public final class Committer implements AutoCloseable {
     List<PutJob> jobs = List.of(first);
     boolean leftOver;
     try {
-
       var group = new PutGroup(first, IngestLimits.GROUP_ROWS_MAX);
       jobs = group.jobs();
       fill(group);
       leftOver = group.hasDeferred() || queue.peek() instanceof Exclusive;
-
       commit.commit(jobs);
     } catch (RuntimeException | Error e) {
       var failure = new IllegalStateException("the commit failed: " + e, e);

@@ -44,7 +44,6 @@ final class ConfigurationSync {
   private final ConfigSource source;
   private final MemberFolder folder;
   private final ConfigurationFollower follower;
-
   private final BooleanSupplier isManaged;
 
   /** The shared keys of the last start or reload. */
@@ -79,7 +78,6 @@ final class ConfigurationSync {
     if (initial.getYaml().isEmpty()) {
       initial = shared;
     }
-
     try {
       MemberRecord record = isManaged.getAsBoolean() ? folder.read() : null;
       isInvited = record != null && !record.getInviterFingerprint().isEmpty();
@@ -245,14 +243,12 @@ final class ConfigurationSync {
     var copies = new TreeMap<String, SharedConfiguration>();
     members.others().forEach(other -> copies.put(other.id(), state.cluster.sharedOf(other, own)));
     copies.values().removeIf(copy -> copy.getYaml().isEmpty());
-
     if (!lacksCopy(own)) {
       copies.put(members.selfId(), own);
     }
     SharedConfiguration agreed =
         ConfigurationCarryOver.agreed(members.all().stream().map(Member::id).toList(), copies)
             .orElse(null);
-
     if (isManaged.getAsBoolean() && !isEdited && agreed != null && !isSame(own, agreed)) {
       adopting = applied(agreed, 0);
       follow(state, agreed);

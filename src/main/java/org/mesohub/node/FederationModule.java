@@ -80,7 +80,6 @@ final class FederationModule {
   private final PeerRegistry registry;
   private final Principals principals;
   private final PeerCredentials credentials;
-
   private volatile List<NodeConfig.Peer> trusted = List.of();
   private final ClusterName clusterName;
   private final Supplier<Names> names;
@@ -120,7 +119,6 @@ final class FederationModule {
     this.config = config;
     this.configuredPeers = withLoadedAuthorities(federation.peers());
     this.identifiedNanos = System.nanoTime() - IDENTIFY_NANOS;
-
     this.settings = new Settings(catalogue);
     this.settingsCalls = new SettingsCalls(vertx);
 

@@ -71,7 +71,6 @@ final class MqttModule {
     @Override
     public Future<Void> write(String name, byte[] value) {
       Registers registers = parts.catalogue().state().registers();
-
       Registers.Value before = registers.get(name);
       var entry =
           Registers.entry(name, before == null ? 0 : before.version(), ByteString.copyFrom(value));

@@ -164,7 +164,6 @@ public final class LocalObjects implements ObjectApi {
   }
 
   private void check(Wanted wanted) {
-
     String id = wanted.id();
     int bytes = id.getBytes(StandardCharsets.UTF_8).length;
     if (bytes == 0

@@ -28,7 +28,6 @@ final class CheckpointWriter implements AutoCloseable {
 
   private final Checkpoints checkpoints;
   private final Supplier<CatalogueImage> applied;
-
   private final ScheduledExecutorService thread = BackgroundThread.named("mesohub-checkpoint");
   private volatile Checkpoints.@Nullable Head latest;
   private volatile boolean requested;
@@ -43,7 +42,6 @@ final class CheckpointWriter implements AutoCloseable {
     this.checkpoints = checkpoints;
     this.latest = found;
     this.applied = applied;
-
     thread.scheduleWithFixedDelay(this::poll, POLL_MS, POLL_MS, TimeUnit.MILLISECONDS);
   }
 

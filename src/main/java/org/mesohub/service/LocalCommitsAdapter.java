@@ -133,7 +133,6 @@ public record LocalCommitsAdapter(
 
   @Override
   public void deleteCopies(Tombstone deletion) {
-
     var copies = new CopyDeletion(catalogue, engine, pins);
     boolean applied =
         withApiErrors(

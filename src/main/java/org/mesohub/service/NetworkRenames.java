@@ -53,7 +53,6 @@ public record NetworkRenames(
 
   public CompletableFuture<Message> rename(String principal, RenameNetworkRequest request) {
     var rename = new NetworkRename(request.getNetwork(), request.getNewName());
-
     var record =
         CommitRecord.newBuilder()
             .setPrincipal(principal)
@@ -179,7 +178,6 @@ public record NetworkRenames(
       Partner partner = peers.get(rows.peer()).partner();
       boolean pushed = rows.hasPush() && mayPush(rows.peer(), network);
       boolean copied = rows.isPulled(network) || pushed;
-
       refuseIf(
           pushed && partner != null && partner.granted(Grant.COPY).contains(network),
           rename,

@@ -77,7 +77,6 @@ public final class PeerRegistry implements SharedPeers {
   private final CatalogueLog catalogue;
   private final Supplier<String> cluster;
   private final List<NodeConfig.Peer> configured;
-
   private final Settings settings;
   private final Supplier<PeerTable> table;
 
@@ -98,7 +97,6 @@ public final class PeerRegistry implements SharedPeers {
     this.catalogue = catalogue;
     this.cluster = cluster;
     this.configured = configured;
-
     this.settings = new Settings(catalogue);
     this.table =
         PeerTable.following(
@@ -114,7 +112,6 @@ public final class PeerRegistry implements SharedPeers {
 
   /** Makes the identity; for the leader. Whether it comes to that is seen in {@link #identity}. */
   public void identify() {
-
     var random = new byte[IDENTITY_BYTES];
     new SecureRandom().nextBytes(random);
     catalogue
@@ -227,7 +224,6 @@ public final class PeerRegistry implements SharedPeers {
     if (others.size() >= PEERS_MAX) {
       throw invalid("the limit of " + others.size() + " peers is reached");
     }
-
     boolean known = set(PREFIX + name, FederationCodec.write(peer).toByteString());
     LOG.info("peer {} was {}", name, known ? "updated" : "added");
     return "%s %s; it knows this cluster as %s"

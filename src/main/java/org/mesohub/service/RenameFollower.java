@@ -131,7 +131,6 @@ public final class RenameFollower {
   private void follow(NetworkRename rename) {
     CatalogueState state = catalogue.confirmed();
     if (NetworkRenames.storedNetworks(state, stations).contains(rename.from())) {
-
       if (hasRows(state, rename.from()) && hasRows(state, rename.to())) {
         // The copy under the new name is the later one, and two cannot be merged.
         rewrite(

@@ -40,12 +40,10 @@ public final class ConfigurationLog {
       new Settings.Kind<>("configuration-part", ConfigurationPart.parser(), BackupPolicy.never());
 
   private final CatalogueLog catalogue;
-
   private final Settings settings;
 
   public ConfigurationLog(CatalogueLog catalogue) {
     this.catalogue = catalogue;
-
     this.settings = new Settings(catalogue);
   }
 
@@ -91,7 +89,6 @@ public final class ConfigurationLog {
    */
   public synchronized ProposalOutcome propose(ConfigurationProposal proposal) {
     StoredConfiguration former = current(catalogue.confirmed().registers());
-
     ByteString bytes =
         proposal.getConfiguration().toBuilder().clearOriginal().build().toByteString();
 

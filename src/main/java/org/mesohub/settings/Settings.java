@@ -144,7 +144,6 @@ public final class Settings {
   }
 
   private boolean set(String register, long basis, ByteString value) {
-
     Applied result =
         catalogue.propose(
             Entry.newBuilder()

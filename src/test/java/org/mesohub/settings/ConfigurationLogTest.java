@@ -22,7 +22,6 @@ class ConfigurationLogTest {
       AppliedConfiguration.newBuilder().setReplaceableVersion(Long.MAX_VALUE).build();
 
   private final CatalogueMachine machine = new CatalogueMachine();
-
   private long term = 1;
   private long entries;
 

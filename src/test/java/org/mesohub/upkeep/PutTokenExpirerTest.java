@@ -87,7 +87,6 @@ class PutTokenExpirerTest {
       keeper.look();
       assertThat(entries).as("there is room").isEqualTo(60);
       put(60);
-
       reign = 0;
       keeper.look();
       assertThat(machine.state().tokens().size()).isEqualTo(61);

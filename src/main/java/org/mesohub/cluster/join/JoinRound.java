@@ -155,7 +155,6 @@ final class JoinRound {
       throws IOException {
     for (Map.Entry<String, GreetingAnswer> entry : responses.entrySet()) {
       GreetingAnswer response = entry.getValue();
-
       boolean reliable =
           response.getStanding() == Standing.MEMBER
               || response.getStanding() == Standing.ADDED

@@ -35,7 +35,6 @@ public final class PutGroup {
 
   private final PutJob first;
   private final int rowsMax;
-
   private final List<PutJob> jobs = new ArrayList<>();
   private final Set<PutOptions.Token> tokens = new HashSet<>();
 
@@ -52,7 +51,6 @@ public final class PutGroup {
   public PutGroup(PutJob first, int rowsMax) {
     this.first = first;
     this.rowsMax = rowsMax;
-
     this.open =
         PutGroupCommit.isSmall(first)
             && !first.rows().withdrawals().replacesSource()
@@ -89,7 +87,6 @@ public final class PutGroup {
     if (indexed == 0 && origin.equals(Stamp.of(first))) {
       return true;
     }
-
     for (; indexed < jobs.size(); indexed++) {
       Stamp own = Stamp.of(jobs.get(indexed));
       ObservationBatch batch = jobs.get(indexed).rows().inMemory();

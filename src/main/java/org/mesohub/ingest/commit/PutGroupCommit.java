@@ -53,7 +53,6 @@ public final class PutGroupCommit {
   private final Space space;
   private final LongSupplier clockMicros;
   private final RepeatSelection repeats = new RepeatSelection();
-
   private volatile SensorRecords sensors = SensorRecords.NONE;
 
   public PutGroupCommit(

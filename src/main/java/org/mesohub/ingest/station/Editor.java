@@ -70,7 +70,6 @@ final class Editor {
 
   /** Runs the attempt; returns null on a write conflict. */
   @Nullable Outcome run() {
-
     request.edits().forEach(edit -> pending.merge(content(edit), 1, Integer::sum));
     for (Edit edit : request.edits()) {
       pending.computeIfPresent(content(edit), (same, count) -> count == 1 ? null : count - 1);

@@ -39,7 +39,6 @@ public record CommitService(
 
   @Override
   public Future<Reverted> revert(Revert request) {
-
     return ApiErrors.translated(
         Future.fromCompletionStage(
             CompletableFuture.completedFuture(request).thenApplyAsync(this::run, reverts),

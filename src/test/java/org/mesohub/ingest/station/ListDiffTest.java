@@ -105,7 +105,6 @@ class ListDiffTest {
     var random = new Random(seed);
     var oracle = new HashMap<StationKey, Description>();
     for (int round = 0; round < 60; round++) {
-
       var list = new ArrayList<Edit>();
       long[] counts = new long[3];
       for (int station = random.nextInt(3); station < 3 + round / 10; station++) {
