@@ -162,7 +162,8 @@ final class LocalRestore implements Backups.Restore {
       throw ApiException.invalid(refusal);
     }
     BackedUpSettings.requireSameNames(here, backup);
-    if (!parts.committer().mayWrite(Snapshots.levelOf(backup))) {
+    // A snapshot does not say whether its chunks have meanings.
+if (!parts.committer().mayWrite(Math.max(Snapshots.levelOf(backup), Snapshots.WITH_MEANINGS))) {
       throw ApiException.unavailable(
           "not every member is known to read this backup; nothing was changed: start and upgrade all members");
     }
