@@ -1,5 +1,9 @@
 package org.mesohub.cli;
 
+import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.Map;
+import org.mesohub.api.FederationApi;
 import com.google.protobuf.MessageLite;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -17,7 +21,7 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.config.HostPort;
 import org.mesohub.grpc.BatchCodec;
-import org.mesohub.grpc.FederationCodec;
+import org.mesohub.grpc.wire.DigestBacklog;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -104,10 +108,10 @@ final class FanOutBench {
 
   private static void bytes(Digest decade) {
     DigestUpdate sign =
-        DigestUpdate.newBuilder().setCluster("peer").setProtocol(1).setVersion(1_000_000).build();
-    DigestUpdate whole = sign.toBuilder().setDigest(FederationCodec.write(decade)).build();
+        DigestUpdate.newBuilder().setCluster("peer").setProtocol(FederationApi.PROTOCOL).setVersion(1_000_000).build();
+    
     double idle = SIGNS_PER_MINUTE * sign.getSerializedSize() / 1e3;
-    double size = whole.getSerializedSize() / 1e3;
+    double size = pieces(sign, decade).stream().mapToInt(DigestUpdate::getSerializedSize).sum() / 1e3;
     say("| filter of 10 years of %d networks | %.0f kB |", NETWORKS, size);
     say("| told to a peer a minute while no network begins a day | %.1f kB |", idle);
     say(
@@ -172,6 +176,14 @@ final class FanOutBench {
     return rows;
   }
 
+  private static List<DigestUpdate> pieces(DigestUpdate sign, Digest digest) {
+    var backlog = new DigestBacklog(Map.of());
+    backlog.update(Map.of(new DigestBacklog.Subject(sign.getCluster(), false), digest));
+    return Stream.iterate(backlog.next(), Objects::nonNull, last -> backlog.next())
+        .map(piece -> sign.toBuilder().setPiece(piece).build())
+        .toList();
+  }
+
   /** Answers as a peer with one row. */
   static void called(Vertx vertx, HttpServerRequest request, int number) {
     HttpServerResponse response = request.response();
@@ -180,11 +192,12 @@ final class FanOutBench {
       var sign =
           DigestUpdate.newBuilder()
               .setCluster("peer" + number)
-              .setProtocol(1)
+              .setProtocol(FederationApi.PROTOCOL)
               .setVersion(1)
               .build();
       Digest digest = digest("", number, 1, 1);
-      write(response, sign.toBuilder().setDigest(FederationCodec.write(digest)).build());
+      pieces(sign, digest).forEach(piece -> write(response, piece));
+      write(response, sign);
       vertx.setPeriodic(500, turn -> write(response, sign));
       return;
     }

@@ -36,7 +36,10 @@ public interface FederationApi {
   int PROTOCOL = 5;
 
   /** The lowest supported version. */
-  int PROTOCOL_MIN = 1;
+  int PROTOCOL_MIN = 5;
+
+  /** The first release that supports {@link #PROTOCOL_MIN}. */
+  String RELEASE_MIN = "0.5.0";
 
   /** Name of this cluster. */
   String cluster();
@@ -204,13 +207,8 @@ public interface FederationApi {
    * @param to the pulling cluster
    * @param at its replication cursor
    */
-  Future<Given> give(String to, PassCursor at, Choice choice, @Nullable String caller);
-
-  /** Serves the pull of a peer that describes its copy. */
-  default Future<Given> give(
-      String to, PassCursor at, Choice choice, @Nullable String caller, PulledCopy copy) {
-    return give(to, at, choice, caller);
-  }
+  Future<Given> give(
+      String to, PassCursor at, Choice choice, @Nullable String caller, PulledCopy copy);
 
   /**
    * What a pulling cluster says of its copy.
@@ -269,18 +267,12 @@ public interface FederationApi {
 
   /**
    * Subscribes to this cluster's digest. The listener is called at once, after every change, and
-   * otherwise twice a second. {@code end} receives the failure when this node can no longer publish
-   * it.
+   * otherwise twice a second, or rarely while the subscriber sends no requests. {@code end}
+   * receives the failure when this node can no longer publish it.
    *
    * @param subscriber name of the subscribing cluster
    */
   Subscription digests(String subscriber, Consumer<Told> listener, Consumer<Throwable> end);
-
-  /** As {@link #digests}, but with few updates while the subscriber sends no requests. */
-  default Subscription quietDigests(
-      String subscriber, Consumer<Told> listener, Consumer<Throwable> end) {
-    return digests(subscriber, listener, end);
-  }
 
   /**
    * A digest update.
@@ -474,10 +466,7 @@ public interface FederationApi {
   record Counts(
       long asked, long avoided, long inVain, long failed, long rows, long repeated, long hedged) {}
 
-  /**
-   * What the peers last announced, including those that are down. Releases up to 0.3.0 announce
-   * nothing.
-   */
+  /** What the peers last announced, including those that are down. */
   default List<AnnouncedNetwork> announced() {
     return List.of();
   }

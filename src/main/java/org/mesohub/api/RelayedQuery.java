@@ -15,8 +15,6 @@ import org.mesohub.routing.Ticket;
  * @param patienceMillis the caller's cumulative timeout for rows; 0 if unspecified
  * @param alone whether no other cluster is queried for these rows, so that they need no stamps
  * @param sums the partial sums that may replace single rows; null for none
- * @param knowsEdits whether the caller's release has rules and renames
- * @param knowsMoves whether it applies moves to the coordinates of versions
  */
 public record RelayedQuery(
     Ticket ticket,
@@ -25,23 +23,9 @@ public record RelayedQuery(
     List<DaysPart> parts,
     long patienceMillis,
     boolean alone,
-    @Nullable SumGrid sums,
-    boolean knowsEdits,
-    boolean knowsMoves) {
+    @Nullable SumGrid sums) {
   public RelayedQuery {
     parts = List.copyOf(parts);
-  }
-
-  /** Of a caller of this release. */
-  public RelayedQuery(
-      Ticket ticket,
-      Query query,
-      boolean latest,
-      List<DaysPart> parts,
-      long patienceMillis,
-      boolean alone,
-      @Nullable SumGrid sums) {
-    this(ticket, query, latest, parts, patienceMillis, alone, sums, true, true);
   }
 
   /** Without partial sums. */

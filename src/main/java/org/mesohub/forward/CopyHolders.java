@@ -92,6 +92,6 @@ record CopyHolders(
             PassedDeletions.newBuilder().setCluster(cluster).build(),
             TIMEOUT)
         .map(response -> response.getAccepted() ? Effect.DELETES : Effect.KEEPS)
-        .otherwise(e -> PeerClient.failure(e).isOfOlderRelease() ? Effect.KEEPS : Effect.UNKNOWN);
+        .otherwise(Effect.UNKNOWN);
   }
 }

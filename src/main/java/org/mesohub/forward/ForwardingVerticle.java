@@ -10,7 +10,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.TimeUnit;
@@ -68,6 +67,7 @@ import org.mesohub.forward.peer.FederationWarnings;
 import org.mesohub.forward.peer.InboundPeerGuard;
 import org.mesohub.forward.peer.NetworkOwners;
 import org.mesohub.forward.peer.OverflowLocations;
+import org.mesohub.forward.peer.PeerFailure;
 import org.mesohub.forward.peer.PeerListClient;
 import org.mesohub.forward.peer.PeerRoutes;
 import org.mesohub.forward.peer.PeerTracker;
@@ -189,7 +189,7 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
                 settings.claimed(),
                 commits.now().restorations().skipped());
     this.policies = new SharingPolicies(settings, this::trackers, commits);
-    this.guard = new InboundPeerGuard(settings, this::onRequest);
+    this.guard = new InboundPeerGuard(settings, this::requireCompatible, this::onRequest);
     this.queryHandler = new ForwardedQueryHandler(settings, local, guard, policies);
     this.objectHandler = new ForwardedObjectHandler(settings, local, guard, policies);
     this.catalogue = catalogue;
@@ -403,11 +403,13 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public Future<Taken> take(
       String from, VersionBatch rows, Sharing sharing, @Nullable String caller) {
+    requireCompatible(from);
     return started(replication).take(from, rows, sharing, caller);
   }
 
   @Override
   public boolean takeEdits(String from, List<Edit> passed, Sharing sharing) {
+    requireCompatible(from);
     return started(replication).takeEdits(from, passed, sharing);
   }
 
@@ -454,14 +456,9 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   }
 
   @Override
-  public Future<Given> give(String to, PassCursor cursor, Choice choice, @Nullable String caller) {
-    return give(
-        to, cursor, choice, caller, new PulledCopy(OptionalLong.empty(), Set.of(), Set.of()));
-  }
-
-  @Override
   public Future<Given> give(
       String to, PassCursor cursor, Choice choice, @Nullable String caller, PulledCopy copy) {
+    requireCompatible(to);
     return started(replication).give(to, cursor, choice, caller, copy);
   }
 
@@ -674,13 +671,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public Subscription digests(String subscriber, Consumer<Told> listener, Consumer<Throwable> end) {
     return started(publisher)
-        .listenFrom(vertx.getOrCreateContext(), started(loop), subscriber, null, listener, end);
-  }
-
-  @Override
-  public Subscription quietDigests(
-      String subscriber, Consumer<Told> listener, Consumer<Throwable> end) {
-    return started(publisher)
         .listenFrom(
             vertx.getOrCreateContext(), started(loop), subscriber, quietAfter, listener, end);
   }
@@ -688,6 +678,15 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   /** Treats every subscriber as if it had just sent a request. */
   public void endQuiet() {
     started(loop).runOnContext(v -> started(publisher).endQuiet());
+  }
+
+  /** Only digest streams negotiate a protocol, so their outcome decides for the other calls. */
+  private void requireCompatible(String caller) {
+    if (trackers().stream().anyMatch(one -> one.cluster().equals(caller) && one.isIncompatible())) {
+      throw new ApiException(
+          ApiException.Reason.FORBIDDEN,
+          "%s refuses %s: %s".formatted(cluster(), caller, PeerFailure.INCOMPATIBLE));
+    }
   }
 
   private void onRequest(String cluster) {
@@ -753,6 +752,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
 
   @Override
   public boolean followsRenames(String peer) {
-    return trackers().stream().anyMatch(one -> one.cluster().equals(peer) && one.followsRenames());
+    return trackers().stream().anyMatch(one -> one.cluster().equals(peer) && !one.isLegacy());
   }
 }

@@ -96,7 +96,7 @@ record InboundReplication(
     SortedMap<String, Choice> older = edits.olderPullers();
     for (PeerTracker peer : trackers.get()) {
       Choice pushed = peer.peer().push();
-      if (pushed != null && peer.lacksEdits()) {
+      if (pushed != null && peer.isLegacy()) {
         older.put(peer.cluster(), policies.replicable(peer.cluster(), pushed));
       }
     }

@@ -334,7 +334,7 @@ final class PeerConnections implements PeerDirectory {
     tracker.registerRenames(pendingRenames);
     tracker.registerNames(() -> owners.link(tracker));
     tracker.registerFormer(() -> settings.names().get().former().keySet());
-    var client = new PeerClient(vertx, dialled, settings.identity());
+    var client = client(dialled, tracker);
     Runnable stopReplication = startReplication(peer, dialled, tracker);
     // A separate connection, so that unread query results cannot stall the heartbeats.
     var digestClient =
@@ -344,12 +344,16 @@ final class PeerConnections implements PeerDirectory {
     return new Subscribed(tracker, client, link, stopReplication);
   }
 
+  private PeerClient client(Peer dialled, PeerTracker tracker) {
+    return new PeerClient(vertx, dialled, settings.identity()).whileCompatible(tracker);
+  }
+
   /** Starts all replication, each kind on its own connection; returns the stop action. */
   private Runnable startReplication(Peer peer, Peer dialled, PeerTracker tracker) {
     List<Runnable> cleanups = new ArrayList<>();
     Choice pushed = peer.push();
     if (pushed != null) {
-      var client = new PeerClient(vertx, dialled, settings.identity());
+      var client = client(dialled, tracker);
       var call = new SingleResponseCalls(vertx, client);
       boolean legacy = peer.dial() == Dial.CONTRACT;
       PeerPush.Target target =
@@ -393,7 +397,7 @@ final class PeerConnections implements PeerDirectory {
     }
     Pull pulled = peer.pull() == null && peer.joint() != null ? PartnerCopies.PULL : peer.pull();
     if (pulled != null) {
-      var client = new PeerClient(vertx, dialled, settings.identity());
+      var client = client(dialled, tracker);
       var pull =
           new PeerPull(
               vertx,
@@ -414,7 +418,7 @@ final class PeerConnections implements PeerDirectory {
       cleanups.add(client::close);
     }
     if (peer.dial() != Dial.CONTRACT) {
-      var client = new PeerClient(vertx, dialled, settings.identity());
+      var client = client(dialled, tracker);
       var returns = new EditReturn(vertx, settings, commits, edits, peer, client);
       returns.start();
       cleanups.add(returns::close);
@@ -432,7 +436,7 @@ final class PeerConnections implements PeerDirectory {
   private void configureOverflow(
       Peer peer, Peer dialled, PeerTracker tracker, List<Runnable> cleanups) {
     if (peer.overflow()) {
-      var client = new PeerClient(vertx, dialled, settings.identity());
+      var client = client(dialled, tracker);
       var target =
           new PeerOverflow(vertx, settings.cluster(), tracker, client, overflowLocations, policies);
       tracker.registerOverflow(target, target::state);

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.FederationApi.Reachable;
 import org.mesohub.api.NoticeCodec;
@@ -19,7 +20,6 @@ import org.mesohub.api.PeerSettings;
 import org.mesohub.api.RangeCodec;
 import org.mesohub.api.RelayedList;
 import org.mesohub.api.RelayedQuery;
-import org.mesohub.grpc.wire.DigestBacklog;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationSelector;
@@ -33,7 +33,6 @@ import org.mesohub.query.Query;
 import org.mesohub.query.RuleMode;
 import org.mesohub.query.Selection;
 import org.mesohub.query.SumGrid;
-import org.mesohub.query.UnitChoice;
 import org.mesohub.query.VersionRead;
 import org.mesohub.routing.About;
 import org.mesohub.routing.Choice;
@@ -67,15 +66,6 @@ public final class FederationCodec {
   private static final int NAME_BYTES_MAX = 128;
 
   private FederationCodec() {}
-
-  public static org.mesohub.proto.v1.Digest write(Digest digest) {
-    return DigestBacklog.head(digest)
-        .addAllNetworks(digest.networks())
-        .setBits(digest.filter().bits())
-        .setHashes(digest.filter().hashes())
-        .setFilter(ByteString.copyFrom(digest.filter().words()))
-        .build();
-  }
 
   /**
    * Decodes a digest; fails as INVALID.
@@ -162,10 +152,7 @@ public final class FederationCodec {
     if (messages.size() > REACHABLE_MAX) {
       throw invalid("reachable: " + messages.size() + " clusters, at most " + REACHABLE_MAX);
     }
-    long bits = messages.stream().mapToLong(other -> other.getDigest().getBits()).sum();
-    if (bits > DayFilter.BITS_MAX) {
-      throw invalid("reachable: filters of " + bits + " bits, at most " + DayFilter.BITS_MAX);
-    }
+
     return messages.stream()
         .map(
             other ->
@@ -174,7 +161,7 @@ public final class FederationCodec {
                     other.getHops(),
                     other.getVersion(),
                     other.getAgeMs(),
-                    other.hasDigest() ? read(other.getCluster(), other.getDigest()) : null,
+                    null,
                     other.hasAbout() ? read(other.getCluster(), other.getAbout()) : null))
         .toList();
   }
@@ -187,12 +174,9 @@ public final class FederationCodec {
             .setLatest(forwarded.latest())
             .setPatienceMs(forwarded.patienceMillis())
             .setAlone(forwarded.alone())
-            .setKnowsMoves(forwarded.knowsMoves())
+            .setKnowsMoves(true)
             .setForTotals(forwarded.query().rules() == RuleMode.FOR_TOTALS)
-            .setRules(
-                forwarded.knowsEdits()
-                    ? Rules.valueOf(forwarded.query().rules().general().name())
-                    : Rules.RULES_UNSPECIFIED);
+            .setRules(Rules.valueOf(forwarded.query().rules().general().name()));
     Query query = forwarded.query();
     VersionRead versions = query.versions();
     if (versions != null) {
@@ -262,6 +246,11 @@ public final class FederationCodec {
     if (!message.hasTicket() || !message.hasQuery()) {
       throw invalid("ticket, query: both are required");
     }
+    if (!message.getKnowsMoves()) {
+      throw invalid(
+          "the calling cluster runs a release that would apply rules and moves wrongly: install release %s there first"
+              .formatted(FederationApi.RELEASE_MIN));
+    }
     QueryRequest.Builder request = message.getQuery().toBuilder();
     request.getSelectionBuilder().addAllWhere(message.getVersions().getWhereList());
     Query query = RequestCodec.query(request.build()).toBuilder().rules(rules(message)).build();
@@ -277,21 +266,14 @@ public final class FederationCodec {
         parts(message.getPartsList()),
         Math.max(0, message.getPatienceMs()),
         message.getAlone(),
-        sums(message),
-        message.getRules() != Rules.RULES_UNSPECIFIED,
-        message.getKnowsMoves());
+        sums(message));
   }
 
-  /**
-   * Decodes the rule mode. An older caller sends none and may total the sums and versions that it
-   * gets, so all flags apply to such reads.
-   */
   private static RuleMode rules(org.mesohub.proto.v1.RelayedQuery message) {
     return switch (message.getRules()) {
-      case RULES_UNSPECIFIED ->
-          message.hasSums() || message.hasVersions() ? RuleMode.WITHOUT_BAD : RuleMode.APPLY;
       case WITHOUT_BAD -> message.getForTotals() ? RuleMode.FOR_TOTALS : RuleMode.WITHOUT_BAD;
       case APPLY, RAW -> RuleMode.valueOf(message.getRules().name());
+      case RULES_UNSPECIFIED -> throw invalid("rules: a mode is required");
       case UNRECOGNIZED ->
           throw invalid("rules: the mode is of a newer release; upgrade this cluster");
     };
@@ -379,7 +361,7 @@ public final class FederationCodec {
     return QueryRequest.newBuilder()
         .setSelection(write(query.selection()))
         .addAllVariables(query.variables())
-        .setUnits(UnitChoice.portable(query.units()))
+        .setUnits(query.units())
         .setLimit(query.limit())
         .setQuality(
             switch (query.quality()) {

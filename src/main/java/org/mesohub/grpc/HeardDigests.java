@@ -182,15 +182,7 @@ public final class HeardDigests {
     var own = new Subject(peer, false);
     var beyond = new Subject(peer, true);
     boolean restricted = heartbeat.getLessBeyond();
-    if (heartbeat.hasDigest()) {
-      store(own, FederationCodec.read(peer, heartbeat.getDigest()));
-      if (heartbeat.hasBeyond()) {
-        store(beyond, FederationCodec.read(peer, heartbeat.getBeyond()));
-      } else {
-        digests.remove(beyond);
-      }
-    }
-    restricted |= heartbeat.getProtocol() == 1 && digests.containsKey(beyond);
+
     List<Reachable> others = FederationCodec.reachable(heartbeat.getReachableList());
     var subjects = new HashSet<Subject>();
     subjects.add(own);
@@ -198,12 +190,7 @@ public final class HeardDigests {
       subjects.add(beyond);
     }
     for (Reachable other : others) {
-      var subject = new Subject(other.cluster(), false);
-      subjects.add(subject);
-      Digest digest = other.digest();
-      if (digest != null) {
-        store(subject, digest);
-      }
+      subjects.add(new Subject(other.cluster(), false));
     }
     digests.keySet().retainAll(subjects);
     dropped.retainAll(subjects);

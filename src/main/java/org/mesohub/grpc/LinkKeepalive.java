@@ -10,18 +10,22 @@ import org.mesohub.routing.HeartbeatPace;
  * NAT routers, and measures the silence of the other end. Confined to the call's context.
  */
 public final class LinkKeepalive {
-  /** The interval that releases up to 0.4.0 use, and expect. */
+  /** The interval of {@link #tick}. */
   public static final Duration INTERVAL = Duration.ofSeconds(5);
+
+  /** Longer than that of a quiet digest stream, whose heartbeats then need no further message. */
+  private static final Duration MESSAGE_INTERVAL =
+      HeartbeatPace.QUIET_INTERVAL.plus(INTERVAL.multipliedBy(2));
 
   /** The time that is allowed beyond an interval. */
   private static final Duration DELAY_MAX = Duration.ofSeconds(20);
 
+  /** Until it has this, release 0.5.0 expects a message at every tick. */
   private static final LinkMessage ACCEPTS_QUIET =
       LinkMessage.newBuilder().setAcceptsQuiet(true).build();
 
   private final Consumer<LinkMessage> send;
   private boolean announced;
-  private boolean otherAcceptsQuiet;
 
   // Counted in ticks, so that a pause of this process is not taken for the other end's silence.
   private int ticksSinceSent;
@@ -35,9 +39,8 @@ public final class LinkKeepalive {
     ticksSinceSent = 0;
   }
 
-  public void onReceived(LinkMessage message) {
+  public void onReceived() {
     ticksSinceReceived = 0;
-    otherAcceptsQuiet |= message.getAcceptsQuiet();
   }
 
   /** Call it every {@link #INTERVAL}. */
@@ -48,7 +51,7 @@ public final class LinkKeepalive {
       announced = true;
       send.accept(ACCEPTS_QUIET);
       onSent();
-    } else if (INTERVAL.multipliedBy(ticksSinceSent).compareTo(interval()) >= 0) {
+    } else if (INTERVAL.multipliedBy(ticksSinceSent).compareTo(MESSAGE_INTERVAL) >= 0) {
       send.accept(LinkMessage.getDefaultInstance());
       onSent();
     }
@@ -56,13 +59,7 @@ public final class LinkKeepalive {
 
   /** Whether the other end has been silent for too long. */
   public boolean isDead() {
-    return INTERVAL.multipliedBy(ticksSinceReceived).compareTo(interval().plus(DELAY_MAX)) >= 0;
-  }
-
-  /** Longer than that of a quiet digest stream, whose heartbeats then need no further message. */
-  private Duration interval() {
-    return otherAcceptsQuiet
-        ? HeartbeatPace.QUIET_INTERVAL.plus(INTERVAL.multipliedBy(2))
-        : INTERVAL;
+    return INTERVAL.multipliedBy(ticksSinceReceived).compareTo(MESSAGE_INTERVAL.plus(DELAY_MAX))
+        >= 0;
   }
 }

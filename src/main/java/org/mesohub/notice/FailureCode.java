@@ -11,7 +11,7 @@ public enum FailureCode implements Code {
       "the range starts at 1970-01-01, because from_us is 0 or omitted",
       Remedy.everywhere("state the times in selection.range, where an omitted bound is open")),
 
-  // Peers of releases up to 0.4.0 recognize the next two by their wording.
+  // Peers recognize the next two by their wording where a call passes on no notice.
   NO_CREDENTIALS(
       Severity.ERROR,
       "this node wants a token: send authorization metadata, Bearer <token>",

@@ -179,12 +179,6 @@ public enum ReadCode implements Code {
       Remedy.of(
           "see 'mesohub check', and flag or dismiss them; or declare the gauge with 'mesohub sensors gauge'",
           "flag or dismiss them on the station's page")),
-  /** Only a peer of an earlier release sends it. */
-  JUMP_FROM_ZERO(
-      WARNING,
-      "totals of station {station}{others} may be wrong: its running gauge jumps after days at zero, which may be rain or the end of an outage; only a steep jump is left out",
-      Remedy.everywhere(
-          "select that station alone, start the range before the gauge fell to zero, or flag the whole outage")),
 
   // Checks.
   NOTHING_TO_CHECK(

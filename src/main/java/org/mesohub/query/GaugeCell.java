@@ -38,7 +38,7 @@ public record GaugeCell(List<Rule> rules, @Nullable Instrument instrument) {
   record Flag(Target target, TimeRange period, Grade grade, boolean isOfDays) implements Rule {}
 
   /**
-   * @param cluster equal for the rules of one cluster; empty from a peer of 0.3.0
+   * @param cluster equal for the rules of one cluster
    */
   record Gain(Target target, TimeRange period, double factor, String cluster, boolean isOfDays)
       implements Rule {}
@@ -86,8 +86,7 @@ public record GaugeCell(List<Rule> rules, @Nullable Instrument instrument) {
     if (Character.isLetter(words[3].charAt(0))) {
       return new Flag(target, period, Grade.valueOf(words[3]), isOfDays);
     }
-    return new Gain(
-        target, period, Double.parseDouble(words[3]), words.length > 4 ? words[4] : "", isOfDays);
+    return new Gain(target, period, Double.parseDouble(words[3]), words[4], isOfDays);
   }
 
   /** The text for the rows that a joined station has from one of its gauges. */

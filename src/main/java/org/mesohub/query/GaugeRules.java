@@ -159,9 +159,8 @@ public final class GaugeRules {
   /**
    * @param byDays whether the day of an amount is known only after decoding
    */
-  private void add(GaugeCell.Gain gain, TimeRange rows, boolean byDays, Repeats earlier) {
-    // A peer of 0.3.0 has applied repeated gains too.
-    Repeats repeats = gain.cluster().isEmpty() ? new Repeats() : earlier;
+  private void add(GaugeCell.Gain gain, TimeRange rows, boolean byDays, Repeats repeats) {
+
     repeats.add(
         gain.factor(),
         new Repeats.Entry(gain.cluster(), gain.target(), gain.period()),

@@ -58,12 +58,6 @@ public record InsideStations(Set<StationKey> always, Map<StationKey, List<TimeRa
     return stations;
   }
 
-  /** The stations that enter or leave within a range, which {@link #throughout} leaves out. */
-  public Stream<StationKey> crossing(TimeRange range) {
-    return moved.keySet().stream()
-        .filter(key -> !covers(key, range) && parts(key, range).findAny().isPresent());
-  }
-
   private boolean covers(StationKey key, TimeRange range) {
     return parts(key, range).anyMatch(range.intersect(TimeRange.ALL)::equals);
   }

@@ -142,18 +142,6 @@ public final class QueryEdits {
     return query.of(query.selection().withStoredIds(ledger.renames()), query.limit());
   }
 
-  /** Whether a result can have rows under an id that its query does not name. */
-  public static boolean returnsOtherIds(Query query, Ledger ledger) {
-    Selection selection = query.selection();
-    Renames renames = ledger.renames();
-    boolean versions = query.versions() != null;
-    return !selection.stations().isEmpty()
-        && renames.renamed().stream()
-            .filter(selection::covers)
-            .flatMap(id -> versions ? renames.idsOf(id).stream() : Stream.of(renames.current(id)))
-            .anyMatch(id -> !selection.covers(id));
-  }
-
   /** The rows without a value that is adjusted or flagged as bad; null if there are none. */
   public static @Nullable AnswerBatch withoutChanged(AnswerBatch batch, Rules rules) {
     ObservationBatch rows = batch.rows();

@@ -20,7 +20,7 @@ public enum RuleMode {
     return this == WITHOUT_BAD || this == FOR_TOTALS;
   }
 
-  /** The mode that does the same to all but precipitation, and that earlier releases know. */
+  /** The mode that does the same to all but precipitation. */
   public RuleMode general() {
     return this == FOR_TOTALS ? WITHOUT_BAD : this;
   }

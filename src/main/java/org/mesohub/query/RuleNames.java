@@ -32,11 +32,7 @@ public final class RuleNames {
     }
     List<String> common = CommonNames.variables(given.variable());
     if (!common.isEmpty()) {
-      // Peers of 0.3.0 do not include the gust in the speed, so "wind" names it.
-      List<String> included =
-          renamed(given, common.get(0)).variables().stream()
-              .filter(id -> !id.equals("wind_speed_of_gust"))
-              .toList();
+      List<String> included = renamed(given, common.get(0)).variables();
       return common.stream()
           .filter(id -> id.equals(common.get(0)) || !included.contains(id))
           .map(id -> renamed(given, id))

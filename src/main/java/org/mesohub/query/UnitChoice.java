@@ -35,7 +35,7 @@ public record UnitChoice(@Nullable UnitSystem system, Map<String, String> byVari
     }
     UnitSystem system = null;
     Map<String, String> byVariable = new HashMap<>();
-    String[] parts = portable(text).split(",", -1);
+    String[] parts = spelledOut(text).split(",", -1);
     for (int i = 0; i < parts.length; i++) {
       String part = parts[i].strip();
       int equals = part.indexOf('=');
@@ -61,8 +61,8 @@ public record UnitChoice(@Nullable UnitSystem system, Map<String, String> byVari
     return new UnitChoice(system, Map.copyOf(byVariable));
   }
 
-  /** Spells out a name such as {@code english-mph}, which earlier releases do not know. */
-  public static String portable(String text) {
+  /** Writes a name such as {@code english-mph} as a system and the units that differ from it. */
+  private static String spelledOut(String text) {
     String name = text.split(",", 2)[0];
     DisplayUnits units = DisplayUnits.parse(name).orElse(null);
     if (units == null || units.equals(DisplayUnits.of(units.system()))) {

@@ -1,7 +1,6 @@
 package org.mesohub.routing;
 
 import java.time.Duration;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when a digest stream sends an update. A stream is quiet while its subscriber sends no
@@ -16,24 +15,17 @@ public final class HeartbeatPace {
 
   private static final Duration INTERVAL = Duration.ofMillis(500);
 
-  private final @Nullable Duration quietAfter;
+  private final Duration quietAfter;
   private long requestNanos;
   private long sentNanos;
   private long commitSentNanos;
   private boolean quiet;
 
-  /**
-   * @param quietAfter null if the subscriber does not accept a quiet stream
-   */
-  public HeartbeatPace(@Nullable Duration quietAfter, long nowNanos) {
+  public HeartbeatPace(Duration quietAfter, long nowNanos) {
     this.quietAfter = quietAfter;
     this.requestNanos = nowNanos;
     this.sentNanos = nowNanos - INTERVAL.toNanos();
     this.commitSentNanos = nowNanos - QUIET_INTERVAL.toNanos();
-  }
-
-  public boolean acceptsQuiet() {
-    return quietAfter != null;
   }
 
   /** Whether the last update has announced that the stream is quiet. */
@@ -67,6 +59,6 @@ public final class HeartbeatPace {
   }
 
   private boolean isIdle(long nowNanos) {
-    return quietAfter != null && nowNanos - requestNanos >= quietAfter.toNanos();
+    return nowNanos - requestNanos >= quietAfter.toNanos();
   }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.alerts.Readings.Reading;
 import org.mesohub.api.Alerts.Evaluation;
 import org.mesohub.config.AlertSettings.Rule;
+import org.mesohub.notice.Notice;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -639,7 +640,7 @@ class RuleMachineTest {
               List.of(),
               "",
               null);
-      events.add(new Event(List.of(finding), true, "stuck"));
+      events.add(new Event(List.of(finding), true, "stuck", Notice.warning("stuck")));
       assertThat(world.drain()).containsExactly("firing A");
       world.restart();
       assertThat(world.drain()).isEmpty();

@@ -20,22 +20,15 @@ class LinkKeepaliveTest {
   }
 
   @Test
-  void an_older_release_gets_a_message_every_5_seconds() {
-    keepalive.onReceived(LinkMessage.getDefaultInstance());
-    assertThat(secondsUntilDead()).isEqualTo(25);
-    assertThat(sent).hasSize(5).allMatch(message -> message.getData().isEmpty());
-  }
-
-  @Test
-  void an_end_that_accepts_quiet_gets_one_before_a_proxy_gives_up() {
+  void the_other_end_gets_a_message_before_a_proxy_gives_up() {
     keepalive.tick();
     assertThat(sent).singleElement().matches(LinkMessage::getAcceptsQuiet);
-    keepalive.onReceived(sent.remove(0));
+    sent.clear();
     for (int seconds = 5; seconds <= 500; seconds += 5) {
       keepalive.tick();
       assertThat(sent).hasSize(seconds / 50);
     }
-    keepalive.onReceived(LinkMessage.getDefaultInstance());
+    keepalive.onReceived();
     assertThat(secondsUntilDead()).isEqualTo(70);
   }
 }

@@ -58,9 +58,7 @@ class StationTimelineTest {
     assertThat(List.of(9, 10, 19, 20).stream().map(time -> inside.contains(ROOF, time)))
         .containsExactly(false, true, true, false);
     assertThat(inside.throughout(new TimeRange(10, 20))).containsExactly(ROOF);
-    assertThat(inside.crossing(new TimeRange(10, 20))).isEmpty();
+
     assertThat(inside.throughout(new TimeRange(10, 21))).isEmpty();
-    assertThat(inside.crossing(new TimeRange(10, 21))).containsExactly(ROOF);
-    assertThat(inside.crossing(new TimeRange(20, 30))).isEmpty();
   }
 }

@@ -13,11 +13,10 @@ class WindUnitsTest {
     "english-mph, [mi_i]/h, ENGLISH",
     "'metric-kmh,wind_speed_of_gust=kt', [kn_i], METRIC"
   })
-  void peersGetTheSameUnitsByAReleasedSystem(String text, String gust, UnitSystem released) {
+  void aNameChoosesTheWindUnitWithinASystem(String text, String gust, UnitSystem system) {
     UnitChoice choice = UnitChoice.parse(text);
 
-    assertThat(UnitChoice.portable(text)).startsWithIgnoringCase(released + ",");
-    assertThat(choice.system()).isEqualTo(released);
+    assertThat(choice.system()).isEqualTo(system);
     assertThat(choice.unit("wind_speed_of_gust", "m/s")).isEqualTo(gust);
     assertThat(choice.unit("lwe_precipitation_rate", "mm/h")).isIn("mm/h", "[in_i]/h");
   }

@@ -3,7 +3,6 @@ package org.mesohub.routing;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.routing.HeartbeatPace.QUIET_AFTER;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.IntPredicate;
@@ -14,9 +13,8 @@ class HeartbeatPaceTest {
   private static final int TICKS_PER_SECOND = 20;
 
   /** The ticks at which updates are sent during ten minutes. */
-  private static List<Integer> updates(
-      Duration quietAfter, IntPredicate requests, IntPredicate commits) {
-    var pace = new HeartbeatPace(quietAfter, 0);
+  private static List<Integer> updates(IntPredicate requests, IntPredicate commits) {
+    var pace = new HeartbeatPace(QUIET_AFTER, 0);
     var sent = new ArrayList<Integer>();
     boolean isUntold = false;
     for (int tick = 0; tick < 600 * TICKS_PER_SECOND; tick++) {
@@ -42,19 +40,14 @@ class HeartbeatPaceTest {
   }
 
   @Test
-  void a_subscriber_that_accepts_no_quiet_gets_two_heartbeats_a_second() {
-    assertThat(updates(null, tick -> false, tick -> false)).hasSize(1_200);
-  }
-
-  @Test
   void requests_keep_a_stream_in_use() {
     IntPredicate halfMinutes = tick -> tick % (30 * TICKS_PER_SECOND) == 0;
-    assertThat(updates(QUIET_AFTER, halfMinutes, tick -> false)).hasSize(1_200);
+    assertThat(updates(halfMinutes, tick -> false)).hasSize(1_200);
   }
 
   @Test
   void an_idle_stream_has_a_heartbeat_every_40_seconds() {
-    assertThat(secondsAfter(40, updates(QUIET_AFTER, tick -> false, tick -> false)))
+    assertThat(secondsAfter(40, updates(tick -> false, tick -> false)))
         .startsWith(80, 120, 160)
         .hasSize(13);
   }
@@ -62,14 +55,14 @@ class HeartbeatPaceTest {
   @Test
   void a_request_ends_the_quiet_at_once() {
     int request = 100 * TICKS_PER_SECOND + 3;
-    assertThat(updates(QUIET_AFTER, tick -> tick == request, tick -> false))
+    assertThat(updates(tick -> tick == request, tick -> false))
         .containsSequence(80 * TICKS_PER_SECOND, request, request + 10);
   }
 
   @Test
   void a_quiet_stream_reports_a_rare_commit_at_once_and_frequent_ones_together() {
     IntPredicate rare = tick -> tick % (100 * TICKS_PER_SECOND) == 0;
-    assertThat(secondsAfter(40, updates(QUIET_AFTER, tick -> false, rare))).contains(100, 200, 300);
-    assertThat(secondsAfter(41, updates(QUIET_AFTER, tick -> false, tick -> true))).hasSize(13);
+    assertThat(secondsAfter(40, updates(tick -> false, rare))).contains(100, 200, 300);
+    assertThat(secondsAfter(41, updates(tick -> false, tick -> true))).hasSize(13);
   }
 }

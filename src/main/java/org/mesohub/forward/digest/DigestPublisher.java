@@ -206,10 +206,7 @@ public final class DigestPublisher {
    * @param quietAfter see {@link HeartbeatPace}
    */
   Subscription listen(
-      String subscriber,
-      @Nullable Duration quietAfter,
-      Consumer<Told> onUpdate,
-      Consumer<Throwable> onEnd) {
+      String subscriber, Duration quietAfter, Consumer<Told> onUpdate, Consumer<Throwable> onEnd) {
     applyName();
     var pace = new HeartbeatPace(quietAfter, System.nanoTime());
     var listener = new Listener(subscriber, pace, applyShares(), onUpdate, onEnd);
@@ -249,7 +246,7 @@ public final class DigestPublisher {
       Context caller,
       Context loop,
       String subscriber,
-      @Nullable Duration quietAfter,
+      Duration quietAfter,
       Consumer<Told> onUpdate,
       Consumer<Throwable> onEnd) {
     var cancelled = new AtomicBoolean();
@@ -423,9 +420,7 @@ public final class DigestPublisher {
     if (pace.isQuiet()) {
       quiet.add(cluster);
     }
-    if (!pace.acceptsQuiet()) {
-      downstream.keepFresh(subscriber);
-    }
+
     listener.sent =
         new Told(
             state.commit(),

@@ -188,16 +188,10 @@ public final class DigestSubscription {
     }
     if (update.getProtocol() < FederationApi.PROTOCOL_MIN
         || update.getProtocol() > FederationApi.PROTOCOL) {
-      abort(
-          request,
-          new PeerFailure(
-              State.REFUSED,
-              "it uses protocol %d, but %d to %d was requested: upgrade the older cluster"
-                  .formatted(
-                      update.getProtocol(), FederationApi.PROTOCOL_MIN, FederationApi.PROTOCOL)));
+      abort(request, incompatible());
       return;
     }
-    tracker.negotiated(update.getProtocol());
+    tracker.onNegotiation(true);
     long now = System.nanoTime();
     long sentMicros = update.getUptimeUs();
     long transitNanos = sentMicros == 0 ? 0 : delay.arrived(1_000 * sentMicros, now);
@@ -320,6 +314,12 @@ public final class DigestSubscription {
     return tracker.peer().dial() == Dial.IN ? "its tunnel" : client.endpoint().toString();
   }
 
+  /** Records that the negotiation has failed, and returns the failure to report. */
+  private PeerFailure incompatible() {
+    tracker.onNegotiation(false);
+    return new PeerFailure(State.REFUSED, PeerFailure.INCOMPATIBLE);
+  }
+
   private static PeerFailure idleTimeout() {
     return new PeerFailure(State.TIMEOUT, "it has sent nothing for " + IDLE_TIMEOUT_MS + " ms");
   }
@@ -334,7 +334,7 @@ public final class DigestSubscription {
       GrpcClientRequest<DigestsRequest, DigestUpdate> request, PeerFailure failure) {
     if (isCurrent(request)) {
       call = null;
-      onStreamLost(failure);
+      onStreamLost(failure.isProtocolRefusal() ? incompatible() : failure);
     }
   }
 

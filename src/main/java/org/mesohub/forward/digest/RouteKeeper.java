@@ -48,7 +48,7 @@ public final class RouteKeeper {
       PeerClient client = peers.clients().get(source.cluster());
       long called =
           calledNanos.computeIfAbsent(source, first -> source.isQuiet() ? now - pauseNanos : now);
-      if (now - called >= pauseNanos && client != null && source.mayBeQuiet() && !source.isDown()) {
+      if (now - called >= pauseNanos && client != null && !source.isLegacy() && !source.isDown()) {
         calledNanos.put(source, now);
         call(client);
       }

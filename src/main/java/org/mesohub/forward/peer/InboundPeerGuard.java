@@ -24,12 +24,16 @@ public final class InboundPeerGuard {
   private final FederationSettings settings;
   private final Visits visits = new Visits();
   private final CallerLimits rateLimits;
+  private final Consumer<String> requireCompatible;
   private final Consumer<String> onRequest;
 
   /**
+   * @param requireCompatible throws for a cluster that has no protocol in common with this one
    * @param onRequest receives the calling cluster of each request that a client has caused
    */
-  public InboundPeerGuard(FederationSettings settings, Consumer<String> onRequest) {
+  public InboundPeerGuard(
+      FederationSettings settings, Consumer<String> requireCompatible, Consumer<String> onRequest) {
+    this.requireCompatible = requireCompatible;
     this.onRequest = onRequest;
     this.settings = settings;
     this.rateLimits = new CallerLimits(settings.queriesPerSecond());
@@ -51,6 +55,7 @@ public final class InboundPeerGuard {
               + caller
               + ": a cluster must append its own name");
     }
+    requireCompatible.accept(ticket.caller());
     long wait = rateLimits.tryTake(ticket.caller(), System.nanoTime());
     if (wait > 0) {
       throw ApiException.overloaded(

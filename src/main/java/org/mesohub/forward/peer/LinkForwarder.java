@@ -166,20 +166,13 @@ final class LinkForwarder {
     private void listen(GrpcClientResponse<LinkMessage, LinkMessage> response, TunnelSocket local) {
       response.handler(
           message -> {
-            keepalive.onReceived(message);
+            keepalive.onReceived();
             response.pause();
             local
                 .write(Buffer.buffer(message.getData().toByteArray()))
                 .onComplete(written -> response.resume(), e -> end());
           });
-      PeerClient.onEnd(
-          response,
-          this::end,
-          failure ->
-              fail(
-                  failure.isOfOlderRelease()
-                      ? "it runs a release without invitations: upgrade it, or use mesohub peer add and peer separate"
-                      : failure.getMessage()));
+      PeerClient.onEnd(response, this::end, failure -> fail(failure.getMessage()));
     }
 
     private void beat() {

@@ -104,9 +104,7 @@ public final class NetworkOwners {
       }
       if (partner) {
         behindPartners.addAll(behind(other));
-        if (other.servesSecondRoutes()) {
-          partners.put(other.cluster(), Objects.requireNonNull(other.peer().joint()));
-        }
+        partners.put(other.cluster(), Objects.requireNonNull(other.peer().joint()));
       }
     }
     excluded.remove(peer.cluster());

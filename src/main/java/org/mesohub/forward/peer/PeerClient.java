@@ -24,6 +24,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -70,6 +71,7 @@ public final class PeerClient {
   private final Vertx vertx;
   private final Map<Endpoint, LinkForwarder> forwarders = new HashMap<>();
   private volatile Transport transport;
+  private volatile BooleanSupplier incompatible = () -> false;
   private final AtomicInteger current = new AtomicInteger();
   private final LegacyQueryTracker legacyQueries = new LegacyQueryTracker();
   private final LegacyFilterSupport legacyFilter = new LegacyFilterSupport();
@@ -96,6 +98,12 @@ public final class PeerClient {
       }
     }
     this.transport = connect();
+  }
+
+  /** Makes calls fail while the peer has no protocol in common with this cluster. */
+  public PeerClient whileCompatible(PeerTracker tracker) {
+    incompatible = tracker::isIncompatible;
+    return this;
   }
 
   /** The HTTP and gRPC clients, which share one connection per endpoint. */
@@ -245,6 +253,9 @@ public final class PeerClient {
   }
 
   private <T> Future<T> openAt(Function<Endpoint, Future<T>> opener, Endpoint endpoint) {
+    if (incompatible.getAsBoolean()) {
+      return Future.failedFuture(new PeerFailure(State.REFUSED, PeerFailure.INCOMPATIBLE));
+    }
     return opener.apply(endpoint).recover(e -> explain(endpoint, e).compose(Future::failedFuture));
   }
 

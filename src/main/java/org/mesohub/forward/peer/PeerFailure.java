@@ -2,7 +2,7 @@ package org.mesohub.forward.peer;
 
 import io.vertx.grpc.common.GrpcStatus;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.OlderReleases;
+import org.mesohub.api.FederationApi;
 import org.mesohub.api.PeerOutcome.State;
 import org.mesohub.notice.Code;
 import org.mesohub.notice.FailureCode;
@@ -11,6 +11,11 @@ import org.mesohub.notice.Notice;
 /** The failure of a call to a peer cluster. */
 public final class PeerFailure extends RuntimeException {
   private static final long serialVersionUID = 1;
+
+  /** The cause and the next step for a cluster that has no protocol in common with this one. */
+  public static final String INCOMPATIBLE =
+      "it does not support federation protocol %d: if it runs a release before %2$s, install %2$s there first"
+          .formatted(FederationApi.PROTOCOL, FederationApi.RELEASE_MIN);
 
   private static final String NO_CREDENTIALS_ADVICE =
       "it received no token and no client certificate that it accepts; set tokenFile for this peer, or check that tls.public here has not expired and matches the tls.authority or tls.fingerprint configured there for this cluster";
@@ -85,8 +90,9 @@ public final class PeerFailure extends RuntimeException {
     Code code = notice == null ? null : notice.code();
     boolean anonymous =
         status == GrpcStatus.UNAUTHENTICATED
-            && (code == FailureCode.NO_CREDENTIALS || OlderReleases.wantsCredentials(text));
-    boolean removed = code == FailureCode.NOT_INVITED || OlderReleases.reportsRemoval(text);
+            && (code == FailureCode.NO_CREDENTIALS
+                || text.equals(FailureCode.NO_CREDENTIALS.of().text()));
+    boolean removed = code == FailureCode.NOT_INVITED || reportsRemoval(text);
     return new PeerFailure(
         state,
         anonymous ? NO_CREDENTIALS_ADVICE : text,
@@ -95,21 +101,30 @@ public final class PeerFailure extends RuntimeException {
         status);
   }
 
+  /** The refusal of a removed peer's token has no code, and a link reports only a text. */
+  private static boolean reportsRemoval(String text) {
+    return text.contains("it has removed this cluster") || text.contains("was removed as a peer");
+  }
+
+  /** Whether the peer has refused the protocols that this cluster offers. */
+  public boolean isProtocolRefusal() {
+    return status == GrpcStatus.FAILED_PRECONDITION && detail.contains("protocols");
+  }
+
   /** Whether the peer has rejected the request as such, and so would reject it again. */
   public boolean isRejection() {
     return status == GrpcStatus.INVALID_ARGUMENT || status == GrpcStatus.NOT_FOUND;
   }
 
   /** Whether the peer does not implement the RPC. */
-  public boolean isOfOlderRelease() {
+  public boolean isUnimplemented() {
     return status == GrpcStatus.UNIMPLEMENTED;
   }
 
   /** Whether the peer refuses the key or token of this cluster because it has removed it. */
   public boolean isRemoval() {
     // A link reports its refusal as a failure to connect.
-    return kind == Kind.REMOVED
-        || (kind == Kind.NO_CONNECTION && OlderReleases.reportsRemoval(detail));
+    return kind == Kind.REMOVED || (kind == Kind.NO_CONNECTION && reportsRemoval(detail));
   }
 
   /** Whether the peer has denied a call, or the link that would carry it. */

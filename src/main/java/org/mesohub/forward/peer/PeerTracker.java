@@ -72,15 +72,6 @@ public final class PeerTracker {
   private static final long PAUSE_MIN_NANOS = 1_000_000_000L;
   private static final long PAUSE_MAX_NANOS = 30_000_000_000L;
 
-  /** The first protocol whose clusters check values as this one does. */
-  private static final int CHECKS_PROTOCOL = 3;
-
-  /** The first protocol whose clusters know the records and rules of stations. */
-  private static final int EDITS_PROTOCOL = 4;
-
-  /** The first protocol whose clusters answer questions about their networks. */
-  private static final int QUESTIONS_PROTOCOL = 5;
-
   private final FederationSettings.Peer peer;
   private final IntSupplier tunnelCount;
   private final Breaker breaker = new Breaker(FAILURES_MAX, PAUSE_MIN_NANOS, PAUSE_MAX_NANOS);
@@ -127,7 +118,8 @@ public final class PeerTracker {
   private volatile PeerHoldings remembered = PeerHoldings.UNKNOWN;
   private volatile List<NodeApi.StationInfo> stations = List.of();
   private volatile boolean contacted;
-  private volatile int protocol;
+  private volatile boolean negotiated;
+  private volatile boolean incompatible;
 
   private final Silence silence = new Silence();
 
@@ -204,53 +196,20 @@ public final class PeerTracker {
     return identityLog;
   }
 
-  /** Records the protocol version that the peer's digest stream has negotiated. */
-  public void negotiated(int version) {
-    protocol = version;
+  /** Records whether the peer's digest stream has found a common protocol. */
+  public void onNegotiation(boolean succeeded) {
+    negotiated |= succeeded;
+    incompatible = !succeeded;
   }
 
-  /**
-   * Whether the peer may apply the quality checks and the dictionary of an older release. The rows
-   * of a 2018 cluster are checked here.
-   */
-  public boolean hasOlderRules() {
-    return peer.dial() != Dial.CONTRACT && protocol < CHECKS_PROTOCOL;
+  /** Whether the last negotiation found no common protocol, so that no calls are exchanged. */
+  public boolean isIncompatible() {
+    return incompatible;
   }
 
-  /** Whether the peer's release is known to have no records and rules of stations. */
-  public boolean lacksEdits() {
-    int version = protocol;
-    return peer.dial() == Dial.CONTRACT || (version > 0 && version < EDITS_PROTOCOL);
-  }
-
-  /** Whether the peer's release has quiet streams. */
-  public boolean mayBeQuiet() {
-    return protocol >= QUESTIONS_PROTOCOL;
-  }
-
-  public boolean followsRenames() {
-    return protocol >= QUESTIONS_PROTOCOL;
-  }
-
-  public boolean answersQuestions() {
-    return protocol >= QUESTIONS_PROTOCOL;
-  }
-
-  /**
-   * False if the peer's release is known to give a partner nothing through a hub that it does not
-   * also share directly.
-   */
-  boolean servesSecondRoutes() {
-    int version = protocol;
-    return version == 0 || version >= QUESTIONS_PROTOCOL;
-  }
-
-  /** Whether the peer may be a hub of an older release, which drops a query's rule mode. */
-  public boolean mayBeOlderHub() {
-    PeerView current = view;
-    return peer.dial() != Dial.CONTRACT
-        && protocol < EDITS_PROTOCOL
-        && (current.digest() == null || !current.behind().isEmpty());
+  /** Whether the peer speaks the 2018 contract, which has no digests, edits or questions. */
+  public boolean isLegacy() {
+    return peer.dial() == Dial.CONTRACT;
   }
 
   /** The identity that the peer last announced; null before the first announcement. */
@@ -429,8 +388,7 @@ public final class PeerTracker {
     Duration allowed = quiet.contains(cluster()) ? QUIET_SILENCE_MAX : SILENCE_MAX;
     return unresponsive
         || breaker.isOpen()
-        || (peer.dial() != Dial.CONTRACT
-            && System.nanoTime() - lastContactNanos >= allowed.toNanos());
+        || (!isLegacy() && System.nanoTime() - lastContactNanos >= allowed.toNanos());
   }
 
   /**
@@ -482,7 +440,7 @@ public final class PeerTracker {
 
   synchronized void restore(PeerHoldings stored, List<AnnouncedNetwork> announcement) {
     remembered = stored.with(view);
-    if (protocol == 0) { // no heartbeat has arrived
+    if (!negotiated) { // no heartbeat has arrived
       announced = announcement;
     }
   }
@@ -637,7 +595,7 @@ public final class PeerTracker {
 
   /** Acquires a query slot if one is free; {@link #endQuery} or {@link #releaseQuery} frees it. */
   public boolean tryAcquireQuery() {
-    int limit = peer.dial() == Dial.CONTRACT ? LEGACY_QUERIES_MAX : QUERIES_MAX;
+    int limit = isLegacy() ? LEGACY_QUERIES_MAX : QUERIES_MAX;
     if (running.incrementAndGet() > limit) {
       running.decrementAndGet();
       return false;
@@ -665,7 +623,7 @@ public final class PeerTracker {
    */
   public void tripIfHung() {
     long now = System.nanoTime();
-    if (peer.dial() != Dial.CONTRACT && silence.nanos(now) >= HUNG_NANOS) {
+    if (!isLegacy() && silence.nanos(now) >= HUNG_NANOS) {
       breaker.trip(now);
     }
   }

@@ -222,10 +222,7 @@ public final class FanOut {
         };
     var sources = new AnswerSources();
     // Shares that overlap are read as versions, which are stamped.
-    boolean alone =
-        !part.stamped()
-            && request.order() == Order.KEYS
-            && (plan.shares().size() == 1 || !plan.olderRules());
+    boolean alone = !part.stamped() && request.order() == Order.KEYS;
     try {
       subqueries.addAll(subqueries(request, part, plan, alone, sources));
       Future<?> begun = Future.join(subqueries.stream().map(PeerSubquery::begin).toList());

@@ -8,14 +8,11 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.mesohub.observation.Day;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerMerge.Order;
 import org.mesohub.query.Conditions;
-import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.QueryEdits;
-import org.mesohub.query.RuleMode;
 import org.mesohub.query.VersionRead;
 import org.mesohub.routing.Copies;
 import org.mesohub.routing.DaysPart;
@@ -30,8 +27,6 @@ import org.mesohub.station.Ledger;
  * @param overlap days and networks of which several clusters may have rows or deletions
  * @param sharesNetwork whether several clusters may have rows of one network, on any days
  * @param soleSource whether one peer is queried, and this cluster adds no rows or station lists
- * @param olderRules whether a queried peer may have the checks and dictionary of an older release
- * @param olderHub whether a queried peer may forward the query without its {@link RuleMode}
  * @param local by day, the networks that have rows or deletions in this cluster
  * @param owned (network, cluster) pairs, as in {@code FederationSettings}
  * @param name equal for equal shares; part of the key by which concurrent reads are coalesced
@@ -42,8 +37,6 @@ public record FanOutPlan(
     VersionRead overlap,
     boolean sharesNetwork,
     boolean soleSource,
-    boolean olderRules,
-    boolean olderHub,
     SortedMap<Integer, SortedSet<String>> local,
     EditUnion edits,
     Set<String> owned,
@@ -53,8 +46,6 @@ public record FanOutPlan(
       new FanOutPlan(
           List.of(),
           new VersionRead(List.of()),
-          false,
-          false,
           false,
           false,
           Collections.emptySortedMap(),
@@ -68,8 +59,6 @@ public record FanOutPlan(
       List<Share> shares,
       SortedMap<Integer, SortedSet<String>> local,
       boolean hasLists,
-      boolean olderRules,
-      boolean olderHub,
       EditUnion edits,
       Set<String> owned,
       long commit) {
@@ -88,8 +77,6 @@ public record FanOutPlan(
         overlap,
         Copies.shareNetwork(shares, local),
         shares.size() == 1 && local.isEmpty() && !hasLists,
-        olderRules,
-        olderHub,
         local,
         edits,
         owned,
@@ -104,8 +91,6 @@ public record FanOutPlan(
         overlap,
         sharesNetwork,
         soleSource,
-        olderRules,
-        olderHub,
         local,
         edits.with(query, local, peers, accepted),
         owned,
@@ -122,19 +107,15 @@ public record FanOutPlan(
   boolean needsVersions(Query query, Order order) {
     return query.versions() != null
         || !edits.disputed().isEmpty()
-        || (olderHub && query.rules() != RuleMode.APPLY)
         || (order == Order.KEYS ? !overlap.unfiltered().isEmpty() : sharesNetwork)
         || (query.selection().bbox() != null && !soleSource)
         || !query.selection().where().stream().allMatch(Conditions::isPortable)
-        // The merge checks the values of a version read.
-        || (olderRules && query.quality() != Quality.KEEP)
-        || query.quality().stored(query.variables()).stream().anyMatch(this::mayBeRejected);
+        || query.quality().stored(query.variables()).stream().anyMatch(FanOutPlan::mayBeRejected);
   }
 
   /** A cluster rejects a variable that it neither knows nor stores, except in a version read. */
-  private boolean mayBeRejected(String variable) {
-    return VariableDictionary.named(variable).isEmpty()
-        || (olderRules && variable.equals(Day.TABLE_DATE.variable()));
+  private static boolean mayBeRejected(String variable) {
+    return VariableDictionary.named(variable).isEmpty();
   }
 
   /** The version read that each cluster runs for a query. */
@@ -176,8 +157,6 @@ public record FanOutPlan(
         overlap,
         sharesNetwork,
         soleSource,
-        olderRules,
-        olderHub,
         local,
         edits,
         owned,

@@ -85,10 +85,10 @@ public record ForwardedQueryHandler(
     boolean forwards =
         (settings.transit() || !sources.isEmpty()) && verdict == Visits.Verdict.FIRST;
     Duration timeout = settings.patience(relayed.patienceMillis());
-    // Rows without stamps are cheaper and can come from tiles. Older callers credit the stamps.
+    // Rows without stamps are cheaper and can come from tiles.
     if (order == Order.KEYS
         && query.versions() == null
-        && ((relayed.alone() && relayed.knowsEdits()) || (sums != null && !forwards))) {
+        && (relayed.alone() || (sums != null && !forwards))) {
       query = query.toBuilder().stamped(false).build();
     }
     Function<Query, Future<AnswerStream>> whole =
@@ -117,12 +117,7 @@ public record ForwardedQueryHandler(
     }
     result =
         withEdits(
-            result,
-            query.of(during(query.selection(), days), 0),
-            access,
-            disclosures,
-            relayed,
-            forwarder);
+            result, query.of(during(query.selection(), days), 0), access, disclosures, forwarder);
     TimeRange range = query.selection().range();
     Future<AnswerStream> opened = result;
     return sums == null
@@ -236,7 +231,6 @@ public record ForwardedQueryHandler(
       Query query,
       NetworkAccess access,
       Disclosures disclosures,
-      RelayedQuery relayed,
       Forwarder forwarder) {
     return result.compose(
         rows ->
@@ -248,15 +242,7 @@ public record ForwardedQueryHandler(
                             .filter(edit -> access.allows(edit.station().network()))
                             .toList())
                 .map(disclosures::edits)
-                .map(
-                    own ->
-                        ResultWithEdits.of(
-                            rows, query, own, relayed.knowsEdits(), settings.cluster()))
-                .map(
-                    all ->
-                        relayed.knowsMoves()
-                            ? all
-                            : ResultWithEdits.requireOlderEdits(all, query, settings.cluster()))
+                .map(own -> ResultWithEdits.of(rows, own))
                 .onFailure(e -> rows.close()));
   }
 

@@ -77,7 +77,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   private final Set<String> followed = new HashSet<>();
 
   private final WorkerExecutor workers;
-  private final AnswerSources sources;
+
   private final WaitBudget budget;
   private final Queue<Buffered> buffer = new ArrayDeque<>();
 
@@ -105,9 +105,6 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   /** Whether the peer has ended the call, so that there is nothing to cancel. */
   private boolean callEnded;
 
-  /** Whether an older release sent rows without sources; all that it lists are then credited. */
-  private boolean unattributed;
-
   private boolean summed;
   private boolean complete;
   private boolean closed;
@@ -117,14 +114,12 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   /**
    * @param check validates the rows in the peer's names
    * @param commit see {@link FanOutPlan}
-   * @param sources receives the sources of rows that do not carry their own
    */
   public PeerRows(
       PeerTracker tracker,
       NetworkReorder reorder,
       AnswerCheck check,
       WorkerExecutor workers,
-      AnswerSources sources,
       WaitBudget budget,
       long commit) {
     this.commit = commit;
@@ -134,7 +129,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
     this.reorder = reorder;
     this.check = check;
     this.workers = workers;
-    this.sources = sources;
+
     this.budget = budget;
   }
 
@@ -297,9 +292,6 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
     complete = true;
     reorder.flush();
     downstream = FederationCodec.outcomes(end.getPeersList());
-    if (unattributed) {
-      credit(LinkMessages.toLocal(tracker, names, end), peer, sources);
-    }
   }
 
   /** Adds the sources that the end of a peer's response lists. */
@@ -328,10 +320,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
           AnswerBatch batch = wanted == null ? null : LinkMessages.toLocal(names, wanted);
           if (batch != null) {
             requireFollowed(batch);
-            if (batch.sources() == null) {
-              unattributed = true;
-              sources.add(batch);
-            }
+
             singleRows.set(summed ? SumGrid.singleRows(batch.rows()) : batch.rows().rows());
             reorder.add(batch);
           }

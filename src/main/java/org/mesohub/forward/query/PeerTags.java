@@ -118,7 +118,7 @@ final class PeerTags {
       PeerTracker peer = peers.apply(share.peer());
       if (share.networksByDay() == null
           || peer.isDown()
-          || peer.lacksEdits()
+          || peer.isLegacy()
           || plan.shares().size() > request.ticket().fanOutMax()) {
         return Future.succeededFuture("");
       }
@@ -158,11 +158,6 @@ final class PeerTags {
               message,
               timeout())
           .map(state -> state.getTag().length() > TAG_LENGTH_MAX ? "" : state.getTag())
-          .recover(
-              e ->
-                  PeerClient.failure(e).isOfOlderRelease()
-                      ? Future.succeededFuture("")
-                      : Future.failedFuture(e))
           .andThen(
               tag -> {
                 if (tag.succeeded() && request.ticket().caller().equals(cluster)) {

@@ -92,7 +92,7 @@ record ReadSplitter(
     return share.networksByDay() != null
         && peer.view().isCurrent(System.nanoTime())
         && !peer.breaker().isOpen()
-        && !peer.lacksEdits()
+        && !peer.isLegacy()
         && !peer.awaitsRename(commit);
   }
 

@@ -12,7 +12,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.NodeApi;
@@ -287,15 +286,11 @@ public record RoutePlanner(
         new TimeRange(
             new Day(wanted.firstDay()).startMicros(), new Day(wanted.lastDay()).endMicros());
     NotedDays deleted = new NotedDays(SharedRows.deleted(state, range)).within(wanted);
-    Set<String> queried = shares.stream().map(Share::peer).collect(Collectors.toSet());
-    List<PeerTracker> targets =
-        peers.stream().filter(peer -> queried.contains(peer.cluster())).toList();
+
     return FanOutPlan.of(
         shares,
         localDays.with(deleted.days()).days(),
         !state.stationPages().isEmpty() || !state.edits().isEmpty(),
-        targets.stream().anyMatch(PeerTracker::hasOlderRules),
-        targets.stream().anyMatch(PeerTracker::mayBeOlderHub),
         EditUnion.of(
             state.edits().ledger(), state.edits().isEmpty() ? null : this::moves, outdated),
         relation.owned(settings.owned(), settings.cluster(), wanted),

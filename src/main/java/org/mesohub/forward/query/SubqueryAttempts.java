@@ -141,7 +141,6 @@ public record SubqueryAttempts(
             new NetworkReorder(names, order(), this::expected),
             check(stations::get, names::toLocal),
             template.workers(),
-            template.sources(),
             attemptBudget,
             template.commit());
     var relayed =

@@ -1,7 +1,6 @@
 package org.mesohub.forward.query;
 
 import io.vertx.core.Future;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -11,7 +10,6 @@ import org.mesohub.api.ResultDrain;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.RowSources;
 import org.mesohub.query.SumGrid;
 import org.mesohub.query.grid.GridSummer;
 
@@ -27,9 +25,6 @@ final class SummedResult extends ForwardingResult {
   private final GridSummer summer;
   private long sentNanos = System.nanoTime();
   private boolean ended;
-
-  /** Whether a cluster behind this one has sent rows without their sources. */
-  private boolean unattributed;
 
   /** Sums over {@code range}, the time range of the query. */
   SummedResult(AnswerStream rows, SumGrid grid, TimeRange range) {
@@ -58,19 +53,16 @@ final class SummedResult extends ForwardingResult {
   }
 
   private @Nullable AnswerBatch add(AnswerBatch batch) {
-    RowSources sources = batch.sources();
-    unattributed |= sources == null || sources.sets().stream().anyMatch(List::isEmpty);
+
     long now = System.nanoTime();
     AnswerBatch sums = summer.add(batch, now - sentNanos > HOLD_NANOS ? 1 : STEPS_MIN);
     sentNanos = sums == null ? sentNanos : now;
     return sums;
   }
 
-  /** A batch without sources makes the caller credit all that the end of the response lists. */
-  private <T> Optional<T> encoded(@Nullable AnswerBatch sums, Function<AnswerBatch, T> encode) {
-    return Optional.ofNullable(sums)
-        .map(some -> unattributed ? new AnswerBatch(some.rows(), null, List.of(), null) : some)
-        .map(encode);
+  private static <T> Optional<T> encoded(
+      @Nullable AnswerBatch sums, Function<AnswerBatch, T> encode) {
+    return Optional.ofNullable(sums).map(encode);
   }
 
   @Override

@@ -221,7 +221,7 @@ public record PeerOwners(
   }
 
   private static void requireAvailable(PeerTracker peer, Routes routes) {
-    if (!peer.names().isPartner() || !peer.answersQuestions()) {
+    if (!peer.names().isPartner() || peer.isLegacy()) {
       throw Owners.declined("cluster " + peer.cluster() + " answers no questions");
     }
 

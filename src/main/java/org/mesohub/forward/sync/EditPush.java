@@ -76,7 +76,7 @@ public final class EditPush {
       return;
     }
     long after = RestoreOverlay.mayFollow(state, applied) ? 0 : applied;
-    boolean accepted = !peer.lacksEdits();
+    boolean accepted = !peer.isLegacy();
     List<Edit> edits =
         accepted ? exchange.outgoing(peer.cluster(), choice, disclosed, after) : List.of();
     for (PassedRows message : PeerEditCodec.messages(cluster, edits, sharing.get())) {
@@ -87,14 +87,14 @@ public final class EditPush {
   }
 
   private boolean isUpgraded() throws InterruptedException {
-    if (peer.lacksEdits() || System.nanoTime() - retryNanos < 0) {
+    if (peer.isLegacy() || System.nanoTime() - retryNanos < 0) {
       return false;
     }
     retryNanos = System.nanoTime() + RETRY_NANOS;
     return send(PeerEditCodec.probe(cluster));
   }
 
-  /** Returns whether the edits were accepted; an older release sees only an empty batch of rows. */
+  /** Returns whether the edits were accepted, which takes a feature level of the peer's members. */
   private boolean send(PassedRows message) throws InterruptedException {
     return SingleResponseCalls.<TakenRows>await(
             call.begin(FederationServiceGrpcClient.Take, message))

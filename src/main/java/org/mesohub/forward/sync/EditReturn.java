@@ -99,7 +99,7 @@ public final class EditReturn implements AutoCloseable {
         }
       }
     } catch (PeerFailure e) {
-      if (!e.isOfOlderRelease()) {
+      if (!e.isUnimplemented()) {
         throw e;
       }
       throw ApiException.unavailable(

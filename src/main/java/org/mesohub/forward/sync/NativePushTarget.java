@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.forward.peer.PeerFailure;
 import org.mesohub.forward.peer.SingleResponseCalls;
 import org.mesohub.forward.sync.PeerPush.Receipt;
 import org.mesohub.grpc.PassedCodec;
@@ -53,17 +52,12 @@ public final class NativePushTarget implements PeerPush.Target {
     if (policy.equals(sentPolicy)) {
       return;
     }
-    try {
-      // The peer first lists the networks that it has received, so that it learns of no others.
-      List<String> replicated = sendPolicy(List.of(), policy);
-      if (!replicated.isEmpty()) {
-        sendPolicy(replicated, policy);
-      }
-    } catch (PeerFailure e) {
-      if (!e.isOfOlderRelease()) {
-        throw e;
-      }
+    // The peer first lists the networks that it has received, so that it learns of no others.
+    List<String> replicated = sendPolicy(List.of(), policy);
+    if (!replicated.isEmpty()) {
+      sendPolicy(replicated, policy);
     }
+
     sentPolicy = policy;
   }
 

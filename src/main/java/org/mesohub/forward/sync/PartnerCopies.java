@@ -6,12 +6,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.KnownHoldings;
 import org.mesohub.catalog.CatalogueState;
 import org.mesohub.catalog.Registers;
 import org.mesohub.forward.FederationSettings;
@@ -71,13 +69,7 @@ public record PartnerCopies(FederationSettings settings, LocalCommits commits) {
       granted.retainAll(partner.copies());
       return Choice.ALL.within(granted);
     }
-    if (peer.announced().isEmpty()) { // releases up to 0.3.0 have no grants
-      peer.holdings().stream()
-          .filter(held -> held.hops() == 0)
-          .map(KnownHoldings::networks)
-          .filter(Objects::nonNull)
-          .forEach(granted::addAll);
-    }
+
     Choice remote = configured.choice();
     granted.removeIf(network -> !remote.has(network) && !remote.has(QualifiedName.bare(network)));
     return new Choice(new TreeSet<>(), remote.closed(), remote.firstDay(), remote.lastDay())

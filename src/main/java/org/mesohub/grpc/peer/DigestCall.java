@@ -32,11 +32,8 @@ final class DigestCall {
   /** Most digest fragments that are sent while a heartbeat is due. */
   private static final int PIECES_MAX = 4;
 
-  /** Interval at which all digests are resent (protocol 1) or verified by checksum. */
+  /** Interval at which all digests are verified by checksum. */
   private static final long RESYNC_NANOS = 60_000_000_000L;
-
-  /** The minimum age reported for a stale digest in protocol 1, which has no flag for staleness. */
-  private static final long STALE_AGE_MS = 60_000;
 
   private final Call call;
   private final PeerScope scope;
@@ -83,9 +80,7 @@ final class DigestCall {
     }
     var handler = new DigestCall(call, federation, request.getCluster(), protocol, known);
     FederationApi.Subscription subscription =
-        request.getAcceptsQuiet()
-            ? federation.quietDigests(request.getCluster(), handler::onUpdate, call::fail)
-            : federation.digests(request.getCluster(), handler::onUpdate, call::fail);
+        federation.digests(request.getCluster(), handler::onUpdate, call::fail);
     call.cleanup(subscription::cancel);
   }
 
@@ -98,11 +93,7 @@ final class DigestCall {
     if (latestNanos - lastResyncNanos >= RESYNC_NANOS && !isQuiet(state)) {
       lastResyncNanos = latestNanos;
       sentIdentities.clear();
-      if (protocol == 1) {
-        backlog.markAllUnsent();
-      } else {
-        backlog.scheduleVerification();
-      }
+      backlog.scheduleVerification();
     }
     write();
   }
@@ -138,7 +129,7 @@ final class DigestCall {
             });
         return;
       }
-      boolean heartbeatFirst = protocol == 1 || (heartbeatDue && pieces >= PIECES_MAX);
+      boolean heartbeatFirst = heartbeatDue && pieces >= PIECES_MAX;
       DigestPiece piece = heartbeatFirst ? null : backlog.next();
       Told state = latest;
       if (piece != null) {
@@ -182,21 +173,10 @@ final class DigestCall {
     }
     var own = new Subject(federation.cluster(), false);
     var beyond = new Subject(federation.cluster(), true);
-    if (protocol == 1) {
-      Digest digest = backlog.pollFull(own);
-      if (digest != null) {
-        heartbeat.setDigest(FederationCodec.write(digest));
-        Digest restricted = state.beyond();
-        if (restricted != null) {
-          heartbeat.setBeyond(FederationCodec.write(scope.digest(restricted)));
-        }
-      }
-    } else {
-      heartbeat
-          .setLate(state.digest() == null || backlog.isStale(own))
-          .setLessBeyond(state.beyond() != null)
-          .setBeyondLate(backlog.isStale(beyond));
-    }
+    heartbeat
+        .setLate(state.digest() == null || backlog.isStale(own))
+        .setLessBeyond(state.beyond() != null)
+        .setBeyondLate(backlog.isStale(beyond));
     heartbeatDue = backlog.isStale(own) || backlog.isStale(beyond);
     for (Reachable other : state.reachable()) {
       heartbeat.addReachable(
@@ -215,16 +195,9 @@ final class DigestCall {
         org.mesohub.proto.v1.Reachable.newBuilder()
             .setCluster(other.cluster())
             .setHops(other.hops())
-            .setVersion(other.version());
-    if (protocol == 1) {
-      Digest changed = backlog.pollFull(subject);
-      if (changed != null) {
-        reachable.setDigest(FederationCodec.write(changed));
-      }
-      reachable.setAgeMs(stale && age >= 0 ? Math.max(age, STALE_AGE_MS) : age);
-    } else {
-      reachable.setLate(stale || backlog.isStale(subject)).setAgeMs(age);
-    }
+            .setVersion(other.version())
+            .setLate(stale || backlog.isStale(subject))
+            .setAgeMs(age);
     About about = other.about();
     About changedAbout = about == null ? null : ifChanged(about);
     if (changedAbout != null) {

@@ -165,13 +165,21 @@ public final class FederationService {
   }
 
   /** Returns the highest protocol version that both clusters support; throws if there is none. */
-  static int negotiateProtocol(int from, int to) {
+  private static int negotiateProtocol(DigestsRequest request) {
+    int from = request.getProtocolMin();
+    int to = request.getProtocolMax();
     int highest = Math.min(to, FederationApi.PROTOCOL);
     if (highest < Math.max(from, FederationApi.PROTOCOL_MIN)) {
+      String step =
+          to < FederationApi.PROTOCOL_MIN
+              ? "install release %s at %s first"
+                  .formatted(FederationApi.RELEASE_MIN, request.getCluster())
+              : "upgrade the older cluster";
+      // Callers recognize the word "protocols".
       throw new StatusException(
           GrpcStatus.FAILED_PRECONDITION,
-          "this cluster supports protocols %d to %d, not %d to %d: upgrade the older cluster"
-              .formatted(FederationApi.PROTOCOL_MIN, FederationApi.PROTOCOL, from, to));
+          "this cluster supports protocols %d to %d, not %d to %d: %s"
+              .formatted(FederationApi.PROTOCOL_MIN, FederationApi.PROTOCOL, from, to, step));
     }
     return highest;
   }
@@ -181,7 +189,7 @@ public final class FederationService {
   }
 
   private void digests(Call call, DigestsRequest request) {
-    int protocol = negotiateProtocol(request.getProtocolMin(), request.getProtocolMax());
+    int protocol = negotiateProtocol(request);
     if (request.getCluster().equals(federation.cluster())) {
       ByteString identity = FederationCodec.write(federation.about()).getIdentity();
       if (!identity.isEmpty() && identity.equals(request.getIdentity())) {

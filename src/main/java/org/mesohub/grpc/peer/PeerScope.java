@@ -69,9 +69,7 @@ final class PeerScope {
         requested.parts(),
         requested.patienceMillis(),
         requested.alone(),
-        requested.sums(),
-        requested.knowsEdits(),
-        requested.knowsMoves());
+        requested.sums());
   }
 
   Listed<StationInfo> stations(Listed<StationInfo> all, Disclosures disclosures) {

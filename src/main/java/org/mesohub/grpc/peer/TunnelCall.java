@@ -113,7 +113,7 @@ public final class TunnelCall implements LinkEnd {
   private LinkMessage receive(LinkMessage message) {
     lastReceivedNanos = System.nanoTime();
     traffic.onMessage(lastReceivedNanos);
-    keepalive.onReceived(message);
+    keepalive.onReceived();
     return message;
   }
 
@@ -122,7 +122,7 @@ public final class TunnelCall implements LinkEnd {
       throw ApiException.invalid(
           "hello: the first message of a tunnel must identify its cluster and node");
     }
-    FederationService.negotiateProtocol(hello.getProtocolMin(), hello.getProtocolMax());
+    // The digest stream inside the tunnel negotiates the protocol, so that status shows a mismatch.
     return federation.link(
         hello.getCluster(),
         hello.getNode(),

@@ -134,25 +134,6 @@ public final class DigestBacklog {
     return piece;
   }
 
-  /**
-   * Returns a digest to send unfragmented and marks it as sent; null if the subscriber is up to
-   * date.
-   */
-  public @Nullable Digest pollFull(Subject subject) {
-    if (!isStale(subject)) {
-      return null;
-    }
-    Digest digest = current.get(subject);
-    if (digest != null) {
-      sent.put(subject, digest);
-    }
-    return digest;
-  }
-
-  public void markAllUnsent() {
-    sent.clear();
-  }
-
   private Transfer begin(Subject subject) {
     Digest digest = current.get(subject);
     if (digest == null) {
@@ -216,7 +197,7 @@ public final class DigestBacklog {
   }
 
   /** The fields that a full digest and a delta have in common. */
-  public static org.mesohub.proto.v1.Digest.Builder head(Digest digest) {
+  private static org.mesohub.proto.v1.Digest.Builder head(Digest digest) {
     return org.mesohub.proto.v1.Digest.newBuilder()
         .setGeneration(digest.generation())
         .setVersion(digest.version())

@@ -73,12 +73,11 @@ final class EdrBody implements BodySource {
     reading = stream;
     result.begin(stream.header().columns());
     return ResultDrain.into(stream, batch -> memory.holdBytes(result.add(batch)))
-        .compose(done -> onWorker(() -> end(done)));
+        .compose(done -> onWorker(this::end));
   }
 
-  private Buffer end(AnswerStream done) {
-
-    result.end(done.sources());
+  private Buffer end() {
+    result.end();
     return Buffer.buffer();
   }
 

@@ -26,7 +26,6 @@ import org.mesohub.http.body.RowMemory;
 import org.mesohub.notice.Notice;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerSources;
-import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.RowSources;
 import org.mesohub.read.Notices;
@@ -70,9 +69,6 @@ final class MesonetBody implements BodySource {
   private @Nullable AnswerBatch unfinished;
 
   private int nextRow;
-
-  /** Whether the current answer has rows without sources, as older peers send them. */
-  private boolean unattributed;
 
   private boolean ended;
   private boolean closed;
@@ -190,11 +186,7 @@ final class MesonetBody implements BodySource {
         json.rows(
             json.rowsOf(batch),
             from,
-            row -> {
-              List<Source> own = sources == null ? List.of() : sources.of(row);
-              unattributed |= own.isEmpty();
-              return own;
-            },
+            row -> sources == null ? List.of() : sources.of(row),
             text,
             PIECE_BYTES);
     unfinished = nextRow < batch.rows().rows() ? batch : null;
@@ -227,10 +219,7 @@ final class MesonetBody implements BodySource {
 
   private Future<@Nullable Buffer> ended(AnswerStream done) {
     result = null;
-    if (unattributed) {
-      json.sources().include(done.sources());
-      unattributed = false;
-    }
+
     done.peers().forEach(this::add);
     List<Found> completed = steps.remove().completes();
     // With a limit, it is not yet known whether another read is needed.

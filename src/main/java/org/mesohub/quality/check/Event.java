@@ -18,10 +18,6 @@ import org.mesohub.observation.TimeRange;
  * @param text a sentence in everyday words, the units of the findings and the station's local time
  */
 public record Event(List<Finding> findings, boolean ongoing, String text, Notice notice) {
-  /** An event whose text has no code, as one from an earlier release. */
-  public Event(List<Finding> findings, boolean ongoing, String text) {
-    this(findings, ongoing, text, Notice.warning(text));
-  }
 
   /**
    * What the text of an event depends on beside its findings.

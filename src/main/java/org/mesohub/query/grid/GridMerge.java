@@ -14,7 +14,7 @@ import org.mesohub.query.SumGrid;
 
 /**
  * Merges the {@link SumGrid} rows of clusters that hold different days or networks. Inputs that
- * have single rows instead, such as those of older releases, are summed here.
+ * have single rows instead, such as this cluster's and those of the 2018 contract, are summed here.
  */
 public final class GridMerge implements RowMerge {
   /** Two inputs had the same station and step, so that their rows may or may not be copies. */

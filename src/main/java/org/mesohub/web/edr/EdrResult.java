@@ -55,40 +55,29 @@ public final class EdrResult implements Iterator<ResponsePart> {
     return open.bytes();
   }
 
-  /**
-   * @param read the sources of all its rows, for those of older peers, which have none of their own
-   */
-  public void end(AnswerSources read) {
+  /** Ends the current query. */
+  public void end() {
     List<List<PositionSeries>> found =
         Objects.requireNonNull(group).stations().limit(plan.request.limit - stations).toList();
     stations += found.size();
     List<PositionSeries> all = found.stream().flatMap(List::stream).toList();
-    boolean attributed = true;
-    for (PositionSeries one : all) {
-      attributed &= credit(one);
-    }
-    if (!attributed) {
-      sources.include(read);
-    }
+    all.forEach(this::credit);
     series = all.iterator();
   }
 
-  /** Returns false if the sources of some row are unknown. */
-  private boolean credit(PositionSeries one) {
-    boolean known = true;
+  private void credit(PositionSeries one) {
     List<Source> last = List.of();
     for (PositionSeries.Run run : one.runs) {
       RowSources byRow = run.batch().sources();
       for (int row = run.from(); row < run.to(); row++) {
         List<Source> own = byRow == null ? List.of() : byRow.of(row);
-        known &= !own.isEmpty();
+
         if (!own.equals(last)) {
           sources.add(one.location.site().key().network(), own);
           last = own;
         }
       }
     }
-    return known;
   }
 
   @Override

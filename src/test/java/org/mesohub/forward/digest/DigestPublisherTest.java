@@ -19,6 +19,7 @@ import org.mesohub.catalog.CatalogueState;
 import org.mesohub.routing.AccessRules;
 import org.mesohub.routing.Digest;
 import org.mesohub.routing.FilterKeeper;
+import org.mesohub.routing.HeartbeatPace;
 import org.mesohub.routing.Sharing;
 
 @Tag("long")
@@ -54,7 +55,7 @@ class DigestPublisherTest {
                   () -> AccessRules.of(sharing),
                   (asker, nanos) -> List.of(new Reachable("spoke", 1, 1, 0, spoke, null)));
           feed.start();
-          feed.listen("asker", null, told::add, ended::add);
+          feed.listen("asker", HeartbeatPace.QUIET_AFTER, told::add, ended::add);
         });
   }
 

@@ -128,7 +128,7 @@ class AskedByOthersTest {
     var policies = new SharingPolicies(settings, List::of, commits);
     var query = new RelayedQuery(TICKET, Query.of(Selection.ALL), false, List.of(), 0, false);
     new ForwardedQueryHandler(
-            settings, local, new InboundPeerGuard(settings, cluster -> {}), policies)
+            settings, local, new InboundPeerGuard(settings, cluster -> {}, cluster -> {}), policies)
         .serve(query, null, new Reach(Scope.ALL, 77_000_000_000L), null, null);
     assertThat(callers).containsExactly(new Caller("asker", 77_000_000_000L));
   }
@@ -139,7 +139,7 @@ class AskedByOthersTest {
         vertx,
         settings,
         workers,
-        new InboundPeerGuard(settings, cluster -> {}),
+        new InboundPeerGuard(settings, cluster -> {}, cluster -> {}),
         new RoutePlanner(
             settings, commits, new OverflowLocations(commits, 0), workers, () -> station -> false),
         new SharingPolicies(settings, () -> books, commits),

@@ -227,7 +227,6 @@ class PeerCallsIT {
             new NetworkReorder(book.names(), Order.KEYS, day -> null),
             new AnswerCheck(Order.KEYS, TimeRange.ALL, (day, station) -> true),
             new Workers(),
-            new AnswerSources(),
             new WaitBudget(vertx, Duration.ofSeconds(PATIENCE_S), Long.MAX_VALUE),
             0);
     var query = new RelayedQuery(TICKET, Query.of(TWO_DAYS), false, List.of(), 0, true);

@@ -13,8 +13,8 @@ class PeerFailureTest {
     var quoting = PeerFailure.stated(GrpcStatus.INTERNAL, "PERMISSION_DENIED: by a third", null);
 
     assertThat(quoting.isDenied()).isFalse();
-    assertThat(new PeerFailure(State.REFUSED, "UNIMPLEMENTED: x").isOfOlderRelease()).isFalse();
-    assertThat(PeerFailure.stated(GrpcStatus.UNIMPLEMENTED, "", null).isOfOlderRelease()).isTrue();
+    assertThat(new PeerFailure(State.REFUSED, "UNIMPLEMENTED: x").isUnimplemented()).isFalse();
+    assertThat(PeerFailure.stated(GrpcStatus.UNIMPLEMENTED, "", null).isUnimplemented()).isTrue();
     assertThat(PeerFailure.stated(GrpcStatus.PERMISSION_DENIED, "no", null).isDenied()).isTrue();
   }
 
@@ -30,7 +30,7 @@ class PeerFailureTest {
   }
 
   @Test
-  void the_texts_of_those_codes_are_the_ones_that_older_releases_know() {
+  void without_its_notice_a_code_is_recognized_by_its_text() {
     String removal = FailureCode.NOT_INVITED.of("").text();
     String anonymous = FailureCode.NO_CREDENTIALS.of().text();
 

@@ -16,31 +16,28 @@ import org.mesohub.station.Ledger;
 class FanOutPlanTest {
   @ParameterizedTest
   @CsvSource({
-    "TMPF, KEEP, false, false",
-    "TMPF, MARK, false, true",
-    "TMPF table_date, KEEP, false, true",
-    "TMPF table_date failed_checks, REMOVE, false, true",
-    "failed_checks, KEEP, true, true",
-    "Battery, KEEP, true, true"
+    "TMPF, KEEP, false",
+    "TMPF, MARK, false",
+    "TMPF table_date, KEEP, false",
+    "TMPF table_date failed_checks, REMOVE, false",
+    "failed_checks, KEEP, true",
+    "Battery, KEEP, true"
   })
-  void onlyOlderPeersSendVersionsForChecksAndTableDates(
-      String variables, Quality quality, boolean current, boolean older) {
+  void onlyVariablesThatAPeerMayRejectNeedVersions(
+      String variables, Quality quality, boolean expected) {
     Query query =
         Query.builder(Selection.ALL)
             .variables(List.of(variables.split(" ")))
             .quality(quality)
             .build();
 
-    assertThat(plan(false).needsVersions(query, Order.KEYS)).isEqualTo(current);
-    assertThat(plan(true).needsVersions(query, Order.KEYS)).isEqualTo(older);
+    assertThat(plan().needsVersions(query, Order.KEYS)).isEqualTo(expected);
   }
 
-  private static FanOutPlan plan(boolean olderRules) {
+  private static FanOutPlan plan() {
     return FanOutPlan.of(
         List.of(),
         new TreeMap<>(),
-        false,
-        olderRules,
         false,
         EditUnion.of(Ledger.EMPTY, null, () -> station -> false),
         Set.of(),

@@ -15,12 +15,8 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
-import org.mesohub.query.Query;
 import org.mesohub.query.QueryEdits;
-import org.mesohub.query.Selection;
-import org.mesohub.query.VersionRead;
 import org.mesohub.station.Change;
-import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Stamp;
 
@@ -52,26 +48,7 @@ class ResultWithEditsTest {
     var stamp = new Stamp("b", "", 1, 1, "", "");
     List<Edit> flags =
         IntStream.rangeClosed(1, count).mapToObj(i -> flag.stamped(stamp, i)).toList();
-    return ResultWithEdits.of(new NoRows(), Query.of(Selection.ALL), flags, true, "far");
-  }
-
-  @Test
-  void a_caller_without_moves_gets_resolved_rows_but_no_versions() {
-    var move =
-        new Edit(
-            new StationKey("n", "S"),
-            TimeRange.ALL,
-            Change.Describe.listed(Description.of("48", "9")),
-            "");
-    Query rows = Query.of(Selection.ALL);
-    AnswerStream result = ResultWithEdits.of(new NoRows(), rows, List.of(move), true, "far");
-
-    assertThat(ResultWithEdits.requireOlderEdits(result, rows, "far")).isSameAs(result);
-    assertThatThrownBy(
-            () ->
-                ResultWithEdits.requireOlderEdits(
-                    result, rows.asVersions(VersionRead.UNFILTERED), "far"))
-        .hasMessageContaining("has recorded a move");
+    return ResultWithEdits.of(new NoRows(), flags);
   }
 
   @Test

@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
-import org.mesohub.grpc.FederationCodec;
+import org.mesohub.api.FederationApi;
 import org.mesohub.grpc.HeardDigests;
 import org.mesohub.grpc.wire.DigestBacklog.Subject;
 import org.mesohub.proto.v1.DigestPiece;
@@ -68,7 +68,7 @@ class DigestBacklogTest {
   }
 
   private static DigestUpdate sign(DigestBacklog backlog, Map<Subject, Digest> now) {
-    var sign = DigestUpdate.newBuilder().setCluster("hub").setProtocol(2);
+    var sign = DigestUpdate.newBuilder().setCluster("hub").setProtocol(FederationApi.PROTOCOL);
     now.forEach(
         (subject, digest) -> {
           if (subject.equals(HUB)) {
@@ -199,23 +199,21 @@ class DigestBacklogTest {
     hub.change(new Random(1));
     var heard = new HeardDigests("hub");
     var backlog = new DigestBacklog(Map.of());
-    backlog.update(Map.of(HUB, heard.take(whole(hub)).digest()));
+    backlog.update(Map.of(HUB, toldAsAWhole(hub, heard)));
     tellAll(backlog, new HeardDigests("hub"));
-    backlog.update(Map.of(HUB, heard.take(whole(hub)).digest()));
+    backlog.update(Map.of(HUB, toldAsAWhole(hub, heard)));
     assertThat(backlog.isStale(HUB)).isFalse();
     hub.keeper.set(1_000, new TreeSet<>(List.of("another")));
-    backlog.update(Map.of(HUB, heard.take(whole(hub)).digest()));
+    backlog.update(Map.of(HUB, toldAsAWhole(hub, heard)));
     assertThat(backlog.isStale(HUB)).isTrue();
   }
 
-  private static DigestUpdate whole(Cluster cluster) {
-    Digest digest = cluster.digest();
-    return DigestUpdate.newBuilder()
-        .setCluster(cluster.name)
-        .setProtocol(1)
-        .setVersion(digest.version())
-        .setDigest(FederationCodec.write(digest))
-        .build();
+  private static Digest toldAsAWhole(Cluster hub, HeardDigests heard) {
+    Map<Subject, Digest> now = Map.of(HUB, hub.digest());
+    var backlog = new DigestBacklog(Map.of());
+    backlog.update(now);
+    tellAll(backlog, heard);
+    return heard.take(sign(backlog, now)).digest();
   }
 
   @Test

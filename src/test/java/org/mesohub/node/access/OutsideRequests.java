@@ -50,7 +50,8 @@ final class OutsideRequests {
   static final int HUNG = -1;
 
   private static final long HANG_SECONDS = 120;
-  private static final Pattern END = Pattern.compile(PrivateParts.LAST_STATION + "|\\bdigest \\{");
+  private static final Pattern END =
+      Pattern.compile(PrivateParts.LAST_STATION + "|\\bannouncement \\{");
   private static final Pattern STATUS = Pattern.compile("(?i)grpc-status: ?(\\d+)");
 
   /**

@@ -19,6 +19,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.api.FederationApi;
 import org.mesohub.grpc.PassedCodec;
 import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
@@ -27,6 +28,7 @@ import org.mesohub.proto.v1.About;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.FederationServiceGrpcService;
+import org.mesohub.proto.v1.GivenNetworks;
 import org.mesohub.proto.v1.PassedRows;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.TakenRows;
@@ -53,28 +55,28 @@ class EditPushIT {
     vertx.close().await(60, TimeUnit.SECONDS);
   }
 
-  /** Starts a receiver of protocol 3, until it is {@link #upgraded}, and returns its port. */
-  private int startOlderReceiver() throws Exception {
+  /** Starts a receiver that takes no edits until it is {@link #upgraded}, and returns its port. */
+  private int startReceiver() throws Exception {
     GrpcServer server = GrpcServer.server(vertx);
     DigestUpdate.Builder update =
         DigestUpdate.newBuilder()
             .setCluster("old")
+            .setProtocol(FederationApi.PROTOCOL)
             .setAbout(About.newBuilder().setIdentity(ByteString.copyFromUtf8("old")))
             .setLate(true);
     server.callHandler(
         FederationServiceGrpcService.Digests,
         call -> {
-          long heartbeats =
-              vertx.setPeriodic(
-                  1,
-                  100,
-                  id -> call.response().write(update.setProtocol(upgraded ? 4 : 3).build()));
+          long heartbeats = vertx.setPeriodic(1, 100, id -> call.response().write(update.build()));
           call.errorHandler(gone -> vertx.cancelTimer(heartbeats));
           call.exceptionHandler(gone -> vertx.cancelTimer(heartbeats));
         });
     server.callHandler(
         FederationServiceGrpcService.Take,
         call -> call.handler(passed -> call.response().end(take(passed))));
+    server.callHandler(
+        FederationServiceGrpcService.Policies,
+        call -> call.handler(policies -> call.response().end(GivenNetworks.getDefaultInstance())));
     return vertx
         .createHttpServer()
         .requestHandler(server)
@@ -93,14 +95,14 @@ class EditPushIT {
   }
 
   @Test
-  void an_older_receiver_gets_changed_rows_only_after_a_withdrawal_or_its_upgrade()
+  void a_receiver_without_edits_gets_changed_rows_only_after_a_withdrawal_or_its_upgrade()
       throws Exception {
     NodeFixture sender =
         clusters.start(
             "sender",
             "",
             "{cluster: old, endpoints: ['127.0.0.1:%d'], push: {networks: ['11']}}"
-                .formatted(startOlderReceiver()));
+                .formatted(startReceiver()));
     var calls = new StationCalls(sender);
     calls.list("list.csv", "11,LISTED,Lake,40,-111\n11,LIFTED,Peak,41,-111\n11,BAD,Pass,42,-111\n");
     put(sender, "11", "LISTED", 0, "1.0");

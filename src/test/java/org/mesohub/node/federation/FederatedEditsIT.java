@@ -3,12 +3,10 @@ package org.mesohub.node.federation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.protobuf.ByteString;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
-import java.util.UUID;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -27,14 +25,10 @@ import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.GiveRequest;
 import org.mesohub.proto.v1.GivenRows;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.proto.v1.QueryResponse;
-import org.mesohub.proto.v1.RelayedQuery;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationInfo;
-import org.mesohub.proto.v1.Ticket;
-import org.mesohub.proto.v1.VersionRequest;
 
 /**
  * Records and rules in federated reads and copies. Cluster {@code a} owns the network "own", and
@@ -225,47 +219,6 @@ class FederatedEditsIT {
     }
   }
 
-  private List<QueryResponse> asOlder(QueryRequest.Builder query, boolean versions) {
-    var ticket =
-        Ticket.newBuilder()
-            .setRequestId(ByteString.copyFromUtf8(UUID.randomUUID().toString().substring(0, 16)))
-            .setOrigin("old")
-            .addPath("old")
-            .setHopsLeft(2)
-            .setCallsLeft(2);
-    var relayed = RelayedQuery.newBuilder().setTicket(ticket).setQuery(query);
-    if (versions) {
-      relayed.setVersions(VersionRequest.getDefaultInstance());
-    }
-    return NodeFixture.await(
-        clusters.at("a").call(FederationServiceGrpcClient.Query, List.of(relayed.build())));
-  }
-
-  @Test
-  void an_older_caller_gets_adjusted_rows_or_is_refused() {
-    put("a", "older/A", 0, 50);
-    put("a", "older/PLAIN", 0, 50);
-    put("a", "older/FORMER", 0, 50);
-    adjust("a", "older/A", 5);
-    edit("a", "older/FORMER", "rename: 'CURRENT'");
-
-    assertThat(NodeFixture.rowsOf(asOlder(query("older/A"), false)))
-        .singleElement()
-        .asString()
-        .contains("RELH=55");
-    assertThat(NodeFixture.rowsOf(asOlder(query("older/CURRENT"), false))).hasSize(1);
-    assertThat(NodeFixture.rowsOf(asOlder(query("older/PLAIN"), true))).hasSize(1);
-    assertThat(
-            asOlder(query("older/A").setVariables(0, "TMPF"), true)
-                .get(0)
-                .getHeader()
-                .hasVersions())
-        .isTrue();
-    assertThatThrownBy(() -> asOlder(query("older/A"), true)).hasMessageContaining("upgrade");
-    assertThatThrownBy(() -> asOlder(query("older/CURRENT"), true)).hasMessageContaining("upgrade");
-    assertThatThrownBy(() -> asOlder(query("older/FORMER"), false)).hasMessageContaining("upgrade");
-  }
-
   private List<GivenRows> give(GiveRequest.Builder request) {
     return NodeFixture.await(
         clusters.at("a").call(FederationServiceGrpcClient.Give, List.of(request.build())));
@@ -281,7 +234,7 @@ class FederatedEditsIT {
   }
 
   @Test
-  void an_older_puller_gets_gaps_instead_of_changed_rows_and_starts_over_after_its_upgrade()
+  void a_puller_without_edits_gets_gaps_instead_of_changed_rows_and_starts_over_after_its_upgrade()
       throws Exception {
     put("a", "pulled/ADJUSTED", 0, 50);
     put("a", "pulled/PLAIN", 0, 50);

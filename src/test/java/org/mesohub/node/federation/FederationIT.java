@@ -52,6 +52,7 @@ import org.mesohub.proto.v1.PeersRequest;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.RelayedQuery;
+import org.mesohub.proto.v1.RelayedQuery.Rules;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StationsRequest;
@@ -799,7 +800,12 @@ public class FederationIT {
 
   private long relayed(Ticket.Builder ticket) {
     RelayedQuery query =
-        RelayedQuery.newBuilder().setTicket(ticket).setQuery(query(Scope.SCOPE_AUTO)).build();
+        RelayedQuery.newBuilder()
+            .setKnowsMoves(true)
+            .setRules(Rules.APPLY)
+            .setTicket(ticket)
+            .setQuery(query(Scope.SCOPE_AUTO))
+            .build();
     long rows = 0;
     var talk = at("a").<RelayedQuery, QueryResponse>talk(FederationServiceGrpcClient.Query);
     talk.send(query);

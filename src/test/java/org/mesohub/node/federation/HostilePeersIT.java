@@ -43,7 +43,6 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
-import org.mesohub.grpc.FederationCodec;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.federation.ScriptedPeer.Row;
 import org.mesohub.node.federation.ScriptedPeer.Script;
@@ -155,8 +154,8 @@ class HostilePeersIT {
   }
 
   /** Waits until the node has accepted or refused an update, which ends trust in the sound one. */
-  private void publish(DigestUpdate update) throws InterruptedException {
-    bad.update = update;
+  private void publish(List<DigestUpdate> updates) throws InterruptedException {
+    bad.updates = updates;
     NodeFixture.eventually(
         "the sound digest no longer counts", () -> assertThat(isSoundDigestTrusted()).isFalse());
   }
@@ -531,58 +530,42 @@ class HostilePeersIT {
   /** Whatever it says of itself: it is asked rather than believed. */
   @ParameterizedTest
   @MethodSource("digests")
-  void what_a_peer_holds_is_found_whatever_it_says_that_it_holds(String name, DigestUpdate update)
-      throws Exception {
-    publish(update);
+  void what_a_peer_holds_is_found_whatever_it_says_that_it_holds(
+      String name, List<DigestUpdate> updates) throws Exception {
+    publish(updates);
     assertThat(rows(node, query(Scope.SCOPE_AUTO))).containsExactly(OWN, GOOD, BAD);
   }
 
   /**
    * A digest last confirmed a minute ago. Silence would also open the breaker, after three seconds.
    */
-  private static DigestUpdate frozen() {
-    return DigestUpdate.newBuilder()
-        .setCluster("bad")
-        .setProtocol(1)
-        .setVersion(1)
-        .setAgeMs(60_000)
-        .setDigest(FederationCodec.write(ScriptedPeer.digest("41", MONDAY, MONDAY + 5)))
-        .build();
+  private static List<DigestUpdate> frozen() {
+    return ScriptedPeer.withDigest(
+        ScriptedPeer.heartbeat("bad").setAgeMs(60_000),
+        ScriptedPeer.digest("41", MONDAY, MONDAY + 5));
   }
 
   static Stream<Arguments> digests() {
-    var sound = DigestUpdate.newBuilder().setCluster("bad").setProtocol(1).setVersion(2);
-    var digest = FederationCodec.write(ScriptedPeer.digest("41", MONDAY, MONDAY + 5));
+    var sound = ScriptedPeer.heartbeat("bad").setVersion(2);
+    var digest = ScriptedPeer.digest("41", MONDAY, MONDAY + 5);
     byte[] full = new byte[digest.getBits() / 8];
     java.util.Arrays.fill(full, (byte) -1);
+    var old = Reachable.newBuilder().setCluster("other").setHops(1).setVersion(1).setAgeMs(60_000);
     return Stream.of(
         Arguments.of("frozen", frozen()),
-        Arguments.of("of another cluster", sound.clone().setCluster("good").build()),
-        Arguments.of(
-            "without sense", sound.clone().setDigest(digest.toBuilder().setHashes(-1)).build()),
+        Arguments.of("of another cluster", List.of(sound.clone().setCluster("good").build())),
+        Arguments.of("without sense", ScriptedPeer.withDigest(sound, digest.clone().setHashes(-1))),
         Arguments.of(
             "a small message that stands for a large filter",
-            sound.clone().setDigest(digest.toBuilder().setBits(Integer.MAX_VALUE)).build()),
+            ScriptedPeer.withDigest(sound, digest.clone().setBits(Integer.MAX_VALUE))),
         Arguments.of(
             "saturated",
-            sound
-                .clone()
-                .setDigest(digest.toBuilder().setFilter(ByteString.copyFrom(full)))
-                .build()),
-        Arguments.of("a version that it has no filter of", sound.clone().setVersion(9).build()),
+            ScriptedPeer.withDigest(sound, digest.clone().setFilter(ByteString.copyFrom(full)))),
+        Arguments.of(
+            "a version that it has no filter of", List.of(sound.clone().setVersion(9).build())),
         Arguments.of(
             "behind it is somebody whose filter is old",
-            sound
-                .clone()
-                .setDigest(digest)
-                .addReachable(
-                    Reachable.newBuilder()
-                        .setCluster("other")
-                        .setHops(1)
-                        .setVersion(1)
-                        .setAgeMs(60_000)
-                        .setDigest(digest))
-                .build()));
+            ScriptedPeer.withDigest(sound.clone().addReachable(old), digest)));
   }
 
   @Test

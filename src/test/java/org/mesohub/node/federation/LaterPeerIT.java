@@ -22,10 +22,10 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
+import org.mesohub.api.FederationApi;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.proto.v1.Digest;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.DigestsRequest;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
@@ -53,7 +53,7 @@ class LaterPeerIT {
   @TempDir Path folder;
   private final Vertx vertx = Vertx.vertx();
   private NodeFixture here;
-  private volatile int oldest = 1;
+  private volatile int oldest = FederationApi.PROTOCOL;
 
   @BeforeEach
   void start() throws Exception {
@@ -69,8 +69,8 @@ class LaterPeerIT {
                           1,
                           200,
                           sign ->
-                              call.response()
-                                  .write(update(Math.max(oldest, ask.getProtocolMax()))));
+                              updates(Math.max(oldest, ask.getProtocolMax()))
+                                  .forEach(call.response()::write));
                   call.errorHandler(gone -> vertx.cancelTimer(signs));
                   call.exceptionHandler(gone -> vertx.cancelTimer(signs));
                 }));
@@ -103,24 +103,13 @@ class LaterPeerIT {
     vertx.close().await(60, TimeUnit.SECONDS);
   }
 
-  private static DigestUpdate update(int protocol) {
-    return DigestUpdate.newBuilder()
-        .setCluster("later")
-        .setProtocol(protocol)
-        .setVersion(1)
-        .setDigest(
-            Digest.newBuilder()
-                .setGeneration(1)
-                .setVersion(1)
-                .setFirstDay(17_600)
-                .setLastDay(17_601)
-                .addNetworks("11")
-                .setBits(8)
-                .setHashes(1)
-                .setFilter(com.google.protobuf.ByteString.copyFrom(new byte[] {-1}))
-                .setUnknownFields(NEWS))
-        .setUnknownFields(NEWS)
-        .build();
+  private static List<DigestUpdate> updates(int protocol) {
+    return ScriptedPeer.withDigest(
+            ScriptedPeer.heartbeat("later"),
+            ScriptedPeer.digest("11", 17_600, 17_601).setUnknownFields(NEWS))
+        .stream()
+        .map(update -> update.toBuilder().setProtocol(protocol).setUnknownFields(NEWS).build())
+        .toList();
   }
 
   /** Nothing, after asking a cluster of which came what no release before knows. */
@@ -147,7 +136,7 @@ class LaterPeerIT {
     var asking =
         DigestsRequest.newBuilder()
             .setCluster("later")
-            .setProtocolMin(1)
+            .setProtocolMin(FederationApi.PROTOCOL)
             .setProtocolMax(LATEST)
             .setUnknownFields(NEWS)
             .build();
@@ -164,7 +153,8 @@ class LaterPeerIT {
     NodeFixture.eventually(
         "told",
         () -> {
-          assertThat(status(here, "later").getTrouble()).contains("upgrade the older cluster");
+          assertThat(status(here, "later").getTrouble())
+              .contains("not support federation protocol 5");
           return 0;
         });
     var asking =
@@ -176,6 +166,6 @@ class LaterPeerIT {
     assertThatThrownBy(
             () ->
                 NodeFixture.await(here.call(FederationServiceGrpcClient.Digests, List.of(asking))))
-        .hasMessageContaining("supports protocols 1 to 5, not 6 to 6");
+        .hasMessageContaining("supports protocols 5 to 5, not 6 to 6: upgrade the older cluster");
   }
 }

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
+import org.mesohub.api.FederationApi;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.node.NodeFixture;
@@ -119,8 +120,8 @@ class ManySpokesIT {
               request.end(
                   DigestsRequest.newBuilder()
                       .setCluster(name)
-                      .setProtocolMin(1)
-                      .setProtocolMax(1)
+                      .setProtocolMin(FederationApi.PROTOCOL)
+                      .setProtocolMax(FederationApi.PROTOCOL)
                       .build());
               return request.response();
             })

@@ -27,7 +27,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
-import org.mesohub.grpc.FederationCodec;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
@@ -42,14 +41,9 @@ import org.slf4j.LoggerFactory;
 class PeerExcessIT {
   private static final int MONDAY = 17_600;
   private static final long SIGN_OF_LIFE_MS = 200;
-  private static final byte[] UPDATE =
-      DigestUpdate.newBuilder()
-          .setCluster("bad")
-          .setProtocol(1)
-          .setVersion(1)
-          .setDigest(FederationCodec.write(ScriptedPeer.digest("31", MONDAY, MONDAY + 5)))
-          .build()
-          .toByteArray();
+  private static final List<DigestUpdate> UPDATES =
+      ScriptedPeer.withDigest(
+          ScriptedPeer.heartbeat("bad"), ScriptedPeer.digest("31", MONDAY, MONDAY + 5));
 
   @TempDir Path folder;
   private final Vertx vertx = Vertx.vertx();
@@ -95,7 +89,7 @@ class PeerExcessIT {
     HttpServerResponse response = request.response().putHeader("content-type", "application/grpc");
     if (request.path().endsWith("/Digests")) {
       listened.incrementAndGet();
-      response.write(ScriptedPeer.frame(UPDATE));
+      UPDATES.forEach(update -> response.write(ScriptedPeer.frame(update.toByteArray())));
       vertx.setPeriodic(
           hangsUp ? 1 : SIGN_OF_LIFE_MS,
           turn -> {
@@ -104,7 +98,7 @@ class PeerExcessIT {
             } else if (hangsUp) {
               response.putTrailer("grpc-status", "0").end();
             } else {
-              response.write(ScriptedPeer.frame(UPDATE));
+              UPDATES.forEach(update -> response.write(ScriptedPeer.frame(update.toByteArray())));
             }
           });
     } else if (!request.path().endsWith("/Stations")) {

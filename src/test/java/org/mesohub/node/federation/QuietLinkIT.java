@@ -3,15 +3,11 @@ package org.mesohub.node.federation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.node.NodeFixture.eventually;
 
-import io.vertx.core.Vertx;
-import io.vertx.core.net.SocketAddress;
-import io.vertx.grpc.client.GrpcClient;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
-import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -23,9 +19,6 @@ import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.alerts.Hook;
 import org.mesohub.proto.v1.ClusterBehind;
-import org.mesohub.proto.v1.DigestUpdate;
-import org.mesohub.proto.v1.DigestsRequest;
-import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerStatus;
 
 /**
@@ -132,35 +125,6 @@ class QuietLinkIT {
     long before = peer("store", "lab").getAsked();
     assertThat(all.run("store", "get -n valley --from 2020 --to 2021")).contains("COPIED");
     assertThat(peer("store", "lab").getAsked()).isEqualTo(before);
-  }
-
-  @Test
-  void a_hub_keeps_its_routes_fresh_for_a_subscriber_of_an_older_release()
-      throws InterruptedException {
-    awaitQuiet("hub", "lab");
-    var request =
-        DigestsRequest.newBuilder().setCluster("farm").setProtocolMin(1).setProtocolMax(4);
-    var updates = new CopyOnWriteArrayList<DigestUpdate>();
-    Vertx vertx = Vertx.vertx();
-    try {
-      GrpcClient.client(vertx)
-          .request(
-              SocketAddress.inetSocketAddress(all.node("hub").port(), "127.0.0.1"),
-              FederationServiceGrpcClient.Digests)
-          .compose(call -> call.send(request.build()))
-          .onSuccess(response -> response.handler(updates::add));
-      eventually(
-          "five seconds of fresh routes",
-          () -> {
-            List<DigestUpdate> received = List.copyOf(updates);
-            assertThat(received).hasSizeGreaterThan(20).noneMatch(DigestUpdate::getQuiet);
-            return assertThat(received.subList(received.size() - 10, received.size()))
-                .allMatch(
-                    one -> one.getReachableCount() == 1 && one.getReachable(0).getAgeMs() < 2_000);
-          });
-    } finally {
-      vertx.close().await();
-    }
   }
 
   @Test

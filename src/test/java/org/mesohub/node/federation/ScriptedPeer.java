@@ -1,5 +1,6 @@
 package org.mesohub.node.federation;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.MessageLite;
 import io.vertx.core.Vertx;
@@ -15,21 +16,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.mesohub.api.FederationApi;
 import org.mesohub.grpc.BatchCodec;
-import org.mesohub.grpc.FederationCodec;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.v1.ConfirmedVersions;
+import org.mesohub.proto.v1.Digest;
+import org.mesohub.proto.v1.DigestPiece;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryHeader;
 import org.mesohub.proto.v1.QueryResponse;
+import org.mesohub.proto.v1.Reachable;
 import org.mesohub.proto.v1.RelayedQuery;
 import org.mesohub.query.AnswerBatch;
-import org.mesohub.routing.Digest;
 import org.mesohub.routing.FilterKeeper;
 import org.mesohub.segment.Origin;
 
@@ -67,8 +71,8 @@ final class ScriptedPeer implements AutoCloseable {
   final List<RelayedQuery> asked = new CopyOnWriteArrayList<>();
   volatile Script script;
 
-  /** What it says of itself; null: nothing more. */
-  volatile DigestUpdate update;
+  /** What it says of itself again and again; the last is the heartbeat. */
+  volatile List<DigestUpdate> updates = List.of();
 
   ScriptedPeer(Vertx vertx, String cluster, int port, Script script) throws Exception {
     this.vertx = vertx;
@@ -81,28 +85,56 @@ final class ScriptedPeer implements AutoCloseable {
 
   /** Says that it has a network on days; epoch days, the last included. */
   void holds(String network, int firstDay, int lastDay) {
-    update =
-        DigestUpdate.newBuilder()
-            .setCluster(cluster)
-            .setProtocol(1)
-            .setVersion(1)
-            .setDigest(FederationCodec.write(digest(network, firstDay, lastDay)))
-            .build();
+    updates = withDigest(heartbeat(cluster), digest(network, firstDay, lastDay));
   }
 
-  static Digest digest(String network, int firstDay, int lastDay) {
+  static DigestUpdate.Builder heartbeat(String cluster) {
+    return DigestUpdate.newBuilder()
+        .setCluster(cluster)
+        .setProtocol(FederationApi.PROTOCOL)
+        .setVersion(1);
+  }
+
+  /** A heartbeat, after the digest of its cluster and of each one behind it. */
+  static List<DigestUpdate> withDigest(DigestUpdate.Builder heartbeat, Digest.Builder digest) {
+    ByteString bytes = digest.build().toByteString();
+    var piece = DigestPiece.newBuilder().setSize(bytes.size()).setData(bytes);
+    var updates = new ArrayList<DigestUpdate>();
+    Stream.concat(
+            Stream.of(heartbeat.getCluster()),
+            heartbeat.getReachableList().stream().map(Reachable::getCluster))
+        .forEach(
+            of ->
+                updates.add(
+                    heartbeat(heartbeat.getCluster()).setPiece(piece.setCluster(of)).build()));
+    updates.add(heartbeat.build());
+    return updates;
+  }
+
+  static Digest.Builder digest(String network, int firstDay, int lastDay) {
     var keeper = new FilterKeeper(1);
     for (int day = firstDay; day <= lastDay; day++) {
       keeper.set(day, new TreeSet<>(List.of(network)));
     }
-    return keeper.digest("", 1, 1);
+    var digest = keeper.digest("", 1, 1);
+    return Digest.newBuilder()
+        .setGeneration(digest.generation())
+        .setVersion(digest.version())
+        .setCompleteToUs(digest.completeToMicros())
+        .setFirstDay(firstDay)
+        .setLastDay(lastDay)
+        .addNetworks(network)
+        .setBits(digest.filter().bits())
+        .setHashes(digest.filter().hashes())
+        .setFilter(ByteString.copyFrom(digest.filter().words()));
   }
 
   private void called(HttpServerRequest request) {
     if (request.path().endsWith("/Confirm")) {
-      DigestUpdate now = update;
+      List<DigestUpdate> now = updates;
       var versions =
-          ConfirmedVersions.newBuilder().putVersions(cluster, now == null ? 0 : now.getVersion());
+          ConfirmedVersions.newBuilder()
+              .putVersions(cluster, now.isEmpty() ? 0 : now.get(now.size() - 1).getVersion());
       request
           .response()
           .putHeader("content-type", "application/grpc")
@@ -119,8 +151,8 @@ final class ScriptedPeer implements AutoCloseable {
       tell(response);
       return;
     }
-    if (request.path().endsWith("/Validate")) { // UNIMPLEMENTED, as in 0.3.0
-      response.putTrailer("grpc-status", "12").end();
+    if (request.path().endsWith("/Validate")) { // it has no tag
+      response.putTrailer("grpc-status", "0").end(frame(new byte[0]));
       return;
     }
     if (request.path().endsWith("/Stations")) { // it knows none
@@ -153,10 +185,7 @@ final class ScriptedPeer implements AutoCloseable {
   }
 
   private void tell(HttpServerResponse to) {
-    DigestUpdate news = update;
-    if (news != null) {
-      to.write(frame(news.toByteArray()));
-    }
+    updates.forEach(update -> to.write(frame(update.toByteArray())));
   }
 
   /** How many queries were taken back. */

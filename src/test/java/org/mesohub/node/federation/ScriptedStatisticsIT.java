@@ -14,7 +14,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
-import org.mesohub.api.FederationApi;
 import org.mesohub.api.StatisticsPart;
 import org.mesohub.grpc.PeerStatisticsCodec;
 import org.mesohub.node.Federation;
@@ -48,7 +47,7 @@ class ScriptedStatisticsIT {
     int port = FreePorts.some(1).get(0);
     peer = new ScriptedPeer(vertx, "there", port, (reply, query) -> reply.header().end());
     peer.holds("n", DAY, DAY);
-    peer.update = peer.update.toBuilder().setProtocol(FederationApi.PROTOCOL).build();
+
     clusters = new Federation(folder, List.of("here"));
     String entry = "{cluster: there, endpoints: [\"127.0.0.1:%d\"]}".formatted(port);
     http = new HttpProbe(clusters.start("here", "", entry).port());

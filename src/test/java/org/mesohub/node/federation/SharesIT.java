@@ -25,8 +25,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
+import org.mesohub.api.FederationApi;
 import org.mesohub.grpc.PassedCodec;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.DigestsRequest;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.GiveRequest;
@@ -34,6 +36,7 @@ import org.mesohub.proto.v1.GivenRows;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.RelayedList;
 import org.mesohub.proto.v1.RelayedQuery;
+import org.mesohub.proto.v1.RelayedQuery.Rules;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.Ticket;
 
@@ -113,17 +116,28 @@ class SharesIT {
   private static String announcement() {
     var call = hub.talk(FederationServiceGrpcClient.Digests);
     call.send(
-        DigestsRequest.newBuilder().setCluster("farm").setProtocolMin(1).setProtocolMax(1).build());
+        DigestsRequest.newBuilder()
+            .setCluster("farm")
+            .setProtocolMin(FederationApi.PROTOCOL)
+            .setProtocolMax(FederationApi.PROTOCOL)
+            .build());
     call.end();
-    String first = call.next().toString();
+    var all = new StringBuilder();
+    DigestUpdate update;
+    do {
+      update = call.next();
+      all.append(update);
+    } while (update.hasPiece());
     call.cancel();
-    return first;
+    return all.toString();
   }
 
   @Test
   void no_call_reveals_what_is_not_shared() {
     var query =
         RelayedQuery.newBuilder()
+            .setKnowsMoves(true)
+            .setRules(Rules.APPLY)
             .setTicket(ticket("farm"))
             .setQuery(QueryRequest.getDefaultInstance())
             .build();
@@ -229,6 +243,8 @@ class SharesIT {
     all.run("hub", "peer share farm bulk");
     var query =
         RelayedQuery.newBuilder()
+            .setKnowsMoves(true)
+            .setRules(Rules.APPLY)
             .setTicket(ticket("farm"))
             .setQuery(QueryRequest.getDefaultInstance())
             .build();

@@ -21,6 +21,7 @@ import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerStatus;
 import org.mesohub.proto.v1.QueryEnd;
+import org.mesohub.proto.v1.RelayedQuery.Rules;
 import org.mesohub.proto.v1.RelayedStatistics;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatsResponse;
@@ -259,7 +260,11 @@ class FederatedStatisticsIT {
   void aPeerComputesNothingFromNetworksThatItWithholds() {
     var task = RelayedStatistics.newBuilder();
     task.getRequestBuilder().addVariables("TMPF");
-    var query = org.mesohub.proto.v1.RelayedQuery.newBuilder().setStatistics(task);
+    var query =
+        org.mesohub.proto.v1.RelayedQuery.newBuilder()
+            .setKnowsMoves(true)
+            .setRules(Rules.APPLY)
+            .setStatistics(task);
     query.getQueryBuilder().getSelectionBuilder().addNetworks("secret");
     query
         .getTicketBuilder()
