@@ -31,6 +31,7 @@ install_and_lint() {
 # The fuzz targets and benchmarks are run by hand.
 compile_others() {
   install_release 0.3.0
+  install_release 0.5.0
   maven -q -Pfuzz compiler:testCompile@fuzz-targets
   maven -q -f bench/pom.xml dependency:copy-dependencies -DincludeArtifactIds=postgresql -DoutputDirectory="$scratch/bench"
   javac -J-XX:TieredStopAtLevel=1 -nowarn -proc:none -cp "target/mesohub.jar:$scratch/bench/*" -d "$scratch/bench" \
@@ -46,5 +47,5 @@ phase "clients and lint, after the build" finish
 # The package test leaves a core idle.
 start compile_others
 phase "package test" deploy/test-package.sh
-phase "release 0.3.0, fuzz targets and benchmarks, after the package test" finish
+phase "releases 0.3.0 and 0.5.0, fuzz targets and benchmarks, after the package test" finish
 java_tests -Plong "$@"

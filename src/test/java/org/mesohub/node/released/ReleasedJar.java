@@ -25,10 +25,8 @@ final class ReleasedJar implements Release, AutoCloseable {
   private final PrintStream orders;
   private final BufferedReader replies;
 
-  /** Skips the test unless {@code install_release} of deploy/tools.sh has built the jar. */
   ReleasedJar(String version, Path folder) throws IOException {
-    jar = Path.of("target/tools/releases/mesohub-" + version + ".jar");
-    assumeTrue(Files.exists(jar), "no " + jar + "; deploy/test-extended.sh builds it");
+    jar = find(version);
     log = folder.resolve(version + ".log");
     String testClasses =
         NodeHost.class.getProtectionDomain().getCodeSource().getLocation().getPath();
@@ -46,6 +44,13 @@ final class ReleasedJar implements Release, AutoCloseable {
             .start();
     orders = new PrintStream(host.getOutputStream(), true, UTF_8);
     replies = host.inputReader(UTF_8);
+  }
+
+  /** Skips the test unless {@code install_release} of deploy/tools.sh has built the jar. */
+  static Path find(String version) {
+    Path jar = Path.of("target/tools/releases/mesohub-" + version + ".jar");
+    assumeTrue(Files.exists(jar), "no " + jar + "; deploy/test-extended.sh or slow.sh builds it");
+    return jar;
   }
 
   @Override
