@@ -57,7 +57,7 @@ public record StationTimeline(
     if (isPlain(recorded, listed, places)) {
       return of(listed);
     }
-    var positions = new StationPositions(recorded, places);
+    var positions = new StationPositions(recorded, withLastElevation(recorded, listed, places));
     // Without a move, the listed coordinates are the latest spelling of the last place.
     long listedSince =
         recorded.hasMoved()
@@ -84,6 +84,24 @@ public record StationTimeline(
         unplaced.equals(periods)
             ? history
             : new RecordHistory(List.copyOf(unplaced), List.of(), List.of()));
+  }
+
+  /**
+   * A place lacks an elevation that only later rows have. A listed one that no record has is of the
+   * last place.
+   */
+  private static List<StationPlace> withLastElevation(
+      RecordHistory recorded, Description listed, List<StationPlace> places) {
+    String metres = listed.get(Field.ELEVATION);
+    if (places.isEmpty()
+        || places.stream().anyMatch(place -> !place.elevation().isEmpty())
+        || recorded.periods().stream().anyMatch(period -> period.elevation().equals(metres))) {
+      return places;
+    }
+    var all = new ArrayList<>(places);
+    StationPlace last = all.remove(all.size() - 1);
+    all.add(new StationPlace(last.sinceMicros(), last.latitude(), last.longitude(), metres));
+    return all;
   }
 
   /** Whether records and rows say no more than the listed description, apart from rounding. */

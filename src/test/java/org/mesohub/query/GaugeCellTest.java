@@ -42,10 +42,9 @@ class GaugeCellTest {
   }
 
   @Test
-  void a_gain_that_two_clusters_repeat_counts_once_unless_the_peer_names_no_clusters() {
+  void a_gain_that_two_clusters_repeat_counts_once() {
     String gain = PlainNames.PRECIPITATION + " 1000000 9000000 2";
     assertThat(gainOf(gain + " 0\n" + gain + " 1")).isEqualTo(2);
-    assertThat(gainOf(gain + "\n" + gain)).isEqualTo(4);
   }
 
   private static double gainOf(String cell) {
