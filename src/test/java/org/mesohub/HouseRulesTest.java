@@ -29,7 +29,6 @@ class HouseRulesTest {
   /** The files that may match the wording of messages, because no code comes with those. */
   private static final Set<String> MESSAGE_ADAPTERS =
       Set.of(
-          "api/OlderReleases", // nodes and peers up to 0.4.0
           "cache/MemcachedServer", // memcached
           "cli/Console", // the operating system
           "cli/client/NodeClient", // Vert.x gRPC
