@@ -87,7 +87,8 @@ public record StationTimeline(
   }
 
   /**
-   * Release 0.3.0 lists places without elevations; a listed one that no record has is of the last.
+   * A place lacks an elevation that only later rows have. A listed one that no record has is of the
+   * last place.
    */
   private static List<StationPlace> withLastElevation(
       RecordHistory recorded, Description listed, List<StationPlace> places) {
