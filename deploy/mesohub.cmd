@@ -1,5 +1,5 @@
 @echo off
-rem Launcher for Windows: equivalent to java -jar mesohub.jar. Add its folder to the PATH.
+rem Launcher for Windows: java -jar mesohub.jar with suitable JVM options. Add its folder to the PATH.
 rem   MESOHUB_JAR    the jar (default: mesohub.jar beside this file, else target\mesohub.jar of the clone)
 rem   MESOHUB_JAVA   options of the JVM, such as -Xmx1g
 rem   JAVA_HOME      Java 17 or newer (default: the java on the PATH)
@@ -11,7 +11,14 @@ if not exist "%jar%" goto missing
 set "java=java"
 if defined JAVA_HOME set "java=%JAVA_HOME%\bin\java.exe"
 rem A node that has run out of memory exits, so that its supervisor restarts it.
-"%java%" -XX:+ExitOnOutOfMemoryError %MESOHUB_JAVA% -jar "%jar%" %*
+set "options=-XX:+ExitOnOutOfMemoryError"
+rem With the default limits for inlining, the optimizing compiler is busy for minutes on two cores, while queries run in slow code.
+set "options=%options% -XX:MaxInlineLevel=6 -XX:FreqInlineSize=100 -XX:InlineSmallCode=700"
+rem From Java 24 on, the JVM warns of libraries that use Unsafe. Older ones may reject the option against that.
+set "unsafe=--sun-misc-unsafe-memory-access=allow"
+"%java%" %unsafe% -version >nul 2>&1
+if not errorlevel 1 set "options=%options% %unsafe%"
+"%java%" %options% %MESOHUB_JAVA% -jar "%jar%" %*
 exit /b %errorlevel%
 
 :missing

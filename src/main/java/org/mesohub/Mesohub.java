@@ -8,7 +8,7 @@ public final class Mesohub {
   private Mesohub() {}
 
   public static void main(String[] args) {
-    UnsafeWarning.suppress();
+
     int code = Cli.run(args, Console.system());
     if (code != Cli.STILL_RUNNING) {
       System.exit(code);

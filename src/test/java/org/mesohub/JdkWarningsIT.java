@@ -31,7 +31,7 @@ class JdkWarningsIT {
   private static final Pattern VERSION = Pattern.compile("JAVA_VERSION=\"(\\d+)");
   private static final String JAR =
       Path.of(System.getProperty("mesohub.jar")).toAbsolutePath().toString();
-  private static final String PLAIN = "java -XX:TieredStopAtLevel=1 -jar \"$MESOHUB_JAR\"";
+
   private static final String LAUNCHER = "'" + Path.of("deploy/mesohub").toAbsolutePath() + "'";
   private static final String GET = " get --from 2024-01-01 --to 2024-01-02 -f csv";
 
@@ -46,10 +46,19 @@ class JdkWarningsIT {
   private final List<Run> runs = new ArrayList<>();
 
   @Test
-  void aStandaloneNodeOnTheNewestJdk() throws Exception {
+  void theLauncherOnTheNewestJdk() throws Exception {
     Path jdk = jdksByVersion().lastEntry().getValue();
-    Run node = serve(jdk, PLAIN);
-    putAndGet(jdk, PLAIN);
+    Run node = serve(jdk, LAUNCHER);
+    putAndGet(jdk, LAUNCHER);
+    stop(node);
+  }
+
+  /** No manifest can allow what the libraries do with Unsafe, but the documented option does. */
+  @Test
+  void theBareJarOnTheNewestJdk() throws Exception {
+    Path jdk = jdksByVersion().lastEntry().getValue();
+    Run node = serve(jdk, bare(jdk));
+    putAndGet(jdk, bare(jdk));
     stop(node);
   }
 
@@ -69,7 +78,7 @@ class JdkWarningsIT {
   @ParameterizedTest
   @MethodSource("jdks")
   void aCluster(Path jdk) throws Exception {
-    succeed(jdk, PLAIN + " serve --training");
+    succeed(jdk, bare(jdk) + " serve --training");
   }
 
   @AfterEach
@@ -102,6 +111,14 @@ class JdkWarningsIT {
     }
     jdks.put(Runtime.version().feature(), Path.of(System.getProperty("java.home")));
     return jdks.tailMap(17, true);
+  }
+
+  private static String bare(Path jdk) throws IOException {
+    String allow =
+        jdksByVersion().tailMap(24).containsValue(jdk)
+            ? "--sun-misc-unsafe-memory-access=allow"
+            : "";
+    return "java -XX:TieredStopAtLevel=1 " + allow + " -jar \"$MESOHUB_JAR\"";
   }
 
   private Run serve(Path jdk, String program) throws Exception {

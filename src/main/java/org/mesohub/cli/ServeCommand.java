@@ -184,7 +184,7 @@ final class ServeCommand implements Callable<Integer> {
     }
     Thread.setDefaultUncaughtExceptionHandler(ServeCommand::threadDied);
     OutOfMemoryExit.install(System.err);
-    Footprint.limitInlining();
+
     Footprint.limitCompiler();
     certificateProblem(supervisor.config()).ifPresent(LOG::error);
     ReloadSignal.install(() -> reload(supervisor, source));

@@ -5,13 +5,11 @@ import java.io.InputStream;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import javax.management.JMException;
 import javax.management.ObjectName;
 import org.mesohub.heap.HeapPlan;
-import org.mesohub.node.jvm.JvmFlags;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,27 +24,7 @@ public final class Footprint {
       Pattern.compile(
           "-TieredCompilation|CompilationMode|CompileCommand|CompileOnly|CompilerDirectivesFile");
 
-  /**
-   * With HotSpot's defaults (15, 325 and 2,500), the optimizing compiler inlines so much that its
-   * queue stays full for minutes on two cores, while queries run in slow profiling code. With these
-   * limits, the queries of a node's first minutes take a quarter to a third less time, and fully
-   * compiled ones a few percent more.
-   */
-  private static final Map<String, Integer> INLINING_LIMITS =
-      Map.of("MaxInlineLevel", 6, "FreqInlineSize", 100, "InlineSmallCode", 700);
-
   private Footprint() {}
-
-  /** Makes the optimizing compiler finish sooner. A limit that the JVM's options set is kept. */
-  public static void limitInlining() {
-    try {
-      for (Map.Entry<String, Integer> limit : INLINING_LIMITS.entrySet()) {
-        JvmFlags.setDefault(limit.getKey(), limit.getValue());
-      }
-    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
-      LOG.debug("this JVM keeps its own limits for inlining", e);
-    }
-  }
 
   /**
    * With a small heap, restricts the optimizing compiler to the loops of queries and ciphers. Under

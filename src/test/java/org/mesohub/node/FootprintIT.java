@@ -2,14 +2,15 @@ package org.mesohub.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.sun.management.HotSpotDiagnosticMXBean;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.ChildJvm;
@@ -38,17 +39,26 @@ class FootprintIT {
   }
 
   @Test
-  void limitsInliningUnlessAnOptionDoes() throws Exception {
-    Process child =
-        ChildJvm.withClassPath("-XX:FreqInlineSize=200", Inlining.class.getName())
-            .redirectErrorStream(true)
-            .start();
+  void theLauncherLimitsInliningUnlessAnOptionDoes(@TempDir Path folder) throws Exception {
+    var launcher = new ProcessBuilder("deploy/mesohub", "serve").redirectErrorStream(true);
+    launcher.environment().put("MESOHUB_JAR", System.getProperty("mesohub.jar"));
+    launcher
+        .environment()
+        .put("MESOHUB_JAVA", "-XX:FreqInlineSize=200 -XX:+PrintFlagsFinal -version");
+    launcher
+        .environment()
+        .put("XDG_CACHE_HOME", Files.createFile(folder.resolve("no cache")).toString());
+    Process child = launcher.start();
 
     var flags = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertThat(child.waitFor()).as(flags).isZero();
-    assertThat(flags.lines())
-        .contains("MaxInlineLevel=6", "FreqInlineSize=200", "InlineSmallCode=700");
+    assertThat(flags.replaceAll(" +", " "))
+        .contains(
+            " MaxInlineLevel = 6 ",
+            " FreqInlineSize = 200 ",
+            " InlineSmallCode = 700 ",
+            " ExitOnOutOfMemoryError = true ");
   }
 
   @Test
@@ -76,18 +86,6 @@ class FootprintIT {
         NodeConfig.Tuning tuning =
             ConfigFile.parse("test", "tuning: " + keys, Path.of("")).tuning();
         System.out.println(keys + " writes=" + tuning.warmUp() + " reads=" + tuning.warmUpReads());
-      }
-    }
-  }
-
-  static final class Inlining {
-    private Inlining() {}
-
-    public static void main(String[] args) {
-      Footprint.limitInlining();
-      var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
-      for (String flag : List.of("MaxInlineLevel", "FreqInlineSize", "InlineSmallCode")) {
-        System.out.println(flag + "=" + jvm.getVMOption(flag).getValue());
       }
     }
   }

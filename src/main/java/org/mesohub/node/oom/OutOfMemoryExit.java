@@ -5,11 +5,12 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
+import com.sun.management.HotSpotDiagnosticMXBean;
 import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.node.jvm.JvmFlags;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
@@ -19,10 +20,10 @@ import org.slf4j.Marker;
  * a halt as it does a kill.
  *
  * <ul>
- *   <li>Heap and metaspace: the JVM exits before the error is thrown, by {@code
- *       -XX:+ExitOnOutOfMemoryError}. No Java API reports an error that was caught.
- *   <li>Direct memory: the JDK throws the error in Java code, which that flag does not cover
- *       ({@link DirectMemoryWatch}).
+ *   <li>Heap and metaspace: the launchers pass {@code -XX:+ExitOnOutOfMemoryError}, with which the
+ *       JVM exits before the error is thrown. Without it, {@link HeapExhaustion} notices just
+ *       afterwards.
+ *   <li>Direct memory, which that option does not cover: {@link DirectExhaustion}.
  *   <li>Any other kind, such as a thread that cannot be created: as soon as it is passed to a
  *       logger, at any level, or ends a thread.
  * </ul>
@@ -44,9 +45,15 @@ public final class OutOfMemoryExit {
   private static final org.slf4j.Logger LOG = LoggerFactory.getLogger(OutOfMemoryExit.class);
 
   private final PrintStream log;
+  private final Runtime runtime = Runtime.getRuntime();
 
   private OutOfMemoryExit(PrintStream log) {
     this.log = log;
+    // Loads the classes for the last line and for halting, which would fail in a full heap.
+    log.write(LAST_LINE, 0, 0);
+    var hook = new Thread(() -> {});
+    runtime.addShutdownHook(hook);
+    runtime.removeShutdownHook(hook);
   }
 
   /**
@@ -68,16 +75,21 @@ public final class OutOfMemoryExit {
       context.addTurboFilter(new LoggedFailures(exit::check));
     }
     try {
-      JvmFlags.enable("ExitOnOutOfMemoryError");
-    } catch (ReflectiveOperationException | RuntimeException | LinkageError e) {
+      var jvm = ManagementFactory.getPlatformMXBean(HotSpotDiagnosticMXBean.class);
+      if (!Boolean.parseBoolean(jvm.getVMOption("ExitOnOutOfMemoryError").getValue())) {
+        HeapExhaustion.watch(exit::halt);
+      }
+    } catch (RuntimeException | LinkageError e) {
       LOG.warn(
           "this JVM may keep running after an OutOfMemoryError that is caught ({}): start it with -XX:+ExitOnOutOfMemoryError",
           e.toString());
     }
     try {
-      DirectMemoryWatch.start(exit::halt);
+      DirectExhaustion.watch(exit::halt);
     } catch (RuntimeException | LinkageError e) {
-      LOG.warn("direct memory is not watched in this JVM: {}", e.toString());
+      LOG.warn(
+          "this JVM may keep running when its direct memory is exhausted ({}): it needs the module jdk.jfr and a writable java.io.tmpdir",
+          e.toString());
     }
   }
 
@@ -98,7 +110,7 @@ public final class OutOfMemoryExit {
       error.printStackTrace(log);
       log.flush();
     } finally {
-      Runtime.getRuntime().halt(EXIT_CODE);
+      runtime.halt(EXIT_CODE);
     }
   }
 

@@ -1,8 +1,11 @@
 package org.mesohub.node.oom;
 
 import java.nio.ByteBuffer;
+import java.util.LinkedList;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 import org.mesohub.Mesohub;
 import org.slf4j.LoggerFactory;
@@ -10,6 +13,8 @@ import org.slf4j.LoggerFactory;
 /** A process that runs out of memory in some way, and swallows the error. */
 public final class ExhaustingNode {
   static final String SURVIVED = "the process has survived";
+
+  private static final List<long[]> KEPT = new LinkedList<>();
 
   private ExhaustingNode() {}
 
@@ -26,6 +31,15 @@ public final class ExhaustingNode {
     switch (args[0]) {
       case "heap" -> swallowed(() -> new long[1 << 30]);
       case "direct" -> swallowed(() -> ByteBuffer.allocateDirect(1 << 30));
+      case "full" -> fill();
+      case "aged" -> {
+        // Without a grace for their age, collections clear every soft reference.
+        for (int i = 0; i < 20; i++) {
+          System.gc();
+          System.gc();
+          Thread.sleep(50);
+        }
+      }
       case "logged" ->
           LoggerFactory.getLogger("io.netty")
               .trace("{} failed", "a task", new CompletionException(error));
@@ -44,9 +58,20 @@ public final class ExhaustingNode {
       }
       default -> throw new IllegalArgumentException(args[0]);
     }
-    Thread.sleep(args[0].equals("none") ? 500 : 20_000);
+    Thread.sleep(List.of("none", "aged").contains(args[0]) ? 3_000 : 20_000);
     System.out.println(SURVIVED);
     System.exit(0);
+  }
+
+  /** Leaves no heap for anybody, and never ends by itself. */
+  private static void fill() {
+    while (true) {
+      try {
+        KEPT.add(new long[128]);
+      } catch (OutOfMemoryError ignored) {
+        LockSupport.parkNanos(10_000_000);
+      }
+    }
   }
 
   private static void swallowed(Supplier<Object> allocation) {

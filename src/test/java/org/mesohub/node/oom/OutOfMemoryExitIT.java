@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.ChildJvm;
 
@@ -52,10 +53,39 @@ class OutOfMemoryExitIT {
     assertThat(ended.code).isZero();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "G1, heap",
+    "G1, full",
+    "Serial, heap",
+    "Serial, full",
+    "Parallel, heap",
+    "Parallel, full"
+  })
+  void an_exhausted_heap_ends_the_process_with_each_collector(String collector, String way)
+      throws Exception {
+    Ended ended = run(List.of("-XX:-UseSerialGC", "-XX:+Use" + collector + "GC"), way);
+
+    assertThat(ended.output).contains("OutOfMemoryError");
+    assertThat(ended.code).isEqualTo(3);
+  }
+
+  @Test
+  void requested_collections_that_clear_soft_references_do_not() throws Exception {
+    Ended ended = run(List.of("-XX:SoftRefLRUPolicyMSPerMB=0"), "aged");
+
+    assertThat(ended.output).contains(ExhaustingNode.SURVIVED).doesNotContain("OutOfMemoryError");
+    assertThat(ended.code).isZero();
+  }
+
   private Ended run(String... arguments) throws Exception {
-    var command =
-        new ArrayList<>(
-            List.of("-Xmx256m", "-XX:MaxDirectMemorySize=64m", ExhaustingNode.class.getName()));
+    return run(List.of(), arguments);
+  }
+
+  private Ended run(List<String> options, String... arguments) throws Exception {
+    var command = new ArrayList<>(options);
+    command.addAll(
+        List.of("-Xmx256m", "-XX:MaxDirectMemorySize=64m", ExhaustingNode.class.getName()));
     command.addAll(List.of(arguments));
     Path output = folder.resolve("output");
     Process process =
