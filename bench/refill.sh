@@ -2,8 +2,6 @@
 # Measures how fast the leader of an idle cluster of three refills a member that returns with an empty disk; writes bench/out/refill-KIB.md.
 # The chunks are blocks of random objects. The rate is that of the leader's repair round, including its listing and presence checks.
 # Environment: KIB (1024, the largest) of each chunk, MIB (256) in all, JAR: another jar of the product, HEAP (1g) of each node.
-#
-# Limit: the member's JVM warm-up competes with the first seconds.
 set -euo pipefail
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
 jar=${JAR:-$PWD/target/mesohub.jar} work=$PWD/bench/out/refill

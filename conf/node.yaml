@@ -127,8 +127,7 @@ cache:
 
 tuning:
   # Whether the node exercises its code before clients do, so that first requests are fast. An idle leader with many rows queries
-  # itself, and a member of a cluster runs a temporary node when it starts. Unset: `true`, except for reads with a heap of at most
-  # 256 MiB.
+  # itself. Unset: `true`, except with a heap of at most 256 MiB.
   warmUp:
   # Whether commits of concurrent writers are delayed, by at most 750 ms, while queries lack CPU.
   commitPacing: true

@@ -181,10 +181,8 @@ record ConfigReader(Path folder, boolean getsFirstToken) {
 
   private static NodeConfig.Tuning tuning(Section section) {
     var usual = NodeConfig.Tuning.DEFAULT;
-    Boolean warmUp = section.optional("warmUp", ValueSyntax.BOOL);
     return new NodeConfig.Tuning(
-        warmUp == null ? usual.warmUp() : warmUp,
-        warmUp == null ? usual.warmUpReads() : warmUp,
+        section.value("warmUp", usual.warmUp(), ValueSyntax.BOOL),
         section.value("commitPacing", usual.commitPacing(), ValueSyntax.BOOL));
   }
 

@@ -86,8 +86,7 @@ public final class EffectiveConfig {
     line(out, 1, "enabled", config.compaction().enabled());
     line(out, 1, "idle", Units.formatDuration(config.compaction().idle()));
     out.append("tuning:\n");
-    boolean warmUp = config.tuning().warmUp();
-    line(out, 1, "warmUp", warmUp == config.tuning().warmUpReads() ? warmUp : "# writes only");
+    line(out, 1, "warmUp", config.tuning().warmUp());
     line(out, 1, "commitPacing", config.tuning().commitPacing());
     federation(out, config.federation());
     AlertReader.render(out, config.alerts());

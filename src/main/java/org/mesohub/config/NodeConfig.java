@@ -80,12 +80,12 @@ public record NodeConfig(
   /**
    * Optimizations that can be turned off.
    *
-   * @param warmUp whether the node exercises its code with requests of its own
-   * @param warmUpReads whether that includes reads; with a small heap, only on request
+   * @param warmUp whether the node exercises its reads with requests of its own; with a small heap,
+   *     only on request
    * @param commitPacing whether commits are delayed while queries lack CPU
    */
-  public record Tuning(boolean warmUp, boolean warmUpReads, boolean commitPacing) {
-    public static final Tuning DEFAULT = new Tuning(true, !HeapPlan.IS_SMALL, true);
+  public record Tuning(boolean warmUp, boolean commitPacing) {
+    public static final Tuning DEFAULT = new Tuning(!HeapPlan.IS_SMALL, true);
   }
 
   /**

@@ -248,23 +248,6 @@ public final class LeaderTracker implements Leadership, StaleBound, AutoCloseabl
   }
 
   /**
-   * Completes when this node leads or {@link #keepsUp}: what its log had at the start is applied.
-   */
-  public Future<Void> replayed() {
-    Promise<Void> done = Promise.promise();
-    long looking =
-        vertx.setPeriodic(
-            0,
-            LOOK_MS,
-            id -> {
-              if (isSelf() || keepsUp()) {
-                done.tryComplete();
-              }
-            });
-    return done.future().onComplete(ended -> vertx.cancelTimer(looking));
-  }
-
-  /**
    * Completes when this node, which does not lead, has applied all that was committed before the
    * call; that takes about three seconds, and it fails when it takes longer.
    */

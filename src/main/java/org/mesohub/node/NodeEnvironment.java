@@ -7,7 +7,6 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cluster.RaftConfig;
@@ -24,16 +23,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What is injected into a node: clocks, test hooks around its chunk store and its log, and the
- * warm-up that gates the opening of the client port.
+ * What is injected into a node: clocks, and test hooks around its chunk store and its log.
  *
  * @param clockMicros wall clock, microseconds since 1970
  * @param steadyNanos monotonic clock
  * @param uptimeNanos monotonic clock that also runs while the machine sleeps
  * @param chunks decorates the chunk store
  * @param log decorates the replicated log
- * @param warmUp runs before the client port opens if other members serve clients meanwhile;
- *     otherwise in the background, once the log is replayed
  * @param onJoin called before the node joins its cluster, and so before it can become leader
  * @param timeouts of protocols that have no configuration key
  */
@@ -43,7 +39,6 @@ record NodeEnvironment(
     LongSupplier uptimeNanos,
     UnaryOperator<ChunkStore> chunks,
     UnaryOperator<ReplicatedLog> log,
-    Supplier<Future<?>> warmUp,
     Consumer<ClusterModule> onJoin,
     Timeouts timeouts) {
   /**
@@ -77,8 +72,8 @@ record NodeEnvironment(
   private static final Logger LOG = LoggerFactory.getLogger(NodeEnvironment.class);
 
   /**
-   * Longest time that warm-up keeps the client port closed. It takes over ten seconds under load on
-   * two cores; once the port opens, a rolling restart proceeds and commits wait for this node.
+   * Longest time that warm-up keeps the client port closed. Once the port opens, a rolling restart
+   * proceeds and commits wait for this node.
    */
   private static final long WARM_UP_MS = 30_000;
 
@@ -101,12 +96,11 @@ record NodeEnvironment(
         () -> clockMicros.getAsLong() * 1_000, // an injected clock never jumps
         chunks,
         log,
-        Future::succeededFuture,
         cluster -> {},
         Timeouts.DEFAULT);
   }
 
-  /** An environment without hooks or warm-up. */
+  /** An environment without hooks. */
   static NodeEnvironment of(LongSupplier clockMicros) {
     return new NodeEnvironment(clockMicros, UnaryOperator.identity(), UnaryOperator.identity());
   }
@@ -117,37 +111,28 @@ record NodeEnvironment(
   }
 
   NodeEnvironment withUptime(LongSupplier nanos) {
-    return new NodeEnvironment(
-        clockMicros, steadyNanos, nanos, chunks, log, warmUp, onJoin, timeouts);
+    return new NodeEnvironment(clockMicros, steadyNanos, nanos, chunks, log, onJoin, timeouts);
   }
 
   /** Returns a copy with another monotonic clock. */
   NodeEnvironment withSteadyClock(LongSupplier nanos) {
-    return new NodeEnvironment(
-        clockMicros, nanos, uptimeNanos, chunks, log, warmUp, onJoin, timeouts);
-  }
-
-  NodeEnvironment withWarmUp(Supplier<Future<?>> task) {
-    return new NodeEnvironment(
-        clockMicros, steadyNanos, uptimeNanos, chunks, log, task, onJoin, timeouts);
+    return new NodeEnvironment(clockMicros, nanos, uptimeNanos, chunks, log, onJoin, timeouts);
   }
 
   NodeEnvironment withJoinListener(Consumer<ClusterModule> listener) {
     return new NodeEnvironment(
-        clockMicros, steadyNanos, uptimeNanos, chunks, log, warmUp, listener, timeouts);
+        clockMicros, steadyNanos, uptimeNanos, chunks, log, listener, timeouts);
   }
 
   NodeEnvironment withTimeouts(Timeouts others) {
-    return new NodeEnvironment(
-        clockMicros, steadyNanos, uptimeNanos, chunks, log, warmUp, onJoin, others);
+    return new NodeEnvironment(clockMicros, steadyNanos, uptimeNanos, chunks, log, onJoin, others);
   }
 
   /**
    * Joins the cluster. Call it when other members can reach this node; completes when the client
-   * port may open. Clients rotate among the nodes, so a cold JVM would delay each of them. A node
-   * that rejoins a serving cluster therefore warms up first, on synthetic rows and on the most
-   * recently written days, unless the cluster loses its leader. Until it knows the leader, it could
-   * only queue calls.
+   * port may open. Clients rotate among the nodes, so cold caches would delay each of them. A node
+   * that rejoins a serving cluster therefore warms up first, on the most recently written days,
+   * unless the cluster loses its leader. Until it knows the leader, it could only queue calls.
    */
   Future<?> join(Vertx vertx, RaftVerticle raft, @Nullable ClusterModule cluster) {
     if (cluster != null) {
@@ -163,13 +148,7 @@ record NodeEnvironment(
             .compose(known -> cluster.hasEstablishedLeader())
             .compose(
                 established ->
-                    established ? warmUpFirst(vertx, cluster) : warmUpAfterReplay(cluster));
-  }
-
-  /** Clients wait for the log to be replayed, so warm-up must not compete with that for CPU. */
-  private Future<Void> warmUpAfterReplay(ClusterModule cluster) {
-    cluster.leadership().replayed().compose(replayed -> warmUp.get());
-    return Future.succeededFuture();
+                    established ? warmUpFirst(vertx, cluster) : Future.succeededFuture());
   }
 
   private Future<Void> warmUpFirst(Vertx vertx, ClusterModule cluster) {
@@ -182,8 +161,9 @@ record NodeEnvironment(
                 finished.tryComplete();
               }
             });
-    Future.fromCompletionStage(warmUp.get().toCompletionStage(), vertx.getOrCreateContext())
-        .compose(warm -> cluster.monitor().prepare())
+    cluster
+        .monitor()
+        .prepare()
         .onFailure(
             failure ->
                 LOG.info("warm-up for leadership failed; the first puts may be slow", failure))
@@ -192,7 +172,7 @@ record NodeEnvironment(
         .future()
         .timeout(WARM_UP_MS, TimeUnit.MILLISECONDS)
         .onFailure(
-            timeout -> LOG.info("JVM warm-up has not finished in time; accepting clients anyway"))
+            timeout -> LOG.info("warm-up has not finished in time; accepting clients anyway"))
         .otherwiseEmpty()
         .onComplete(done -> vertx.cancelTimer(timer));
   }

@@ -13,7 +13,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.cluster.LogStop;
@@ -22,7 +21,6 @@ import org.mesohub.config.ConfigSource;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.config.Reconfiguration;
 import org.mesohub.host.BallastFile;
-import org.mesohub.node.warmup.JvmWarmup;
 import org.mesohub.node.warmup.ReadWarmup;
 import org.mesohub.placement.Room;
 import org.mesohub.proto.internal.v1.SharedConfiguration;
@@ -91,11 +89,8 @@ public final class Supervisor {
     if (config.cluster().members() == null) {
       return Node.start(config).map(this::supervise);
     }
-    Supplier<Future<?>> warmUp =
-        config.tuning().warmUp() ? () -> JvmWarmup.begin(config.data()) : Future::succeededFuture;
-    return start(
-        environment ->
-            Node.start(config, environment.withWarmUp(warmUp), created -> starting = created));
+
+    return start(environment -> Node.start(config, environment, created -> starting = created));
   }
 
   /**
@@ -332,7 +327,7 @@ public final class Supervisor {
     }
     if (ballast == null) {
       ballast = BallastFile.in(config.data());
-      if (config.tuning().warmUpReads()) {
+      if (config.tuning().warmUp()) {
         var unused = started.warmUpReads(ReadWarmup.Settings.DEFAULT);
       }
     }

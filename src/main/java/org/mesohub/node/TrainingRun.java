@@ -8,12 +8,17 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.mesohub.config.ConfigFile;
+import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
-import org.mesohub.node.warmup.ElectionWarmup;
-import org.mesohub.node.warmup.JvmWarmup;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.retrieval.Blocking;
@@ -27,6 +32,8 @@ public final class TrainingRun {
   private static final int NODES = 3;
   private static final int PORTS = 4;
   private static final long TIMEOUT_MS = 120_000;
+  private static final long BYTES_MAX = 1 << 20;
+  private static final int CALLS_MAX = 32;
 
   /** Below the operating systems' ranges of ephemeral ports. */
   private static final int PORT_FIRST = 20_000;
@@ -48,7 +55,11 @@ public final class TrainingRun {
       play(vertx, scratch);
     } finally {
       Blocking.await(vertx.close(), TIMEOUT_MS, "closing the client");
-      Blocking.await(JvmWarmup.deleteFolder(scratch), TIMEOUT_MS, "the folder");
+      try (Stream<Path> tree = Files.walk(scratch)) {
+        for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {
+          Files.delete(file);
+        }
+      }
     }
   }
 
@@ -59,11 +70,11 @@ public final class TrainingRun {
         new ArrayList<>(members.stream().map(self -> start(scratch, self, members)).toList());
     try {
       Blocking.await(Future.all(nodes), TIMEOUT_MS, "the nodes");
-      int port = nodes.get(NODES - 1).result().port();
-      Blocking.await(JvmWarmup.putAndQuery(client, port, "first"), TIMEOUT_MS, "the rows");
-      Blocking.await(nodes.remove(0).result().close(), TIMEOUT_MS, "stopping a node");
-      Blocking.await(JvmWarmup.putAndQuery(client, port, "second"), TIMEOUT_MS, "more rows");
-      ElectionWarmup.run(vertx, scratch);
+      Blocking.await(putAndQuery(client, nodes, "first"), TIMEOUT_MS, "the rows");
+      int leader =
+          IntStream.range(0, NODES).filter(n -> leads(nodes.get(n).result())).findAny().orElse(0);
+      Blocking.await(nodes.remove(leader).result().close(), TIMEOUT_MS, "stopping the leader");
+      Blocking.await(putAndQuery(client, nodes, "second"), TIMEOUT_MS, "more rows");
     } finally {
       // Only those that started: if one failed to start, another may wait for it forever.
       Blocking.await(
@@ -77,6 +88,14 @@ public final class TrainingRun {
     }
   }
 
+  private static Future<?> putAndQuery(GrpcClient client, List<Future<Node>> nodes, String id) {
+    return TrainingClient.putAndQuery(client, nodes.get(0).result().port(), id);
+  }
+
+  private static boolean leads(Node node) {
+    return Objects.requireNonNull(node.cluster()).leadership().isSelf();
+  }
+
   private static Future<Node> start(Path scratch, Member self, List<Member> members) {
     var cluster =
         new NodeConfig.Cluster(
@@ -87,7 +106,17 @@ public final class TrainingRun {
             null);
     int port = Integer.parseInt(self.publicAddress().substring("127.0.0.1:".length()));
     return Node.start(
-        JvmWarmup.config(scratch.resolve(self.id()), self.id(), self.number(), cluster, port));
+        ConfigFile.defaults().toBuilder()
+            .nodeId(self.id())
+            .nodeNumber(self.number())
+            .cluster(cluster)
+            .data(scratch.resolve(self.id()))
+            .listen(new HostPort("127.0.0.1", port))
+            .tokens(List.of(TrainingClient.TOKEN))
+            .limits(new NodeConfig.Limits(BYTES_MAX, CALLS_MAX, 1, BYTES_MAX, BYTES_MAX))
+            .compaction(new NodeConfig.Compaction(false, Duration.ofDays(1)))
+            .metrics(new NodeConfig.Metrics(false))
+            .build());
   }
 
   private static List<Member> members() throws IOException {

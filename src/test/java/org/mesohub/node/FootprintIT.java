@@ -71,11 +71,7 @@ class FootprintIT {
     var output = new String(child.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
 
     assertThat(child.waitFor()).as(output).isZero();
-    assertThat(output.lines())
-        .contains(
-            "{} writes=true reads=false",
-            "{warmUp: true} writes=true reads=true",
-            "{warmUp: false} writes=false reads=false");
+    assertThat(output.lines()).contains("{} false", "{warmUp: true} true", "{warmUp: false} false");
   }
 
   static final class WarmUps {
@@ -85,7 +81,7 @@ class FootprintIT {
       for (String keys : List.of("{}", "{warmUp: true}", "{warmUp: false}")) {
         NodeConfig.Tuning tuning =
             ConfigFile.parse("test", "tuning: " + keys, Path.of("")).tuning();
-        System.out.println(keys + " writes=" + tuning.warmUp() + " reads=" + tuning.warmUpReads());
+        System.out.println(keys + " " + tuning.warmUp());
       }
     }
   }

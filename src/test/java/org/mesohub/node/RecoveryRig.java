@@ -6,10 +6,12 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -22,7 +24,6 @@ import org.mesohub.config.ConfigFile;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
-import org.mesohub.node.warmup.JvmWarmup;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.recovery.CommitMark;
 import org.mesohub.retrieval.Blocking;
@@ -205,6 +206,15 @@ public final class RecoveryRig {
   }
 
   public static void remove(Path folder) {
-    NodeFixture.await(JvmWarmup.deleteFolder(folder));
+    if (Files.notExists(folder)) {
+      return;
+    }
+    try (Stream<Path> tree = Files.walk(folder)) {
+      for (Path file : tree.sorted(Comparator.reverseOrder()).toList()) {
+        Files.delete(file);
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

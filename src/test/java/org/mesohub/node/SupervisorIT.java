@@ -126,12 +126,12 @@ class SupervisorIT {
     Thread.sleep((ClusterMonitor.EARLIER_S + 5) * 1_000); // who starts together does not warm up
     nodes.get(2).stop();
     var late = new Supervisor(config.apply(members.get(2)));
-    // A timeout or an election can end the warm-up early, so the test also holds back the start.
+    // The warm-up is short, so the test holds back the start.
     Promise<Void> warm = Promise.promise();
     Future<Node> starting =
         late.start(
             surroundings ->
-                Node.start(config.apply(members.get(2)), surroundings.withWarmUp(warm::future))
+                Node.start(config.apply(members.get(2)), surroundings)
                     .compose(node -> warm.future().map(node)));
     var transfer = TransferLeadershipRequest.newBuilder().setNode("node3").build();
     eventually(

@@ -1,4 +1,4 @@
-/** JVM warm-up on a throw-away node, before clients are admitted. See {@link JvmWarmup}. */
+/** Requests that an idle node sends to itself. See {@link ReadWarmup}. */
 @NullMarked
 package org.mesohub.node.warmup;
 

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.config.ConfigFile;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.node.warmup.JvmWarmup;
+import org.mesohub.node.TrainingClient;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.QueryRequest;
@@ -66,7 +66,7 @@ class RebindingIT {
     try (NodeFixture node = node("security: {allowedHosts: [wx.example.org]}")) {
       int port = node.port();
       GrpcClient writer = GrpcClient.client(vertx);
-      await(JvmWarmup.putAndQuery(writer, port, "rows"));
+      await(TrainingClient.putAndQuery(writer, port, "rows"));
       await(writer.close());
 
       for (HttpClient client : List.of(http1, http2)) {
