@@ -1,6 +1,8 @@
 package org.mesohub.node.oom;
 
 import java.io.IOException;
+import java.lang.management.GarbageCollectorMXBean;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -46,7 +48,15 @@ final class DirectExhaustion {
     direct.recording.setToDisk(false);
     direct.recording.enable("jdk.JavaExceptionThrow").withoutStackTrace();
     direct.recording.start();
-    RequestedCollections.listen(collector -> direct.collections.release());
+    for (GarbageCollectorMXBean collector : ManagementFactory.getGarbageCollectorMXBeans()) {
+      GcReport.listen(
+          collector,
+          report -> {
+            if (report.isRequested()) {
+              direct.collections.release();
+            }
+          });
+    }
     Threads.daemon("mesohub-direct-watch", () -> exhausted.accept(direct.await())).start();
   }
 

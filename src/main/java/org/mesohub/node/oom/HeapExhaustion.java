@@ -5,7 +5,6 @@ import java.lang.management.ManagementFactory;
 import java.lang.ref.SoftReference;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import org.mesohub.concurrent.Threads;
@@ -15,8 +14,9 @@ import org.mesohub.concurrent.Threads;
  *
  * <p>The JVM clears all {@link SoftReference}s before it throws. It may also clear one for its age,
  * so that alone proves nothing. But it only gives up after a full collection has failed, and has
- * been repeated. A cleared reference and two full collections at once therefore mean that the JVM
- * has thrown, or was saved only by its last resort. Watching for that allocates nothing.
+ * been repeated. A cleared reference and two full collections at once, which nobody has requested,
+ * therefore mean that the JVM has thrown, or was saved only by its last resort. If this class
+ * itself finds no heap, its thread ends with the error, which has the same effect.
  *
  * <p>This misses one case: the Serial collector of Java 25 refuses a single huge array after one
  * full collection. The heap then still has room for other work.
@@ -28,8 +28,17 @@ final class HeapExhaustion {
 
   private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+  /** A collection that is not reported within so many polls has left no heap for its report. */
+  private static final int REPORT_POLLS = 100;
+
   private final GarbageCollectorMXBean collector;
-  private final AtomicLong requested = new AtomicLong();
+
+  // Numbers of full collections.
+  private long lastRequested;
+  private volatile long lastReported;
+
+  /** The first of the last two in a row that nobody has requested. */
+  private volatile long lastRepeated;
 
   /** Created beforehand: there may be no memory for it later. */
   private final OutOfMemoryError error =
@@ -58,33 +67,40 @@ final class HeapExhaustion {
                 .orElseThrow(
                     () ->
                         new IllegalStateException("its collector is not G1, Serial or Parallel")));
-    RequestedCollections.listen(
-        name -> {
-          if (FULL_COLLECTORS.contains(name)) {
-            heap.requested.incrementAndGet();
-          }
-        });
+    GcReport.listen(heap.collector, heap::note);
     Threads.daemon("mesohub-heap-watch", () -> exhausted.accept(heap.await())).start();
+  }
+
+  private void note(GcReport report) {
+    if (report.isRequested()) {
+      lastRequested = report.number();
+    } else if (report.number() - 1 != lastRequested) {
+      lastRepeated = report.number() - 1;
+    }
+    lastReported = report.number();
   }
 
   private OutOfMemoryError await() {
     while (true) {
       // Counted first, so that the collections that clear the reference are never included.
-      long collections = forcedCollections();
-      if (canary.get() != null) {
-        collectionsWhenAlive = collections;
-        LockSupport.parkNanos(POLL_NANOS);
-      } else {
+      long collections = collector.getCollectionCount();
+      if (canary.get() == null) {
         canary = new SoftReference<>(new Object());
-        LockSupport.parkNanos(POLL_NANOS); // requested collections are reported with a delay
-        if (forcedCollections() - collectionsWhenAlive >= 2) {
+        collections = collector.getCollectionCount();
+        if (collections - collectionsWhenAlive >= 2
+            && (!awaitReport(collections) || lastRepeated > collectionsWhenAlive)) {
           return error;
         }
       }
+      collectionsWhenAlive = collections;
+      LockSupport.parkNanos(POLL_NANOS);
     }
   }
 
-  private long forcedCollections() {
-    return collector.getCollectionCount() - requested.get();
+  private boolean awaitReport(long number) {
+    for (int poll = 0; poll < REPORT_POLLS && lastReported < number; poll++) {
+      LockSupport.parkNanos(POLL_NANOS);
+    }
+    return lastReported >= number;
   }
 }
