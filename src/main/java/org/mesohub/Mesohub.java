@@ -9,7 +9,7 @@ public final class Mesohub {
   private Mesohub() {}
 
   public static void main(String[] args) {
-    UnsafeWarning.suppress();
+
     int code = Cli.run(args, Console.system());
     if (code != ExitCode.STILL_RUNNING) {
       System.exit(code);
