@@ -486,11 +486,6 @@ public interface FederationApi {
     return OwnerRenames.NONE;
   }
 
-  /** Whether a peer is known to run a release that follows the renames of this cluster. */
-  default boolean followsRenames(String peer) {
-    return false;
-  }
-
   /** The clusters that subscribe to this node's digests. */
   default Set<String> subscribers() {
     return Set.of();

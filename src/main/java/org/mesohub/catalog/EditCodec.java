@@ -19,7 +19,7 @@ import org.mesohub.proto.v1.StationPeriod;
 import org.mesohub.proto.v1.StationSensor;
 import org.mesohub.proto.v1.ValueAdjustment;
 import org.mesohub.proto.v1.ValueFlag;
-import org.mesohub.quality.check.Finding;
+import org.mesohub.quality.FindingReason;
 import org.mesohub.station.Change;
 import org.mesohub.station.Change.Operation;
 import org.mesohub.station.Description;
@@ -40,9 +40,9 @@ public final class EditCodec {
 
   private EditCodec() {}
 
-  /** An edit with its stamp, its id and its {@link Finding#publishedReason}. */
+  /** An edit with its stamp, its id and its {@link FindingReason#published}. */
   public static StationEdit write(Edit edit) {
-    StationEdit.Builder message = unstamped(edit).setReason(Finding.publishedReason(edit));
+    StationEdit.Builder message = unstamped(edit).setReason(FindingReason.published(edit));
     return edit.stamp().equals(Stamp.NONE)
         ? message.build()
         : message.setStamp(write(edit.stamp())).setId(edit.id()).build();

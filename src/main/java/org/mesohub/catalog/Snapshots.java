@@ -46,7 +46,7 @@ public final class Snapshots {
   private static final int WITH_PEER_DELETIONS = 10;
   private static final int WITH_REVERTS = 11;
   private static final int WITH_EDITS = 13;
-  public static final int WITH_DATED_IDS = 14;
+  private static final int WITH_DATED_IDS = 14;
   private static final int WITH_SETTINGS = 15;
   private static final int WITH_DAY_RULES = 17;
 

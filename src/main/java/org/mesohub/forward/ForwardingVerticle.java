@@ -749,9 +749,4 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   public OwnerRenames ownerRenames() {
     return policies.confirmedRenames();
   }
-
-  @Override
-  public boolean followsRenames(String peer) {
-    return trackers().stream().anyMatch(one -> one.cluster().equals(peer) && !one.isLegacy());
-  }
 }

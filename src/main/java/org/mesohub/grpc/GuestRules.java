@@ -9,7 +9,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.catalog.EditCodec;
 import org.mesohub.hash.Sha256;
 import org.mesohub.proto.v1.StationEdit;
-import org.mesohub.quality.check.Finding;
+import org.mesohub.quality.FindingReason;
 import org.mesohub.station.Change;
 import org.mesohub.station.Disclosure;
 import org.mesohub.station.Edit;
@@ -46,7 +46,7 @@ public final class GuestRules {
   public static String withReasons(String text, List<Edit> rules) {
     String completed = text;
     for (Edit rule : rules) {
-      completed = completed.replace(mark(rule), Finding.publishedReason(rule));
+      completed = completed.replace(mark(rule), FindingReason.published(rule));
     }
     return completed;
   }

@@ -23,9 +23,9 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.UnitSymbols;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.Wording;
+import org.mesohub.quality.FindingReason;
 import org.mesohub.quality.Overlaps;
 import org.mesohub.quality.Target;
-import org.mesohub.quality.check.Finding;
 import org.mesohub.query.AnswerSources.Source;
 import org.mesohub.query.StationPositions;
 import org.mesohub.query.StationTimeline;
@@ -355,7 +355,7 @@ final class ReportText {
                     ", ",
                     subject(Target.of(rule)) + " " + effect(rule),
                     times.isEmpty() ? "at all times" : times),
-                Disclosure.readable(Finding.publishedReason(edit)))
+                Disclosure.readable(FindingReason.published(edit)))
             + Overlaps.repetition(edit, listed));
   }
 

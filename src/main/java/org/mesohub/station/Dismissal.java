@@ -14,7 +14,7 @@ import org.mesohub.observation.TimeRange;
  */
 public record Dismissal(List<String> checks, List<String> variables, String alert) {
   /** The names of the checks, which {@code quality.check.Check} defines. */
-  static final Set<String> CHECKS =
+  public static final Set<String> CHECKS =
       Set.of(
           "range",
           "persistence",

@@ -5,7 +5,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.OlderReleases;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
@@ -36,7 +35,7 @@ public final class WhereArgument {
   }
 
   /**
-   * States the unit of bare numbers, so that a node of an older release reads them alike.
+   * States the unit of bare numbers.
    *
    * @param units the value of {@code --units}
    * @throws CliException when it is not a condition
@@ -116,8 +115,7 @@ public final class WhereArgument {
     try (var result = QueryResultReader.query(client, probe.setLimit(1).build())) {
       return result.columns();
     } catch (CallException e) {
-      if (Noticed.has(e, ReadCode.UNKNOWN_VARIABLE)
-          || (e.isRequestWrong() && OlderReleases.lacksVariable(e))) {
+      if (Noticed.has(e, ReadCode.UNKNOWN_VARIABLE)) {
         throw CliException.usage("--where: " + e.getMessage());
       }
       return null;

@@ -8,7 +8,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.OlderReleases;
 import org.mesohub.api.RangeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
@@ -347,17 +346,6 @@ public final class DeleteCommand extends ClientCommand {
     if (!request.hasPurge()) {
       return client.call(ObservationServiceGrpcClient.Delete, request);
     }
-    try {
-      return client.await(
-          client.unary(ObservationServiceGrpcClient.Delete, request), PURGE_PATIENCE);
-    } catch (CallException e) {
-      if (OlderReleases.lacksPurge(e)) {
-        throw new CliException(
-            e.kind().exitCode(),
-            "the node or its leader is of a release without --purge; nothing was deleted, upgrade"
-                + " it first");
-      }
-      throw e;
-    }
+    return client.await(client.unary(ObservationServiceGrpcClient.Delete, request), PURGE_PATIENCE);
   }
 }

@@ -57,16 +57,11 @@ public final class EditExchange {
     this.deletions = deletions;
   }
 
-  /** Whether every member of this cluster can store edits. */
-  boolean isSupported() {
-    return commits.takeEdits(List.of(), settings.cluster());
-  }
-
-  /** Stores the edits of a peer that count here; false if none can be stored. Blocks. */
+  /** Stores the edits of a peer that count here; false if a member cannot store them. Blocks. */
   public boolean take(String from, List<Edit> edits, Sharing sharing) {
     List<Edit> accepted = edits.stream().filter(new EditAuthority(settings)::accepts).toList();
-    if (accepted.isEmpty() || !isSupported()) {
-      return isSupported();
+    if (accepted.isEmpty()) {
+      return true;
     }
     policies.recordReplicated(
         from,

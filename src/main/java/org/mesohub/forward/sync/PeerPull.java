@@ -183,8 +183,7 @@ public final class PeerPull implements AutoCloseable {
       cursor = restart();
     }
     identity.save(); // only after the restart, when the cursor refers to this incarnation
-    boolean storesEdits = edits.isSupported();
-    if (storesEdits && editsAfter == 0) {
+    if (editsAfter == 0) {
       deletionsAfter = 0; // drops the gaps that stood for edits
     }
     Copied before = mirrored;
@@ -193,8 +192,7 @@ public final class PeerPull implements AutoCloseable {
     boolean failed = false;
     long connects = tracker.connects();
     try (var stream =
-        new PullStream<>(
-            vertx, client, FederationServiceGrpcClient.Give, request(cursor, storesEdits, kept))) {
+        new PullStream<>(vertx, client, FederationServiceGrpcClient.Give, request(cursor, kept))) {
       for (GivenRows sent = stream.next(); sent != null; sent = stream.next()) {
         GivenRows part = isPartner() ? LinkMessages.toLocal(tracker, sent) : sent;
         if (part == null) {
@@ -226,7 +224,7 @@ public final class PeerPull implements AutoCloseable {
     }
     guards.afterPull(announced, kept);
     deletionsAfter = failed ? 0 : cursor.round();
-    editsAfter = storesEdits ? cursor.round() : 0;
+    editsAfter = cursor.round();
     mirrored = new Copied(cursor.round(), choice, "", DaysPart.covering(gaps));
     connectsBefore = connects;
     announcedBefore = announced;
@@ -263,7 +261,7 @@ public final class PeerPull implements AutoCloseable {
         : mirrored;
   }
 
-  private GiveRequest request(PassCursor cursor, boolean storesEdits, Set<String> kept) {
+  private GiveRequest request(PassCursor cursor, Set<String> kept) {
     var request =
         GiveRequest.newBuilder()
             .setCluster(cluster)
@@ -286,7 +284,7 @@ public final class PeerPull implements AutoCloseable {
       commits.now().days().values().forEach(day -> empty.removeAll(day.present()));
       request.addAllWithoutRows(toRemote(empty));
     }
-    return (storesEdits ? request.setEditsAfter(editsAfter) : request).build();
+    return request.setEditsAfter(editsAfter).build();
   }
 
   /** Whether the peer's heartbeats show that a round would bring nothing. */

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.FindingReason;
 import org.mesohub.quality.Rules;
 import org.mesohub.station.Edit;
 import org.mesohub.station.Ledger;
@@ -129,7 +130,7 @@ public final class CheckSuite {
   private Rules withoutOwnFlags(Predicate<StationKey> stations, TimeRange range) {
     Predicate<Edit> own =
         edit ->
-            Finding.isFlag(edit)
+            FindingReason.isOfCheck(edit)
                 && stations.test(edit.station())
                 && edit.period().intersect(range).equals(edit.period());
     return Rules.of(new Ledger(flags.stream().filter(own.negate()).toList()));

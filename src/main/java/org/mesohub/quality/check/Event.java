@@ -8,6 +8,7 @@ import java.util.function.Predicate;
 import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.FindingReason;
 
 /**
  * The findings of a station that have one cause, such as a frozen logger, or a spike with its two
@@ -73,7 +74,7 @@ public record Event(List<Finding> findings, boolean ongoing, String text, Notice
             one.next(),
             Double.NaN,
             List.of(),
-            Finding.WITHHELD,
+            FindingReason.WITHHELD,
             one.wrong());
   }
 

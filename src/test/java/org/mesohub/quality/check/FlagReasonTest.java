@@ -7,6 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.quality.FindingReason;
 import org.mesohub.station.Change;
 import org.mesohub.station.Edit;
 
@@ -30,7 +31,7 @@ class FlagReasonTest {
 
   @Test
   void evidence_from_the_own_network_is_published() {
-    assertThat(Finding.publishedReason(flag("open", "open")))
+    assertThat(FindingReason.published(flag("open", "open")))
         .isEqualTo("check offset: 7 Cel above; neighbours open/S open/S");
   }
 
@@ -38,6 +39,6 @@ class FlagReasonTest {
   void evidence_from_another_network_is_not_stored() {
     Edit flag = flag("open", "open", "open", "open", "open", "secret");
     assertThat(flag.reason()).isEqualTo("check offset: compared with nearby stations");
-    assertThat(Finding.isFlag(flag)).isTrue();
+    assertThat(FindingReason.isOfCheck(flag)).isTrue();
   }
 }
