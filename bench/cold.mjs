@@ -1,4 +1,4 @@
-// Compares processes that have just started with those of another jar, in under four minutes on two idle cores. Needs Linux.
+// Compares processes that have just started with those of another jar. Needs Linux.
 //   node bench/cold.mjs OLD_JAR [failover|queries]
 // failover: three members, started by the launcher, get one-row puts from eight writers through a follower. The leader is then killed,
 //   so that its successor has never led.
@@ -61,16 +61,16 @@ async function ready(node) {
   }
 }
 
-/** Waits until the nodes together use less than a fifth of a core. */
+/** Waits until the nodes together use less than half a core, which their warm-ups exceed. */
 async function idle(nodes) {
   const ticks = () =>
     nodes
       .flatMap(({ child }) => fs.readFileSync(`/proc/${child.pid}/stat`, "utf8").split(" ").slice(13, 15))
       .reduce((sum, field) => sum + Number(field), 0);
-  for (let second = 0; second < 60; second++) {
+  for (let second = 0; second < 30; second++) {
     const before = ticks();
     await sleep(1000);
-    if (ticks() - before < 20) return;
+    if (ticks() - before < 50) return;
   }
 }
 
