@@ -220,7 +220,7 @@ final class InmetYear implements Observations {
         if (day.getCount() > 0) {
           Day date = Day.of(start + from * HOUR);
           totals.accept(
-              new DailyTotal(sites.get(i).station(), date, day.getSum(), day.getCount() / 24.0));
+              new DailyTotal(sites.get(i).station(), date, day.getSum(), day.getCount() / 24.0, null));
         }
       }
     }

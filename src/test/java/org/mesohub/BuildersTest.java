@@ -6,7 +6,6 @@ import java.lang.reflect.RecordComponent;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -64,14 +63,6 @@ class BuildersTest {
           .as("copy with " + name)
           .isEqualTo(component.getType() == ScanHint.class ? original : changed);
     }
-  }
-
-  @Test
-  void buildersHaveTheDefaultsOfTheShortestConstructors() {
-    assertThat(Query.builder(Selection.ALL).build())
-        .isEqualTo(new Query(Selection.ALL, List.of(), "source", 0, false, 0));
-    assertThat(PutOptions.builder("feed").build())
-        .isEqualTo(new PutOptions(null, "", "", "", "", false, "feed"));
   }
 
   @Test

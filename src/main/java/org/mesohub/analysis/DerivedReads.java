@@ -18,23 +18,11 @@ import org.mesohub.query.RuleMode;
 import org.mesohub.query.derived.Derivation;
 import org.mesohub.query.derived.Derived;
 import org.mesohub.query.derived.Elevations;
-import org.mesohub.read.Notices;
 import org.mesohub.read.ReadContext;
 
 /** Reads with derived variables. These are computed after the rows of all clusters are merged. */
 public final class DerivedReads {
   private DerivedReads() {}
-
-  /**
-   * As {@link NodeApi#prepare}, but it derives variables. Call it on a Vert.x context.
-   *
-   * @deprecated the reads of the node itself go through a {@code ReadContext}
-   */
-  @Deprecated
-  public static Future<PreparedRead> prepare(
-      NodeApi node, Query asked, boolean latest, List<Derived> derived) {
-    return prepare(ReadContext.of(node, Notices.acceptingFailures()), asked, latest, derived);
-  }
 
   /**
    * As {@link ReadContext#prepare}, but it derives variables, and fails for a condition on an

@@ -189,11 +189,6 @@ record StatisticsReads(
         request, station.key(), entry.timeline(), rows, station.variables(), station.history());
   }
 
-  /** The read of the rows to aggregate. Its name is that of the statistics. */
-  Future<PreparedRead> prepare() {
-    return resolve(request.selection()).compose(this::prepare);
-  }
-
   /** The query of the rows to aggregate, for the stations and networks of {@code keys}. */
   Future<Query> resolve(Selection keys) {
     Query all = request.query();

@@ -45,16 +45,6 @@ public final class StatisticsStream {
   private volatile long progressNanos = System.nanoTime();
   private volatile boolean closed;
 
-  /**
-   * @param read from {@link StatisticsPlan#prepare}; the caller closes it
-   * @param workspace closed with this stream
-   */
-  @SuppressWarnings("deprecation")
-  public StatisticsStream(
-      Vertx vertx, StatisticsPlan plan, PreparedRead read, Workspace workspace) {
-    this(vertx, plan.request(), plan.stations().items(), read, workspace);
-  }
-
   StatisticsStream(
       Vertx vertx,
       StatisticsRequest request,

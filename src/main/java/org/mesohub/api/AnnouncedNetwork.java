@@ -27,10 +27,4 @@ public record AnnouncedNetwork(
     // The stored announcements of 0.4.0 have none.
     former = Objects.requireNonNullElse(former, List.of());
   }
-
-  /** Creates a network that was never renamed. */
-  public AnnouncedNetwork(
-      String network, String peer, Set<Grant> grants, NetworkDescription description) {
-    this(network, peer, grants, description, List.of(), null);
-  }
 }

@@ -97,10 +97,6 @@ public interface Commits {
    */
   record Page(List<Change> changes, long next, long recordedFrom, long expiredUpTo) {
     public Page {}
-
-    public Page(List<Change> changes, long next, long recordedFrom) {
-      this(changes, next, recordedFrom, 0);
-    }
   }
 
   /**

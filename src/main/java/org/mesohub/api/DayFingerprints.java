@@ -13,11 +13,6 @@ public record DayFingerprints(
     String cluster, long commit, List<Entry> days, Restorations restorations) {
   public DayFingerprints {}
 
-  /** Of a cluster that was never restored. */
-  public DayFingerprints(String cluster, long commit, List<Entry> days) {
-    this(cluster, commit, days, Restorations.NONE);
-  }
-
   /**
    * @param version commit of the last change
    * @param fingerprint equal only for equal rows; compaction changes it too

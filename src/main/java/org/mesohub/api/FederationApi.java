@@ -317,12 +317,7 @@ public interface FederationApi {
    * @param taker identity of the receiver; empty if unknown
    * @param gaps days with deletions, rules or renames that the receiver has not applied
    */
-  record Copied(long commit, Choice choice, String taker, List<DaysPart> gaps) {
-    /** Without gaps. */
-    public Copied(long commit, Choice choice, String taker) {
-      this(commit, choice, taker, List.of());
-    }
-  }
+  record Copied(long commit, Choice choice, String taker, List<DaysPart> gaps) {}
 
   /**
    * A cluster that is reachable through a peer.
@@ -422,12 +417,6 @@ public interface FederationApi {
       Set<String> quiet,
       boolean inOrder) {
     public Seen {}
-
-    /** Without quiet streams. */
-    public Seen(
-        boolean paused, long confirmedMillis, long clockAheadMillis, List<Reachable> behind) {
-      this(paused, confirmedMillis, clockAheadMillis, behind, Set.of(), false);
-    }
   }
 
   /**

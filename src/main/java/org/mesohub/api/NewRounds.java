@@ -44,13 +44,6 @@ public final class NewRounds {
    */
   public record Round(AnswerStream rows, long after, long upTo) {}
 
-  /**
-   * @param since rows of later commits are new; negative for the current commit
-   */
-  public NewRounds(Vertx vertx, NodeApi node, Query query, long since) {
-    this(vertx, node, query, since, Caller.ANYBODY);
-  }
-
   /** A feed that fails when the subscriber's credentials are revoked. */
   public NewRounds(Vertx vertx, NodeApi node, Query query, long since, Caller subscriber) {
     this.subscriber = subscriber;

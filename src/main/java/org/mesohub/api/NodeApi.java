@@ -65,11 +65,6 @@ public interface NodeApi {
     return count(selection, asOfCommit);
   }
 
-  /** Returns the latest row of each station. */
-  default Future<AnswerStream> latest(Selection selection, List<String> variables, String units) {
-    return latest(Query.builder(selection).variables(variables).units(units).build());
-  }
-
   /**
    * Returns the latest row of each station. The query must not ask for history or a past commit;
    * its limit is ignored.
@@ -247,20 +242,7 @@ public interface NodeApi {
       long corrupt,
       long healed,
       String failure,
-      Damage damage) {
-    /** Without a comparison with the catalogue. */
-    public ScrubStatus(
-        long round,
-        boolean running,
-        long stored,
-        long chunks,
-        long bytes,
-        long corrupt,
-        long healed,
-        String failure) {
-      this(round, running, stored, chunks, bytes, corrupt, healed, failure, Damage.UNCHECKED);
-    }
-  }
+      Damage damage) {}
 
   /**
    * Returns a view whose reads may miss the writes of the last {@code staleness}. A follower that
@@ -451,46 +433,6 @@ public interface NodeApi {
       implements Located {
     public StationInfo {}
 
-    public StationInfo(
-        StationKey key,
-        String latitude,
-        String longitude,
-        String elevationMetres,
-        long firstMicros,
-        long lastMicros,
-        long rows,
-        String name,
-        String state,
-        String country,
-        String networkName,
-        String status,
-        String timeZone,
-        String source,
-        List<String> variables,
-        List<StationPlace> places,
-        ListedPlace listed) {
-      this(
-          key,
-          Description.of(
-              latitude,
-              longitude,
-              elevationMetres,
-              name,
-              state,
-              country,
-              networkName,
-              status,
-              timeZone),
-          firstMicros,
-          lastMicros,
-          rows,
-          source,
-          variables,
-          places,
-          listed,
-          RecordHistory.NONE);
-    }
-
     public String elevationMetres() {
       return elevation();
     }
@@ -541,54 +483,7 @@ public interface NodeApi {
       List<String> listening,
       Set<String> networks,
       Damage damage,
-      List<String> setAside) {
-    /** Without a comparison with the catalogue. */
-    public NodeStatus(
-        String clusterId,
-        String nodeId,
-        int nodeNumber,
-        String role,
-        long term,
-        String leaderId,
-        int leaderNumber,
-        long commitIndex,
-        long appliedIndex,
-        long commit,
-        long historyFloor,
-        long days,
-        long rows,
-        long chunks,
-        long chunkBytes,
-        long diskBytes,
-        String version,
-        long uptimeSeconds,
-        List<String> listening,
-        Set<String> networks) {
-      this(
-          clusterId,
-          nodeId,
-          nodeNumber,
-          role,
-          term,
-          leaderId,
-          leaderNumber,
-          commitIndex,
-          appliedIndex,
-          commit,
-          historyFloor,
-          days,
-          rows,
-          chunks,
-          chunkBytes,
-          diskBytes,
-          version,
-          uptimeSeconds,
-          listening,
-          networks,
-          Damage.UNCHECKED,
-          List.of());
-    }
-  }
+      List<String> setAside) {}
 
   /** As {@code peerVersions(true)}, but does not wait if no peer can contribute to a selection. */
   default Future<String> confirmPeers(Selection selection) {

@@ -64,11 +64,6 @@ public interface ObjectApi {
           object.commit(),
           "");
     }
-
-    /** Returns a copy that names the cluster that stores it. */
-    public Item in(String owner) {
-      return new Item(id, timeMicros, mediaType, size, hash, storedMicros, commit, owner);
-    }
   }
 
   /**

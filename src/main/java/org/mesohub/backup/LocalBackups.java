@@ -63,10 +63,6 @@ public final class LocalBackups implements Backups {
   private final AtomicBoolean restoring = new AtomicBoolean();
   private volatile ServiceAccess service = ServiceAccess.NONE;
 
-  public LocalBackups(Parts parts, LocalRepairs repairs, DamageMonitor monitor) {
-    this(parts, new QueryEngine(parts.chunks), repairs, monitor);
-  }
-
   /**
    * @param queries ranks the versions of a restored row by the configured owners
    */

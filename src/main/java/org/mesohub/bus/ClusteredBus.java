@@ -97,12 +97,6 @@ public final class ClusteredBus {
                     members -> discovery.setMembers(discoveryAddresses(members, bind))));
   }
 
-  /** Starts Vert.x with the bus and Hazelcast bound to this member's host. */
-  public static Future<Vertx> start(
-      VertxOptions base, String clusterId, Membership membership, Optional<PeerTls> tls) {
-    return start(base, clusterId, membership, new Bind(membership.now().self().host()), tls);
-  }
-
   /** Members on this machine are dialed at the bound address, which their host may not be. */
   static List<String> discoveryAddresses(Members members, Bind bind) {
     List<String> addresses = new ArrayList<>();

@@ -13,25 +13,6 @@ public record StationDescription(StationKey key, Description description, String
     implements Located {
   public StationDescription {}
 
-  public StationDescription(
-      StationKey key,
-      String name,
-      String state,
-      String country,
-      String latitude,
-      String longitude,
-      String elevation,
-      String networkName,
-      String status,
-      String timeZone,
-      String source) {
-    this(
-        key,
-        Description.of(
-            latitude, longitude, elevation, name, state, country, networkName, status, timeZone),
-        source);
-  }
-
   /** Applies a later description, see {@link Description#updatedBy}; this if nothing changes. */
   public StationDescription with(StationDescription later) {
     Description merged = description.updatedBy(later.description);

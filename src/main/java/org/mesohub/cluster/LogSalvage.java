@@ -44,11 +44,6 @@ public final class LogSalvage {
     return salvage;
   }
 
-  /** The snapshot files, oldest first; see {@link #snapshot}. */
-  public List<Path> snapshots() {
-    return List.copyOf(snapshots);
-  }
-
   /** The catalogue in a snapshot file; empty when the file is damaged. */
   public static Optional<CatalogueImage> snapshot(Path file) throws IOException {
     TermIndex position = LogFiles.position(file);

@@ -216,14 +216,6 @@ public final class RaftAdmin {
     }
   }
 
-  /**
-   * Transfers leadership, if this node has it, to the most up-to-date contact member. Does not
-   * block; succeeds within seconds even if the transfer fails.
-   */
-  public CompletableFuture<Void> handOver() {
-    return handOver(List.of(Set.of()));
-  }
-
   /** Whether there is a target for a leadership transfer outside the excluded nodes. */
   public boolean hasSuccessor(Set<String> excluded) {
     return transferTarget(excluded).isPresent();

@@ -49,14 +49,6 @@ public final class RaftVerticle extends VerticleBase {
   private volatile @Nullable String fenceReason;
 
   /**
-   * @param clockMicros wall clock, microseconds since 1970; the only one the log and its state
-   *     machine see
-   */
-  public RaftVerticle(RaftConfig config, LogStateMachine machine, LongSupplier clockMicros) {
-    this(config, machine, LogWitness.NONE, clockMicros);
-  }
-
-  /**
    * @param witness what the log is checked against before it opens
    */
   public RaftVerticle(
@@ -73,12 +65,6 @@ public final class RaftVerticle extends VerticleBase {
    */
   public void takePart() {
     withHandshake(JoinHandshake::startPeriodicRounds);
-  }
-
-  /** Aborts the join handshake, because another part of this node failed to start. */
-  public void abandon() {
-    abandoned = true;
-    withHandshake(JoinHandshake::close);
   }
 
   /**

@@ -19,11 +19,6 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
  */
 public record Reconfiguration(NodeConfig effective, List<String> needRestart) {
 
-  /** Throws IllegalStateException if applying only a part of the change would expose data. */
-  public static Reconfiguration of(NodeConfig running, NodeConfig next) {
-    return of(running, next, false);
-  }
-
   /** With a stored token that has the right admin, the file may drop all its tokens. */
   public static Reconfiguration of(NodeConfig running, NodeConfig next, boolean hasStoredAdmin) {
     check(running, next, hasStoredAdmin);

@@ -32,11 +32,6 @@ public record Snapshot(
 
   public Snapshot {}
 
-  /** Of a cluster that was never restored. */
-  public Snapshot(String cluster, long commit, NavigableMap<LocalDate, DayState> days) {
-    this(cluster, commit, days, Restorations.NONE);
-  }
-
   /** The cluster that made a commit, which a restore does not change. */
   public String clusterOf(long number) {
     return restorations.clusterOf(number, cluster);

@@ -8,8 +8,6 @@ import org.mesohub.observation.ObservationBatch;
  * is absent in its rows. Not thread-safe.
  */
 public interface BatchWriter {
-  /** Media type of the output. */
-  String mediaType();
 
   /** Appends what comes before the first row. */
   void head(ByteBuilder out);

@@ -20,11 +20,6 @@ public final class ContractCsvWriter extends RowWriter {
   }
 
   @Override
-  public String mediaType() {
-    return "text/csv";
-  }
-
-  @Override
   public void head(ByteBuilder out) {}
 
   @Override

@@ -24,11 +24,6 @@ public final class ContractJsonWriter extends RowWriter {
   }
 
   @Override
-  public String mediaType() {
-    return "application/json";
-  }
-
-  @Override
   public void head(ByteBuilder out) {}
 
   @Override

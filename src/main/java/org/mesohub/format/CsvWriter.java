@@ -14,16 +14,6 @@ public final class CsvWriter extends RowWriter {
   private final RowStyle style;
   private final char separator;
 
-  /** Writes these columns, in this order, with the formula guard on. */
-  public CsvWriter(List<Column> columns) {
-    this(columns, FormulaGuard.ON);
-  }
-
-  /** Writes these columns, in this order. */
-  public CsvWriter(List<Column> columns, FormulaGuard guard) {
-    this(columns, guard, RowStyle.DEFAULT, ',');
-  }
-
   /**
    * @param separator a comma or a tab
    */
@@ -32,11 +22,6 @@ public final class CsvWriter extends RowWriter {
     this.guard = guard;
     this.style = style;
     this.separator = separator;
-  }
-
-  @Override
-  public String mediaType() {
-    return separator == ',' ? "text/csv" : "text/tab-separated-values";
   }
 
   @Override

@@ -94,9 +94,4 @@ public final class FormatException extends RuntimeException implements Noticed {
   public @Nullable InputTable table() {
     return table;
   }
-
-  /** Offset in the input as fed, in bytes. */
-  public long offset() {
-    return offset;
-  }
 }

@@ -15,11 +15,6 @@ import org.mesohub.observation.VariableDictionary;
 public final class FormatReaders {
   private FormatReaders() {}
 
-  /** {@link #detect(ReaderOptions, RowSink)} with the usual options. */
-  public static FormatReader detect(RowSink sink) {
-    return detect(ReaderOptions.DEFAULTS, sink);
-  }
-
   /**
    * A reader that detects the format from the content. It unpacks compressed files and archives,
    * and then tries the binary formats ({@code BinaryFormats}) and the text formats ({@code

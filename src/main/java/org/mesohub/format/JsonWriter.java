@@ -10,18 +10,8 @@ import org.mesohub.observation.Column;
 public final class JsonWriter extends JsonRows {
   private boolean first = true;
 
-  /** Writes these columns, in this order. */
-  public JsonWriter(List<Column> columns) {
-    this(columns, RowStyle.DEFAULT);
-  }
-
   public JsonWriter(List<Column> columns, RowStyle style) {
     super(columns, style);
-  }
-
-  @Override
-  public String mediaType() {
-    return "application/json";
   }
 
   @Override

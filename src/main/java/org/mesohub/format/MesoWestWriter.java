@@ -31,11 +31,6 @@ public final class MesoWestWriter extends RowWriter {
   }
 
   @Override
-  public String mediaType() {
-    return "text/plain";
-  }
-
-  @Override
   public void head(ByteBuilder out) {
     var parm = new StringBuilder(" PARM = MNET");
     var heading = new StringBuilder("    STN  YYMMDD/HHMM      MNET");

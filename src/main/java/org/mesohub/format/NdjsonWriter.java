@@ -18,11 +18,6 @@ public final class NdjsonWriter extends JsonRows {
   }
 
   @Override
-  public String mediaType() {
-    return "application/x-ndjson";
-  }
-
-  @Override
   public void head(ByteBuilder out) {}
 
   @Override

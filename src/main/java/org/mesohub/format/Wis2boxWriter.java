@@ -98,11 +98,6 @@ public final class Wis2boxWriter implements BatchWriter {
   }
 
   @Override
-  public String mediaType() {
-    return "text/csv";
-  }
-
-  @Override
   public void head(ByteBuilder out) {
     line(Wis2boxTemplate.STATION, Wis2boxTemplate.TIME, heading -> heading, out);
   }

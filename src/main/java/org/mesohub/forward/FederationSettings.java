@@ -51,70 +51,6 @@ public record FederationSettings(
     Supplier<Map<String, Partner>> partners) {
   public FederationSettings {}
 
-  /** Creates settings without partners. */
-  public FederationSettings(
-      String cluster,
-      String node,
-      Endpoint own,
-      @Nullable PublicTls identity,
-      List<Peer> peers,
-      Duration patience,
-      int hops,
-      boolean transit,
-      int queriesPerSecond,
-      Map<String, Set<String>> closed,
-      Map<String, String> aliases,
-      Supplier<List<String>> notices,
-      Set<String> owned,
-      Set<String> acceptDeletionsFrom) {
-    this(
-        () -> new Names(cluster, aliases, Map.of(), closed, owned),
-        node,
-        own,
-        identity,
-        peers,
-        patience,
-        hops,
-        transit,
-        queriesPerSecond,
-        aliases,
-        notices,
-        acceptDeletionsFrom,
-        Map::of);
-  }
-
-  /** Creates settings that accept no deletions from other clusters. */
-  public FederationSettings(
-      String cluster,
-      String node,
-      Endpoint own,
-      @Nullable PublicTls identity,
-      List<Peer> peers,
-      Duration patience,
-      int hops,
-      boolean transit,
-      int queriesPerSecond,
-      Map<String, Set<String>> closed,
-      Map<String, String> aliases,
-      Supplier<List<String>> notices,
-      Set<String> owned) {
-    this(
-        cluster,
-        node,
-        own,
-        identity,
-        peers,
-        patience,
-        hops,
-        transit,
-        queriesPerSecond,
-        closed,
-        aliases,
-        notices,
-        owned,
-        Set.of());
-  }
-
   /** The current name of this cluster. */
   public String cluster() {
     return names.get().cluster();
@@ -179,20 +115,6 @@ public record FederationSettings(
       @Nullable Set<String> joint,
       @Nullable LinkRoute link) {
     public Peer {}
-
-    /** Creates a peer that is not a partner. */
-    public Peer(
-        String cluster,
-        List<Endpoint> endpoints,
-        Dial dial,
-        @Nullable String token,
-        @Nullable ClusterTrust tls,
-        boolean added,
-        @Nullable Choice push,
-        @Nullable Pull pull,
-        boolean overflow) {
-      this(cluster, endpoints, dial, token, tls, added, push, pull, overflow, null, null);
-    }
 
     /** The addresses to which clients may be redirected; a link is for this cluster alone. */
     @Internal

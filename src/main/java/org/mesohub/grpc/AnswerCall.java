@@ -16,7 +16,6 @@ import io.vertx.grpc.common.GrpcErrorException;
 import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.common.MessageSizeOverflowException;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.RelayedQuery;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.wire.GrpcDeframer;
 import org.mesohub.grpc.wire.GrpcTimeout;
@@ -77,16 +76,6 @@ public final class AnswerCall {
               }
               return new AnswerCall(request);
             });
-  }
-
-  /**
-   * Sends the query. Completes when the response headers arrive; no message is delivered before
-   * {@link #next}.
-   *
-   * @param timeoutMillis the server's timeout; Long.MAX_VALUE for none
-   */
-  public Future<Void> ask(RelayedQuery query, long timeoutMillis, Listener listener) {
-    return ask(FederationCodec.write(query).toByteArray(), timeoutMillis, listener);
   }
 
   /** Sends a serialized query. */

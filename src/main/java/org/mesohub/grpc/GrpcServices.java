@@ -41,7 +41,6 @@ import org.mesohub.grpc.service.Reflection;
 import org.mesohub.grpc.service.ReportApi;
 import org.mesohub.grpc.service.SensorApi;
 import org.mesohub.grpc.service.StationApi;
-import org.mesohub.heap.HeapPlan;
 import org.mesohub.http.Readiness;
 import org.mesohub.http.WebGuard;
 import org.mesohub.settings.RememberedAnswers;
@@ -109,28 +108,6 @@ public record GrpcServices(
         null);
   }
 
-  /** Creates services with a separate budget for statistics. */
-  public GrpcServices(
-      NodeApi node,
-      ResultCache results,
-      RelayTurns objects,
-      Principals principals,
-      GrpcMetrics metrics,
-      Readiness readiness,
-      @Nullable ClusterApi cluster,
-      @Nullable Federated federation) {
-    this(
-        node,
-        results,
-        objects,
-        principals,
-        metrics,
-        readiness,
-        cluster,
-        federation,
-        new WebGuard(HeapPlan.HEAP_BYTES));
-  }
-
   /**
    * The dependencies of the federation service.
    *
@@ -145,11 +122,6 @@ public record GrpcServices(
       @Nullable Function<ServiceContext, Service> links,
       Owners owners) {
     public Federated {}
-
-    /** Without replicated settings. */
-    public Federated(FederationApi api, SharedPeers list, String nodeId) {
-      this(api, list, nodeId, List.of(), null, Owners.NONE);
-    }
   }
 
   private LegacyAccessPolicy legacyPolicy() {

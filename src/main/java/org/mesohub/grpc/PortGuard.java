@@ -37,31 +37,6 @@ public final class PortGuard {
   private final BooleanSupplier saturated;
   private final ToLongFunction<String> queueDelayNanos;
 
-  /** Creates a guard that assumes no queries are queued. */
-  public PortGuard(PortLimits limits) {
-    this(limits, () -> false, caller -> 0);
-  }
-
-  /**
-   * @param saturated whether reads are waiting for a slot
-   * @param queueDelayNanos estimates the wait for admission of a caller's next query
-   */
-  public PortGuard(
-      PortLimits limits, BooleanSupplier saturated, ToLongFunction<String> queueDelayNanos) {
-    this(limits, saturated, queueDelayNanos, new SendBudget(Long.MAX_VALUE));
-  }
-
-  /**
-   * @param sendBudget shared by all ports of the node
-   */
-  public PortGuard(
-      PortLimits limits,
-      BooleanSupplier saturated,
-      ToLongFunction<String> queueDelayNanos,
-      SendBudget sendBudget) {
-    this(limits, saturated, queueDelayNanos, sendBudget, false);
-  }
-
   /**
    * @param partialAllowed whether JSON calls may lack rows of other clusters unless the request
    *     says otherwise

@@ -22,13 +22,6 @@ public final class HttpVerticle extends VerticleBase implements Handler<HttpServ
 
   /**
    * @param registry null when metrics are not to be served
-   */
-  public HttpVerticle(Readiness readiness, @Nullable PrometheusMeterRegistry registry) {
-    this(readiness, registry, null);
-  }
-
-  /**
-   * @param registry null when metrics are not to be served
    * @param web null when no data are to be served
    */
   public HttpVerticle(

@@ -286,11 +286,6 @@ public final class Outflow {
     }
   }
 
-  /** Whether nothing more will be sent or is charged. */
-  public boolean isClosed() {
-    return closed;
-  }
-
   /** Drops what is queued and releases the account; idempotent. */
   public void close() {
     closed = true;

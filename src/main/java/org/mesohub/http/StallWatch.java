@@ -25,14 +25,6 @@ public final class StallWatch {
 
   /**
    * @param allowedMillis the current limit
-   * @param onTimeout called on timeout with the length of the stall in milliseconds
-   */
-  public StallWatch(Vertx vertx, LongSupplier allowedMillis, LongConsumer onTimeout) {
-    this(vertx, allowedMillis, () -> 0, onTimeout);
-  }
-
-  /**
-   * @param allowedMillis the current limit
    * @param progress a counter that changes while the client reads, however slowly
    * @param onTimeout called on timeout with the length of the stall in milliseconds
    */

@@ -123,11 +123,6 @@ public final class Ingest implements AutoCloseable {
   public record Settings(
       Path spillFolder, NetworkRules networks, IngestLimits limits, Profiles profiles) {
     public Settings {}
-
-    /** Creates settings with the built-in format profiles. */
-    public Settings(Path spillFolder, NetworkRules networks, IngestLimits limits) {
-      this(spillFolder, networks, limits, Profiles.SHIPPED);
-    }
   }
 
   /**
@@ -190,36 +185,6 @@ public final class Ingest implements AutoCloseable {
   private final StreamingPutSession.Shared shared;
   private final Map<PutOptions.Series, PutSeries> series =
       Collections.synchronizedMap(new WeakHashMap<>());
-
-  /**
-   * @param clockMicros wall clock, microseconds since 1970
-   */
-  public Ingest(
-      Vertx vertx,
-      WorkerExecutor workers,
-      CatalogueLog catalogue,
-      QueryEngine engine,
-      ChunkStore store,
-      RejectStore rejects,
-      Leases leases,
-      Pins pins,
-      Settings settings,
-      Space space,
-      LongSupplier clockMicros) {
-    this(
-        vertx,
-        workers,
-        catalogue,
-        engine,
-        store,
-        new StationRegister(store),
-        rejects,
-        leases,
-        pins,
-        settings,
-        space,
-        clockMicros);
-  }
 
   /**
    * @param stations the register that reads use, so that writes are compared with what readers see

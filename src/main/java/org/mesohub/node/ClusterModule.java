@@ -337,10 +337,6 @@ final class ClusterModule implements AutoCloseable {
     return membership;
   }
 
-  NodePeers nodes() {
-    return nodes;
-  }
-
   ClusterMonitor monitor() {
     return monitor;
   }

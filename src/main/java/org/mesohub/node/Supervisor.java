@@ -8,7 +8,6 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -133,14 +132,6 @@ public final class Supervisor {
       node = starting;
     }
     return close();
-  }
-
-  /**
-   * Applies what can change at run time from a configuration file, and logs the outcome. An invalid
-   * file changes nothing. While a node is starting, this happens when it has started. Blocks.
-   */
-  public void reload(Path file) {
-    reload(new ConfigSource(file, Map.of()));
   }
 
   /** Like {@link #reload(Path)}; returns whether the configuration is applied now. */

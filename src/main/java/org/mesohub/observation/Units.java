@@ -122,11 +122,6 @@ public final class Units {
     return conversion(from, to).apply(value);
   }
 
-  /** The target unit of a variable in a unit system. */
-  public static String target(Variable variable, UnitSystem system) {
-    return VariableDictionary.unit(variable, system);
-  }
-
   private static Conversion between(String from, String to) {
     Unit a = get(from);
     Unit b = get(to);

@@ -31,14 +31,6 @@ public final class AnswerCheck {
   private @Nullable StationKey lastStation;
   private long lastTime;
 
-  /**
-   * @param range times that were asked for
-   * @param wanted what is kept of it
-   */
-  public AnswerCheck(Order order, TimeRange range, Wanted wanted) {
-    this(order, range, wanted, false);
-  }
-
   /** The same where a key may repeat, as in the result of a {@link VersionRead}. */
   public AnswerCheck(Order order, TimeRange range, Wanted wanted, boolean versions) {
     this.versions = versions;

@@ -19,15 +19,6 @@ public final class AnswerRest {
   private final boolean versions;
   private @Nullable RowKey after;
 
-  /**
-   * @param columns of the answer that broke off
-   * @param of columns of the one that takes its place; see {@link #fits}
-   * @param after the last row that was taken; null: none
-   */
-  public AnswerRest(Order order, List<Column> columns, List<Column> of, @Nullable RowKey after) {
-    this(order, columns, of, after, false);
-  }
-
   /** The same for a {@link VersionRead}: the last key is repeated, as it may have more versions. */
   public AnswerRest(
       Order order,

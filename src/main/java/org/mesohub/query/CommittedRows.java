@@ -49,11 +49,6 @@ public final class CommittedRows implements AutoCloseable {
   /** The rows that did not fit into the last batch. */
   private @Nullable AnswerBatch carried;
 
-  /** Opens no chunk before it is pulled. */
-  public CommittedRows(QueryEngine engine, CatalogueState at, Day day, Span span) {
-    this(engine, at, day, span, DisclosedVersions.WHOLE);
-  }
-
   /** The same with only the cells that the other cluster may have. */
   public CommittedRows(
       QueryEngine engine, CatalogueState at, Day day, Span span, DisclosedVersions disclosed) {

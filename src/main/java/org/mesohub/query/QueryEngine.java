@@ -48,14 +48,6 @@ public final class QueryEngine {
   }
 
   /**
-   * An engine that computes up to {@code lookAhead} pieces of about 2 MB ahead of the reader on
-   * other threads.
-   */
-  public QueryEngine(ChunkSource chunks, Executor workers, int lookAhead) {
-    this(chunks, new VersionRank(Set.of()), ListedStations.NONE, workers, lookAhead);
-  }
-
-  /**
    * @param rank which versions win
    * @param workers threads for computing ahead, null for none
    * @param lookAhead pieces of work of one answer computed ahead of its reader
@@ -198,12 +190,6 @@ public final class QueryEngine {
   /** Whether a selection includes a renamed station. */
   public static boolean coversRenamed(CatalogueState at, Selection selection) {
     return !RenamedIds.of(at, Query.of(selection)).isEmpty();
-  }
-
-  /** The latest row of each station among those selected, in order of (network, station). */
-  public Answer latest(
-      CatalogueState at, Selection selection, List<String> variables, String units) {
-    return latest(at, Query.builder(selection).variables(variables).units(units).build());
   }
 
   /** The latest row of each station for a query without history; its limit is ignored. */

@@ -107,17 +107,6 @@ public sealed interface ScanHint {
 
     public Sums {}
 
-    /** By station. */
-    public Sums(
-        List<Column> quantities, String interval, Supplier<TimeKey> buckets, long stepMicros) {
-      this(quantities, interval, buckets, stepMicros, true, false);
-    }
-
-    /** Without a grid. */
-    public Sums(List<Column> quantities, String interval, Supplier<TimeKey> buckets) {
-      this(quantities, interval, buckets, 0);
-    }
-
     /** What other clusters may send instead of single rows; null if they may not. */
     public @Nullable SumGrid grid() {
       return SumGrid.isValid(quantities, stepMicros) ? new SumGrid(quantities, stepMicros) : null;

@@ -76,26 +76,4 @@ public interface TileStore {
     /** Makes the files of the period obsolete. */
     void abandon();
   }
-
-  /** Asks for files of one period to be built in order. The query engine does not use it. */
-  void request(List<Build> files);
-
-  /** The recipe of a file. */
-  interface Build {
-    String file();
-
-    TimeRange period();
-
-    /** Writes the file from a pinned state. Blocks; stops if the thread is interrupted. */
-    Outcome write(CatalogueState at, OutputStream out) throws IOException;
-  }
-
-  /** The result of a build. */
-  enum Outcome {
-    WRITTEN,
-    /** The period has changed since the request. */
-    OBSOLETE,
-    /** The period has too many rows or distinct texts; a retry would fail as well. */
-    TOO_LARGE
-  }
 }

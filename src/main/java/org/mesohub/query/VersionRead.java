@@ -79,11 +79,6 @@ public record VersionRead(List<Days> unfiltered) {
           deletions.stream().map(t -> t.exported(holder)).toList(), listed, moved, edits);
     }
 
-    /** For a cluster that must not learn of some networks. */
-    public Context without(Set<String> networks) {
-      return filtered(network -> !networks.contains(network));
-    }
-
     /** Only what concerns the selected networks; an empty set selects all. */
     @Internal
     public Context within(Set<String> networks) {

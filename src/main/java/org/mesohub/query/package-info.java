@@ -10,7 +10,7 @@
  *       DecodedChunk}, {@link TileStore}, {@link TileSettings}.
  *   <li>Results: {@link Answer}, {@link AnswerHeader}, {@link AnswerBatch}, {@link AnswerSources},
  *       {@link RowSources}, {@link BatchConsumer}, {@link Channels}, {@link HistoryColumns}, {@link
- *       LatestFold}, {@link StuckValues}.
+ *       LatestFold}.
  *   <li>Federation: {@link RowMerge}, {@link AnswerMerge}, {@link VersionMerge}, {@link
  *       VersionRead}, {@link AnswerCheck}, {@link AnswerRest}, {@link SumGrid}, {@link
  *       CommittedRows}.

@@ -118,16 +118,6 @@ public record Report(
 
   public record Note(String topic, String text) {}
 
-  /**
-   * Throws {@link ReportRequest.NoDataException}.
-   *
-   * @param statistics the result of {@link ReportRequest#statistics}
-   */
-  public static Report of(
-      ReportRequest request, List<StatisticsRow> statistics, Provenance provenance) {
-    return of(request, statistics, provenance, provenance.site.key());
-  }
-
   /** The same for a reader who knows the station by another key. */
   public static Report of(
       ReportRequest request,

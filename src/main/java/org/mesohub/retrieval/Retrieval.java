@@ -45,18 +45,6 @@ public final class Retrieval {
   private final QueueDelay delay;
   private final ReadProfile totals;
 
-  /**
-   * @param queriesMax the most concurrent queries of clients; further ones wait in {@link Turns}
-   */
-  public Retrieval(
-      CatalogueLog catalogue,
-      QueryEngine engine,
-      Pins pins,
-      WorkerExecutor workers,
-      int queriesMax) {
-    this(catalogue, engine, pins, workers, queriesMax, catalogue::linearizable);
-  }
-
   /** Creates a read path with a custom read barrier in place of the leader's ReadIndex. */
   public Retrieval(
       CatalogueLog catalogue,
@@ -267,11 +255,6 @@ public final class Retrieval {
   /** How long queries have lately waited for threads; 0 unless they lack CPU. */
   public long queueDelayNanos() {
     return delay.nanos(System.nanoTime());
-  }
-
-  /** Counts the matching rows. Like a query, it takes a slot. */
-  public Future<Counted> count(Selection selection, long asOfCommit) {
-    return count(selection, asOfCommit, Quality.KEEP);
   }
 
   /** Counts the rows that match after quality checks. */

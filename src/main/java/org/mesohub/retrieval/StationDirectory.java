@@ -157,10 +157,6 @@ public final class StationDirectory {
     }
   }
 
-  public StationDirectory(ChunkSource chunks, StationRegister register) {
-    this(chunks, register, SummaryStore.NONE);
-  }
-
   public StationDirectory(ChunkSource chunks, StationRegister register, SummaryStore saved) {
     this.register = register;
     Cache<Object, ChunkStations> summaries =

@@ -105,14 +105,6 @@ public final class StationRegister implements ListedStations {
     this.restricted = restricted;
   }
 
-  /** The current descriptions of a pinned state, ascending; blocks. */
-  public SortedMap<StationKey, StationDescription> of(CatalogueState state) {
-    DescribedStations described = described(state);
-    var all = new TreeMap<StationKey, StationDescription>();
-    described.keys().forEach(key -> all.put(key, described.describe(key, now(state))));
-    return all;
-  }
-
   /** The time as of which a state lists its stations. */
   static long now(CatalogueState state) {
     return state.timeMicros() + CLOCK_SKEW_MICROS;

@@ -1,10 +1,8 @@
 package org.mesohub.retrieval;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -204,27 +202,6 @@ public final class TileCache implements TileStore, AutoCloseable {
           "tile file {} is unreadable ({}) and will be rebuilt; no rows are lost, but check the disk if this recurs",
           file,
           cause.getMessage());
-    }
-  }
-
-  @Override
-  public void request(List<Build> files) {
-    if (!thread.isShutdown()) {
-      thread.execute(() -> buildAll(files));
-    }
-  }
-
-  private void buildAll(List<Build> files) {
-    try (Pins.Pinned pinned = snapshots.get()) {
-      for (Build file : files) {
-        var bytes = new ByteArrayOutputStream();
-        if (folder.bytes() >= budget() || file.write(pinned.state(), bytes) != Outcome.WRITTEN) {
-          return;
-        }
-        write(file.file(), bytes::writeTo);
-      }
-    } catch (IOException e) {
-      LOG.warn("cannot build a tile file ({}); queries read chunks", e.toString());
     }
   }
 

@@ -13,9 +13,4 @@ import java.util.SortedSet;
  */
 public record About(String cluster, String identity, SortedSet<String> owned, long skippedCommits) {
   public About {}
-
-  /** Of a cluster that was never restored. */
-  public About(String cluster, String identity, SortedSet<String> owned) {
-    this(cluster, identity, owned, 0);
-  }
 }

@@ -33,15 +33,6 @@ public record Forwarding(List<Share> shares, int avoided) {
   /** Maximum number of pairs probed on an event loop; takes a few milliseconds. */
   static final long QUICK_MAX = 1 << 15;
 
-  /**
-   * Plans a query without regard to owners, mirrors or overflow.
-   *
-   * @param held the exact local holdings
-   */
-  public static Forwarding plan(Wanted wanted, Held held, List<PeerView> peers, long nowNanos) {
-    return plan(wanted, held, peers, HeldInPart.NOTHING, nowNanos);
-  }
-
   /** Plans a query, taking owners, mirrors and overflow into account. */
   public static Forwarding plan(
       Wanted wanted, Held held, List<PeerView> peers, HeldInPart overlap, long nowNanos) {

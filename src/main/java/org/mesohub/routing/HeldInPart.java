@@ -31,10 +31,6 @@ public record HeldInPart(
   /** Nothing is owned, mirrored or overflowed. */
   public static final HeldInPart NOTHING = new HeldInPart(Map.of(), NotedDays.NONE, Map.of());
 
-  public boolean isEmpty() {
-    return overflowed.isEmpty() && copied.isEmpty();
-  }
-
   /**
    * Extends network ownership for a query: a peer that stores overflow rows of a network that this
    * cluster owns also counts as its owner.

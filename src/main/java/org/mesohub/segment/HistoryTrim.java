@@ -25,14 +25,6 @@ public final class HistoryTrim {
   /** Whether a cell gives way only to one of the same source. */
   private final boolean bySource;
 
-  /**
-   * @param floor oldest commit whose state must be kept; 0 keeps everything
-   * @param owned as in {@link Fold}
-   */
-  public HistoryTrim(long floor, Set<String> owned) {
-    this(floor, new VersionRank(owned));
-  }
-
   /** The same by a rank. */
   public HistoryTrim(long floor, VersionRank rank) {
     this(floor, rank, false);

@@ -67,15 +67,6 @@ public final class RevertDiff {
   private final Function<RowKey, List<RepeatedCells.Repeat>> repeats;
 
   /**
-   * @param before the logical view without the revert
-   * @param after the logical view with it
-   */
-  public RevertDiff(
-      List<Tombstone> physical, List<Tombstone> before, List<Tombstone> after, VersionRank rank) {
-    this(physical, before, after, rank, key -> List.of(), null);
-  }
-
-  /**
    * Keeps the cells that puts repeated; {@code repeats} gives those of a key, oldest first.
    *
    * @param after equal to {@code before} to correct only the precedence between joined ids
@@ -145,14 +136,6 @@ public final class RevertDiff {
     obsolete.and(visible(batch, physical));
     obsolete.andNot(visible(batch, after));
     return obsolete;
-  }
-
-  /**
-   * @param added hide all {@link #obsolete} versions, and perhaps more versions of earlier reverts,
-   *     which are then written again
-   */
-  public Result apply(VersionBatch batch, List<Tombstone> added) {
-    return apply(batch, added, sources -> {});
   }
 
   /** For each row that keeps repeated cells, passes the sources of those puts to {@code kept}. */

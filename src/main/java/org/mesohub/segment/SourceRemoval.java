@@ -53,14 +53,6 @@ public final class SourceRemoval {
   private int nextGroup;
   private long correctedRows;
 
-  /**
-   * @param lastCommit later versions of the source count as another source's
-   * @param input the new rows as sorted windows that share no key; not closed
-   */
-  public SourceRemoval(String source, long lastCommit, VersionCursor input, VersionRank rank) {
-    this(source, lastCommit, input, rank, network -> true);
-  }
-
   /** The same within some networks; rows of the source in others stay as they are. */
   public SourceRemoval(
       String source,

@@ -188,10 +188,6 @@ public final class LocalNode implements NodeApi {
   private final boolean skipsDamage;
   private final long startedNanos;
 
-  public LocalNode(Parts parts, Self self) {
-    this(parts, self, Overviews.NONE);
-  }
-
   public LocalNode(Parts parts, Self self, Overviews overviews) {
     this(
         parts,

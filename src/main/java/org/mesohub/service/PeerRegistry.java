@@ -15,7 +15,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
@@ -80,14 +79,6 @@ public final class PeerRegistry implements SharedPeers {
   private final Settings settings;
   private final Supplier<PeerTable> table;
 
-  /**
-   * @param cluster name of this one
-   */
-  public PeerRegistry(
-      Vertx vertx, CatalogueLog catalogue, String cluster, List<NodeConfig.Peer> configured) {
-    this(vertx, catalogue, () -> cluster, configured);
-  }
-
   public PeerRegistry(
       Vertx vertx,
       CatalogueLog catalogue,
@@ -117,11 +108,6 @@ public final class PeerRegistry implements SharedPeers {
     catalogue
         .submit(Registers.entry(IDENTITY, 0, ByteString.copyFrom(random)))
         .onFailure(e -> LOG.debug("this cluster has no identity yet: {}", e.toString()));
-  }
-
-  /** The registers that {@link #peers} reads. */
-  public SortedMap<String, Registers.Value> entries() {
-    return catalogue.state().registers().startingWith(PREFIX);
   }
 
   /** Those of now, by name. One that this release cannot read is left out, and told of. */

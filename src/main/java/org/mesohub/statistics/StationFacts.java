@@ -1,6 +1,5 @@
 package org.mesohub.statistics;
 
-import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
 import org.mesohub.observation.StationKey;
@@ -26,24 +25,4 @@ public record StationFacts(
     NavigableMap<Long, Long> intervals,
     GaugeRecord gauges) {
   public StationFacts {}
-
-  /** Of a station with one zone. */
-  public StationFacts(
-      StationKey key,
-      String zone,
-      double longitude,
-      long firstMicros,
-      long lastMicros,
-      List<String> variables) {
-    this(
-        key,
-        zone,
-        longitude,
-        firstMicros,
-        lastMicros,
-        variables,
-        false,
-        Collections.emptyNavigableMap(),
-        GaugeRecord.NONE);
-  }
 }

@@ -50,31 +50,6 @@ public record Site(
         GaugeRecord.NONE);
   }
 
-  public Site(
-      StationKey key,
-      String latitude,
-      String longitude,
-      String elevation,
-      String name,
-      String state,
-      String country,
-      String networkName,
-      String status,
-      String timeZone,
-      long firstMicros,
-      long lastMicros,
-      long rows,
-      List<String> variables) {
-    this(
-        key,
-        Description.of(
-            latitude, longitude, elevation, name, state, country, networkName, status, timeZone),
-        firstMicros,
-        lastMicros,
-        rows,
-        variables);
-  }
-
   /** A station of which only the key is known. */
   public static Site of(StationKey key) {
     return new Site(key, Description.NONE, 0, 0, 0, List.of());

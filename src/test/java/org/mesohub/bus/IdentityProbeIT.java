@@ -154,7 +154,12 @@ class IdentityProbeIT {
   private Future<Node> start(String cluster, Member self, Member other) {
     var membership = new Membership(new Members(self.id(), List.of(self, other)));
     var options = new VertxOptions().setEventLoopPoolSize(1).setWorkerPoolSize(2);
-    return ClusteredBus.start(options, cluster, membership, Optional.of(tls))
+    return ClusteredBus.start(
+            options,
+            cluster,
+            membership,
+            new ClusteredBus.Bind(membership.now().self().host()),
+            Optional.of(tls))
         .compose(
             vertx -> {
               var endpoint = new BusEndpoint(vertx, cluster, self.id(), List.of(other.id()));

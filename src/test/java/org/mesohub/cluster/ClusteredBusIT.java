@@ -6,6 +6,8 @@ import com.hazelcast.core.Hazelcast;
 import com.hazelcast.core.HazelcastInstance;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
 import org.assertj.core.api.InstanceOfAssertFactories;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -39,7 +41,7 @@ class ClusteredBusIT {
       }
       trio.submit("d");
       Trio.Node leader = trio.awaitLeader();
-      leader.log.admin().handOver().get();
+      leader.log.admin().handOver(List.of(Set.of())).get();
       trio.submit("e");
       trio.awaitEqualStates();
       assertThat(trio.awaitLeader().machine.entries()).contains("a", "c", "d", "e");

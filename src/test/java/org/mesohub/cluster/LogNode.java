@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.ratis.conf.Parameters;
@@ -42,7 +43,11 @@ final class LogNode {
     Membership membership = new Membership(all);
     Vertx vertx =
         ClusteredBus.start(
-                new VertxOptions().setEventLoopPoolSize(2), "uni", membership, Optional.empty())
+                new VertxOptions().setEventLoopPoolSize(2),
+                "uni",
+                membership,
+                new ClusteredBus.Bind(membership.now().self().host()),
+                Optional.empty())
             .await(2, TimeUnit.MINUTES);
     BusEndpoint endpoint =
         new BusEndpoint(vertx, "uni", all.selfId(), all.others().stream().map(Member::id).toList());
@@ -63,6 +68,7 @@ final class LogNode {
                     parameters,
                     new RaftConfig.Peers(new BusCalls(endpoint, lifelines), membership))),
             new LedgerMachine(),
+            LogWitness.NONE,
             () -> System.currentTimeMillis() * 1_000);
     vertx.deployVerticle(verticle).await(1, TimeUnit.MINUTES);
     RatisLog log = verticle.log();
@@ -72,7 +78,7 @@ final class LogNode {
     writer.setDaemon(true);
     writer.start();
     System.in.readAllBytes();
-    log.admin().handOver().get(5, TimeUnit.SECONDS);
+    log.admin().handOver(List.of(Set.of())).get(5, TimeUnit.SECONDS);
     lifelines.close();
     watchdog.close();
     vertx.close().await(1, TimeUnit.MINUTES);

@@ -25,7 +25,7 @@ public final class RaftFixture implements AutoCloseable {
   final VertxTimers timers = new VertxTimers(vertx);
 
   private RaftFixture(RaftConfig config) {
-    verticle = new RaftVerticle(config, machine, clockMicros::incrementAndGet);
+    verticle = new RaftVerticle(config, machine, LogWitness.NONE, clockMicros::incrementAndGet);
   }
 
   public static RaftFixture start(RaftConfig config) throws Exception {

@@ -60,7 +60,7 @@ class ReplayIT {
             return super.snapshot();
           }
         };
-    var verticle = new RaftVerticle(config, slow, () -> 1);
+    var verticle = new RaftVerticle(config, slow, LogWitness.NONE, () -> 1);
     verticle.stallMillis = 5_000;
     RaftFixture.await(vertx.deployVerticle(verticle));
 
@@ -75,7 +75,7 @@ class ReplayIT {
       fixture.submit(LedgerMachine.STALL);
     }
     var stalling = new LedgerMachine();
-    var verticle = new RaftVerticle(config, stalling, () -> 1);
+    var verticle = new RaftVerticle(config, stalling, LogWitness.NONE, () -> 1);
     verticle.stallMillis = 200;
     try (var log = new CapturedLog()) {
       Future<String> deployed = vertx.deployVerticle(verticle);

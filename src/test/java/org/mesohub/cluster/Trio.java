@@ -103,7 +103,13 @@ public final class Trio implements AutoCloseable {
       vertx =
           local != null
               ? local
-              : await(ClusteredBus.start(options(), "uni", membership, Optional.of(tls)));
+              : await(
+                  ClusteredBus.start(
+                      options(),
+                      "uni",
+                      membership,
+                      new ClusteredBus.Bind(membership.now().self().host()),
+                      Optional.of(tls)));
 
       List<String> peers = ids.stream().filter(p -> !p.equals(id)).toList();
       endpoint =
@@ -113,7 +119,8 @@ public final class Trio implements AutoCloseable {
       await(endpoint.start());
       watchdog = new BusWatchdog(endpoint, membership);
       lifelines = new Lifelines(vertx, membership, tls);
-      verticle = new RaftVerticle(config(id), machine, clockMicros::incrementAndGet);
+      verticle =
+          new RaftVerticle(config(id), machine, LogWitness.NONE, clockMicros::incrementAndGet);
       deploying =
           vertx.deployVerticle(
               new VertxTimers(vertx, local == null ? 1 : HANDSHAKE_SPEED).hosting(verticle));

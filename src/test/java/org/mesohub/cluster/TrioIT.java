@@ -211,7 +211,7 @@ class TrioIT {
     try (Trio trio = Trio.steady(folder)) {
       Trio.Node old = trio.awaitLeader();
       trio.submit("before");
-      old.log.admin().handOver().get(60, TimeUnit.SECONDS);
+      old.log.admin().handOver(List.of(Set.of())).get(60, TimeUnit.SECONDS);
       trio.await("another leads", () -> !old.log.status().isLeader());
       Trio.Node next = trio.awaitLeaderOtherThan(old.id);
       trio.submit("after");
@@ -232,7 +232,7 @@ class TrioIT {
                 prepared.add(id);
                 return ready;
               });
-      CompletableFuture<Void> handedOver = old.log.admin().handOver();
+      CompletableFuture<Void> handedOver = old.log.admin().handOver(List.of(Set.of()));
       Trio.await(old.send("meanwhile"));
       assertThat(old.log.admin().isLeaving()).isFalse();
       ready.complete(null);
@@ -243,7 +243,7 @@ class TrioIT {
       next.log
           .admin()
           .prepareBy(id -> CompletableFuture.failedFuture(new IllegalStateException("cannot")));
-      next.log.admin().handOver().get(60, TimeUnit.SECONDS);
+      next.log.admin().handOver(List.of(Set.of())).get(60, TimeUnit.SECONDS);
       trio.awaitLeaderOtherThan(next.id);
       trio.submit("after");
       assertThat(next.machine.entries()).contains("meanwhile");
@@ -275,7 +275,7 @@ class TrioIT {
                   return readyWhenAsked;
                 });
         CompletableFuture<Void> handedOver =
-            asked ? slow.log.admin().transfer("") : slow.log.admin().handOver();
+            asked ? slow.log.admin().transfer("") : slow.log.admin().handOver(List.of(Set.of()));
         slow.machine.release.countDown();
         handedOver.get(60, TimeUnit.SECONDS);
         assertThat(readyWhenAsked).isCompletedWithValue(true);
@@ -353,7 +353,7 @@ class TrioIT {
           });
       Trio.Node first = trio.awaitLeader();
       trio.await("told", () -> last(told.get(first.id)).ready());
-      first.log.admin().handOver().get(60, TimeUnit.SECONDS);
+      first.log.admin().handOver(List.of(Set.of())).get(60, TimeUnit.SECONDS);
       Trio.Node second = trio.awaitLeaderOtherThan(first.id);
       trio.await("told", () -> last(told.get(second.id)).ready());
       trio.await("told", () -> last(told.get(first.id)).leaderId().equals(second.id));

@@ -34,7 +34,7 @@ class AlertReaderTest {
     assertThat(EffectiveConfig.render(config))
         .doesNotContain("SECRET")
         .contains("at chat.example.org;", "for: 2h", "port: 587", "tls: starttls");
-    var change = Reconfiguration.of(ConfigFile.defaults(), config);
+    var change = Reconfiguration.of(ConfigFile.defaults(), config, false);
     assertThat(change.effective().alerts()).isEqualTo(config.alerts());
     assertThat(change.needRestart()).doesNotContain("alerts", "mail");
   }

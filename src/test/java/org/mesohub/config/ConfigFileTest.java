@@ -80,30 +80,32 @@ class ConfigFileTest {
 
     assertThat(config)
         .isEqualTo(
-            new NodeConfig(
-                "a",
-                7,
-                NodeConfig.Cluster.alone("utah"),
-                Path.of("/var/lib/mesohub"),
-                new HostPort("::", 9000),
-                null,
-                null,
-                "mongodb://u:p@h/db",
-                java.util.List.of(
-                    new NodeConfig.Token("feed", "feed-secret-1", Set.of(Right.PUT)),
-                    new NodeConfig.Token("boss", "boss-secret-1", Set.of(Right.values()))),
-                new History(30),
-                Long.MAX_VALUE,
-                null,
-                new NodeConfig.Networks("8", Map.of("KSL", "8"), Map.of("8", "CC0-1.0")),
-                Map.of("8", "utah"),
-                new NodeConfig.Limits(10L << 30, 2, 3, 8L << 20, 1L << 30),
-                new NodeConfig.Cache(
-                    false, List.of(new HostPort("10.0.0.1", 11211)), 2L << 20, 3L << 20),
-                new NodeConfig.Compaction(false, Duration.ofHours(2)),
-                new NodeConfig.Metrics(false),
-                NodeConfig.Federation.NONE,
-                new NodeConfig.Objects(true, Duration.ofHours(2))));
+            ConfigFile.defaults().toBuilder()
+                .nodeId("a")
+                .nodeNumber(7)
+                .cluster(NodeConfig.Cluster.alone("utah"))
+                .data(Path.of("/var/lib/mesohub"))
+                .listen(new HostPort("::", 9000))
+                .mongoUri("mongodb://u:p@h/db")
+                .tokens(
+                    java.util.List.of(
+                        new NodeConfig.Token("feed", "feed-secret-1", Set.of(Right.PUT)),
+                        new NodeConfig.Token("boss", "boss-secret-1", Set.of(Right.values()))))
+                .history(new History(30))
+                .capacityBytes(Long.MAX_VALUE)
+                .networks(
+                    new NodeConfig.Networks(
+                        "8", Map.of("KSL", "8"), Map.of("8", "CC0-1.0"), Map.of()))
+                .owner(Map.of("8", "utah"))
+                .limits(new NodeConfig.Limits(10L << 30, 2, 3, 8L << 20, 1L << 30))
+                .cache(
+                    new NodeConfig.Cache(
+                        false, List.of(new HostPort("10.0.0.1", 11211)), 2L << 20, 3L << 20))
+                .compaction(new NodeConfig.Compaction(false, Duration.ofHours(2)))
+                .metrics(new NodeConfig.Metrics(false))
+                .federation(NodeConfig.Federation.NONE)
+                .objects(new NodeConfig.Objects(true, Duration.ofHours(2)))
+                .build());
     assertThat(EffectiveConfig.render(config)).doesNotContain("secret", ":p@").contains(":***@");
     assertThat(config.toString()).doesNotContain("boss-secret");
   }
@@ -207,11 +209,11 @@ class ConfigFileTest {
         .isEqualTo(
             new NodeConfig.Federation(
                 List.of(
-                    new NodeConfig.Peer(
+                    TestPeers.of(
                         "idaho",
                         List.of(new HostPort("a.example", 1), new HostPort("b.example", 2)),
                         "idaho-secret"),
-                    new NodeConfig.Peer("nevada", List.of(new HostPort("c.example", 3)), null)),
+                    TestPeers.of("nevada", List.of(new HostPort("c.example", 3)), null)),
                 Duration.ofSeconds(3),
                 2,
                 true));

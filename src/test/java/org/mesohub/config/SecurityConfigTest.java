@@ -85,15 +85,16 @@ class SecurityConfigTest {
   void a_reload_reports_what_needs_a_restart_and_never_exposes_data() throws Exception {
     NodeConfig running = parse(READER);
     String reloadable = TOKEN.formatted("rights: [put]") + "log: {level: debug}\n";
-    assertThat(Reconfiguration.of(running, parse(reloadable + "retention: 9d")))
+    assertThat(Reconfiguration.of(running, parse(reloadable + "retention: 9d"), false))
         .isEqualTo(new Reconfiguration(parse(reloadable), List.of("retention")));
-    assertThatThrownBy(() -> Reconfiguration.of(running, parse("")))
+    assertThatThrownBy(() -> Reconfiguration.of(running, parse(""), false))
         .hasMessageContaining("everyone all rights");
     assertThatThrownBy(
             () ->
                 Reconfiguration.of(
                     running,
-                    parse("security: {anonymous: [read]}\nfederation: {policies: {a: private}}")))
+                    parse("security: {anonymous: [read]}\nfederation: {policies: {a: private}}"),
+                    false))
         .hasMessageContaining("federation.policies");
   }
 
@@ -102,7 +103,7 @@ class SecurityConfigTest {
     assertThatThrownBy(
             () ->
                 Reconfiguration.of(
-                    parse(READER), parse(READER + "federation: {policies: {a: private}}")))
+                    parse(READER), parse(READER + "federation: {policies: {a: private}}"), false))
         .hasMessageContaining("federation.policies has changed");
   }
 

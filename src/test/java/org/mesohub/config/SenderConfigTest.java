@@ -49,13 +49,13 @@ class SenderConfigTest {
     NodeConfig running = parse(1, "network: n, station: B, key: XXoldkey");
     String entry = "network: n, station: B, keyFile: b.key";
 
-    Reconfiguration change = Reconfiguration.of(running, parse(1, entry));
+    Reconfiguration change = Reconfiguration.of(running, parse(1, entry), false);
 
     assertThat(change.effective().senders().consoles().get(1).key()).isEqualTo("XXfromfile");
     assertThat(change.needRestart()).isEmpty();
     assertThat(EffectiveConfig.render(running) + running)
         .contains("station: B")
         .doesNotContain("XX");
-    assertThat(Reconfiguration.of(running, parse(2, entry)).needRestart()).isEmpty();
+    assertThat(Reconfiguration.of(running, parse(2, entry), false).needRestart()).isEmpty();
   }
 }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.mesohub.catalog.Restorations;
 import org.mesohub.hash.Sha256;
 import org.mesohub.observation.TimeRange;
 
@@ -23,7 +24,7 @@ class SnapshotTest {
           LocalDate.of(2018, 3, 32 - versions.length + i),
           new Snapshot.DayState(versions[i], "f" + versions[i]));
     }
-    return new Snapshot(cluster, commit, days);
+    return new Snapshot(cluster, commit, days, Restorations.NONE);
   }
 
   @Test

@@ -15,6 +15,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.Backups;
+import org.mesohub.api.Damage;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.PutOptions;
@@ -32,6 +33,8 @@ import org.mesohub.query.AnswerSources;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.segment.Origin;
+import org.mesohub.station.Description;
+import org.mesohub.station.RecordHistory;
 import org.mesohub.store.RejectStore.Rejected;
 import org.pcollections.TreePVector;
 
@@ -267,7 +270,7 @@ public final class FakeNode implements NodeApi {
 
   @Override
   public Future<ScrubStatus> scrub(boolean start) {
-    return answer(new ScrubStatus(start ? 8 : 7, start, 10, 9, 1_000, 2, 1, ""));
+    return answer(new ScrubStatus(start ? 8 : 7, start, 10, 9, 1_000, 2, 1, "", Damage.UNCHECKED));
   }
 
   @Override
@@ -319,7 +322,9 @@ public final class FakeNode implements NodeApi {
             "0.1",
             11,
             List.of("127.0.0.1"),
-            Set.of("8")));
+            Set.of("8"),
+            Damage.UNCHECKED,
+            List.of()));
   }
 
   @Override
@@ -344,21 +349,15 @@ public final class FakeNode implements NodeApi {
   static StationInfo station(StationKey key) {
     return new StationInfo(
         key,
-        "40.5",
-        "-111.9",
-        "1288",
+        Description.of(
+            "40.5", "-111.9", "1288", "Name", "UT", "US", "Net", "ACTIVE", "America/Denver"),
         1,
         2,
         3,
-        "Name",
-        "UT",
-        "US",
-        "Net",
-        "ACTIVE",
-        "America/Denver",
         "list.csv",
         List.of(),
         List.of(),
-        NodeApi.ListedPlace.NONE);
+        NodeApi.ListedPlace.NONE,
+        RecordHistory.NONE);
   }
 }

@@ -6,11 +6,14 @@ import io.vertx.grpc.server.Service;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.admission.RelayTurns;
+import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.cache.ResultCache;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.http.HttpVerticle;
 import org.mesohub.http.Readiness;
 import org.mesohub.http.Web;
+import org.mesohub.http.WebGuard;
 import org.mesohub.placement.Member;
 import org.mesohub.tls.PeerTls;
 
@@ -45,8 +48,15 @@ public record InternalPort(Vertx vertx, String deployment, Member member, PortGu
             new GrpcMetrics(new SimpleMeterRegistry()),
             new Readiness(vertx, node::ready),
             cluster,
-            null);
-    var guard = new PortGuard(PortLimits.of(Runtime.getRuntime().maxMemory()));
+            null,
+            new WebGuard(HeapPlan.HEAP_BYTES));
+    var guard =
+        new PortGuard(
+            PortLimits.of(Runtime.getRuntime().maxMemory()),
+            () -> false,
+            caller -> 0,
+            new SendBudget(Long.MAX_VALUE),
+            false);
     var http =
         new HttpVerticle(services.readiness(), null, new Web(node, (token, right) -> "", () -> 0));
     PublicPort.await(vertx.deployVerticle(http));

@@ -28,11 +28,14 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Eventually;
 import org.mesohub.VertxTimers;
 import org.mesohub.admission.RelayTurns;
+import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.cache.ResultCache;
+import org.mesohub.heap.HeapPlan;
 import org.mesohub.http.HttpVerticle;
 import org.mesohub.http.Readiness;
 import org.mesohub.http.Web;
+import org.mesohub.http.WebGuard;
 
 /** A public port on loopback over a {@link FakeNode}, and a client to it. */
 public final class PublicPort implements AutoCloseable {
@@ -108,7 +111,7 @@ public final class PublicPort implements AutoCloseable {
       @Nullable ClusterApi cluster,
       long patienceMillis)
       throws Exception {
-    guard = new PortGuard(limits);
+    guard = new PortGuard(limits, () -> false, caller -> 0, new SendBudget(Long.MAX_VALUE), false);
     leaderGuard = guard;
     here = relaying == null ? node : new FakeNode(vertx);
     var http = new HttpVerticle(readiness, registry, new Web(here, principals::demand, () -> 0));
@@ -122,7 +125,8 @@ public final class PublicPort implements AutoCloseable {
             new GrpcMetrics(registry),
             readiness,
             cluster,
-            null);
+            null,
+            new WebGuard(HeapPlan.HEAP_BYTES));
     var options = new GrpcOptions("127.0.0.1", 0, drainMillis);
     deployment =
         await(

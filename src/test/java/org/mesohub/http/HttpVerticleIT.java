@@ -41,7 +41,7 @@ class HttpVerticleIT {
               probes.incrementAndGet();
               return ready;
             });
-    verticle = new HttpVerticle(readiness, registry);
+    verticle = new HttpVerticle(readiness, registry, null);
     await(vertx.deployVerticle(verticle));
     server =
         await(
@@ -74,7 +74,7 @@ class HttpVerticleIT {
 
   @Test
   void metricsThatAreSwitchedOffAreNotFoundWithAWord() throws Exception {
-    var off = new HttpVerticle(new Readiness(vertx, () -> ready), null);
+    var off = new HttpVerticle(new Readiness(vertx, () -> ready), null, null);
     await(vertx.deployVerticle(off));
     await(server.close());
     server = await(vertx.createHttpServer().requestHandler(off).listen(0, "127.0.0.1"));

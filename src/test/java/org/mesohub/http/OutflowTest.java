@@ -111,7 +111,7 @@ class OutflowTest {
         sliced.end(
             () -> atEnd.add(reader.got.copy()),
             false,
-            new StallWatch(vertx, () -> 60_000, cut -> {}));
+            new StallWatch(vertx, () -> 60_000, () -> 0, cut -> {}));
         for (int i = 0; !reader.writes.isEmpty(); i++) {
           if (i == failAt) {
             reader.writes.remove().fail("reset");

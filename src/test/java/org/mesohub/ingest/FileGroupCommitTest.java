@@ -15,6 +15,7 @@ import org.mesohub.ingest.IngestWorld.Row;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.ingest.commit.PreparedCommit;
 import org.mesohub.ingest.commit.PutJob;
+import org.mesohub.segment.Withdrawals;
 
 /** Files that were prepared together, and what happens before their commit. */
 class FileGroupCommitTest {
@@ -30,7 +31,7 @@ class FileGroupCommitTest {
   private static PutJob file(int number, Row... rows) {
     return new PutJob(
         info(new PutOptions.Token("client", number), "file" + number, "content"),
-        new PutRows.Few(batch(rows)),
+        new PutRows.Few(batch(rows), Withdrawals.NONE),
         null,
         new CompletableFuture<>());
   }

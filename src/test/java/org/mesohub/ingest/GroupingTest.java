@@ -14,6 +14,7 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.ingest.IngestWorld.Row;
 import org.mesohub.ingest.buffer.PutRows;
+import org.mesohub.segment.Withdrawals;
 
 /** Which puts share a commit, and that each gets its own answer. */
 class GroupingTest {
@@ -41,7 +42,9 @@ class GroupingTest {
       PutOptions.@Nullable Token token, String source, Row... rows) {
     String content = List.of(rows).toString();
     return world.committer.put(
-        IngestWorld.info(token, source, content), new PutRows.Few(IngestWorld.batch(rows)), null);
+        IngestWorld.info(token, source, content),
+        new PutRows.Few(IngestWorld.batch(rows), Withdrawals.NONE),
+        null);
   }
 
   private static PutOutcome outcome(CompletableFuture<PutOutcome> put) throws Exception {

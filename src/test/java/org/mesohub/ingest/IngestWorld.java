@@ -43,6 +43,7 @@ import org.mesohub.segment.Chunk;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.Manifest;
 import org.mesohub.segment.Origin;
+import org.mesohub.segment.Withdrawals;
 import org.mesohub.store.ChunkStore;
 import org.mesohub.store.RejectStore;
 
@@ -117,7 +118,7 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
   /** Puts rows and waits for the outcome. */
   public PutOutcome put(Row... rows) throws Exception {
     return committer
-        .put(info(null, "s", "?"), new PutRows.Few(batch(rows)), null)
+        .put(info(null, "s", "?"), new PutRows.Few(batch(rows), Withdrawals.NONE), null)
         .get(30, TimeUnit.SECONDS);
   }
 
@@ -148,7 +149,7 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
   }
 
   public static PutInfo info(PutOptions.@Nullable Token token, String source, String content) {
-    var options = new PutOptions(token, source, "", "", "", false, "somebody");
+    var options = PutOptions.builder(source).token(token).principal("somebody").build();
     ChunkId hash = ChunkId.of(content.getBytes(java.nio.charset.StandardCharsets.UTF_8));
     return new PutInfo(
         "P".repeat(26),

@@ -30,6 +30,7 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
 import org.mesohub.api.Refusal;
+import org.mesohub.format.profile.Profiles;
 import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.CellLimits;
@@ -46,7 +47,9 @@ import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.retrieval.Pins;
+import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.RowKey;
+import org.mesohub.segment.Withdrawals;
 
 /** Wide rows from the put to the answer, against a map: exact, and in batches of bounded size. */
 @Tag("long")
@@ -69,10 +72,12 @@ class WideRowsTest {
             world.catalogue,
             world.engine,
             world,
+            new StationRegister(world),
             world,
             world.leases,
             new Pins(),
-            new Ingest.Settings(spill, new NetworkRules("1", Map.of(), Map.of()), limits),
+            new Ingest.Settings(
+                spill, new NetworkRules("1", Map.of(), Map.of()), limits, Profiles.SHIPPED),
             Space.UNLIMITED,
             () -> IngestWorld.NOON);
   }
@@ -142,7 +147,7 @@ class WideRowsTest {
     var station =
         new Selection(
             TimeRange.ALL, List.of(new StationSelector("1", "S7")), Set.of(), null, List.of());
-    var variable = new Query(Selection.ALL, List.of("c0"), "source", 0, false, 0);
+    var variable = Query.builder(Selection.ALL).variables(List.of("c0")).build();
 
     assertThatThrownBy(() -> world.engine.open(world.state(), Query.of(Selection.ALL)))
         .isInstanceOf(InvalidQueryException.class)
@@ -167,7 +172,10 @@ class WideRowsTest {
           rows(100, row -> key(first + row, 0), row -> IntStream.of(first + row), new Random(put))
               .get(0);
       puts.add(
-          world.committer.put(IngestWorld.info(null, "s", "" + put), new PutRows.Few(rows), null));
+          world.committer.put(
+              IngestWorld.info(null, "s", "" + put),
+              new PutRows.Few(rows, Withdrawals.NONE),
+              null));
     }
     go.countDown();
 

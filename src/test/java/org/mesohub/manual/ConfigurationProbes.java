@@ -138,7 +138,7 @@ final class ConfigurationProbes {
     NodeConfig changed = parse(yaml);
     assertThat(changed).as(change).isNotEqualTo(base);
     try {
-      return Reconfiguration.of(base, changed).effective().equals(changed);
+      return Reconfiguration.of(base, changed, false).effective().equals(changed);
     } catch (IllegalStateException refused) {
       return false;
     }

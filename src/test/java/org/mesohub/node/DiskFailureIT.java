@@ -46,7 +46,8 @@ class DiskFailureIT {
     }
 
     assertThat(Node.start(config).cause()).hasMessageContaining("reboot the machine");
-    assertThatThrownBy(() -> new Recovery(config, null)).hasMessageContaining("reboot the machine");
+    assertThatThrownBy(() -> new Recovery(config, null, false))
+        .hasMessageContaining("reboot the machine");
 
     Files.move(mark(), folder.resolve("disk-failed-an-earlier-boot"));
     await(await(Node.start(config)).close());

@@ -224,7 +224,8 @@ class JoinIT {
     long second = version("a");
     await(nodes.remove("a").close());
 
-    try (var recovery = new Recovery(founder("secret").read().config(), earlier.resolve("raft"))) {
+    try (var recovery =
+        new Recovery(founder("secret").read().config(), earlier.resolve("raft"), false)) {
       recovery.apply();
     }
     start("a", founder("secret"));

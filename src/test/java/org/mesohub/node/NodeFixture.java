@@ -232,7 +232,7 @@ public final class NodeFixture implements AutoCloseable {
     NodeConfig usual = config(data, clusterId);
     return usual.toBuilder()
         .listen(new HostPort("127.0.0.1", port))
-        .networks(new NodeConfig.Networks(null, Map.of("KSL", "11"), Map.of()))
+        .networks(new NodeConfig.Networks(null, Map.of("KSL", "11"), Map.of(), Map.of()))
         .federation(federation)
         .build();
   }

@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.cluster.CatalogueMachine;
 import org.mesohub.cluster.LogStop;
+import org.mesohub.cluster.LogWitness;
 import org.mesohub.cluster.RaftConfig;
 import org.mesohub.cluster.RaftVerticle;
 import org.mesohub.concurrent.Startup;
@@ -31,7 +32,10 @@ class NodeStoreIT {
     try {
       var raft =
           new RaftVerticle(
-              RaftConfig.alone("n1", "uni", folder), new CatalogueMachine(), SystemClock::micros);
+              RaftConfig.alone("n1", "uni", folder),
+              new CatalogueMachine(),
+              LogWitness.NONE,
+              SystemClock::micros);
       await(vertx.deployVerticle(raft));
       store.propagateFailure(raft.log());
 

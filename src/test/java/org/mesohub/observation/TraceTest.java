@@ -58,11 +58,9 @@ class TraceTest {
       long expected = amount > 0 ? amount : traces;
       int split = random.nextInt(digits.length);
       Sums sums = Sums.of(RAIN, 1);
-      Sums rest = Sums.of(RAIN, 1);
 
       sums.add(0, states, digits, 0, split);
-      rest.add(0, states, digits, split, digits.length);
-      sums.merge(rest, new int[] {0});
+      sums.add(0, states, digits, split, digits.length);
 
       assertThat(sums.sum(0))
           .as("seed %d", seed)

@@ -31,7 +31,7 @@ class AnswerCheckTest {
   }
 
   private static AnswerCheck all(Order order) {
-    return new AnswerCheck(order, new TimeRange(0, 96 * HOUR), (day, station) -> true);
+    return new AnswerCheck(order, new TimeRange(0, 96 * HOUR), (day, station) -> true, false);
   }
 
   @Test
@@ -47,7 +47,7 @@ class AnswerCheckTest {
       AnswerCheck.Wanted pairs =
           (day, station) ->
               (day + station.network().charAt(1) + station.station().length()) % 3 != turn;
-      var check = new AnswerCheck(Order.KEYS, new TimeRange(0, 96 * HOUR), pairs);
+      var check = new AnswerCheck(Order.KEYS, new TimeRange(0, 96 * HOUR), pairs, false);
       var told = new ArrayList<>(keys);
       var kept = new ArrayList<RowKey>();
       for (int at = 0; at < told.size(); ) {

@@ -178,7 +178,14 @@ class CorrectedKeysTest {
       assertThat(engine.count(at, selection, 0))
           .as("count, %s", what)
           .isEqualTo(oracle.rows(selection, Long.MAX_VALUE).size());
-      assertThat(rows(engine.latest(at, selection, query.variables(), query.units())))
+      assertThat(
+              rows(
+                  engine.latest(
+                      at,
+                      Query.builder(selection)
+                          .variables(query.variables())
+                          .units(query.units())
+                          .build())))
           .as("latest, %s", what)
           .isEqualTo(oracle.latest(selection, query.variables(), query.units()));
       // The merge decides whether rows without coordinates are in a box.

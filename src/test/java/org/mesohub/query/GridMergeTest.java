@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.mesohub.format.FormulaGuard;
 import org.mesohub.grpc.AnswerMessage;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.observation.Column;
@@ -41,7 +42,9 @@ class GridMergeTest {
   private record Input(List<Column> header, Deque<AnswerBatch> batches) {}
 
   private static SumGrid grid(TableRequest request) {
-    var writer = new SeparatedWriter(request.written(), ',', SeparatedWriter.Heading.NONE);
+    var writer =
+        new SeparatedWriter(
+            request.written(), ',', SeparatedWriter.Heading.NONE, FormulaGuard.ON::apply);
     return request.tableQuery(writer).hint() instanceof ScanHint.Sums sums ? sums.grid() : null;
   }
 
@@ -55,7 +58,7 @@ class GridMergeTest {
 
   /** The wanted rows, in batches of random sizes. */
   private static Input rows(Answer answer, AnswerCheck.Wanted wanted, Random random) {
-    var check = new AnswerCheck(Order.KEYS, TimeRange.ALL, wanted);
+    var check = new AnswerCheck(Order.KEYS, TimeRange.ALL, wanted, false);
     var batches = new ArrayDeque<AnswerBatch>();
     for (AnswerBatch all; (all = answer.next()) != null; ) {
       AnswerBatch own = check.wanted(all);
@@ -75,7 +78,7 @@ class GridMergeTest {
     rows.batches.forEach(batch -> sums.add(summer.add(batch, 1 + sums.size() % 3 * 20)));
     sums.add(summer.finish());
     List<Column> header = BatchCodec.columns(BatchCodec.columnsOf(grid.columns()));
-    var check = new AnswerCheck(Order.KEYS, range(request), (day, station) -> true);
+    var check = new AnswerCheck(Order.KEYS, range(request), (day, station) -> true, false);
     var batches = new ArrayDeque<AnswerBatch>();
     for (AnswerBatch batch : sums) {
       if (batch != null) {
@@ -219,9 +222,7 @@ class GridMergeTest {
   void theRestOfALongSumCountsInAGroupThatHasNoValuesYet() {
     var sums = new Sums();
     sums.add(0, new byte[] {0}, new long[] {5_800}, new long[] {0}, 0, 1);
-    var merged = new Sums();
-    merged.merge(sums, new int[] {0});
-    assertThat(merged.sum(0)).isEqualByComparingTo("5800");
+    assertThat(sums.sum(0)).isEqualByComparingTo("5800");
 
     sums.add(0, new byte[] {15}, new long[] {250_000_000_000_000L}, new long[] {288}, 0, 1);
 

@@ -28,7 +28,7 @@ class InvalidQueryTest {
   }
 
   private static Query asOf(long commit) {
-    return new Query(Selection.ALL, List.of(), "source", commit, false, 0);
+    return Query.builder(Selection.ALL).asOfCommit(commit).build();
   }
 
   @Test
@@ -66,25 +66,23 @@ class InvalidQueryTest {
   @Test
   void namesTheUnitSystemAndTheLimit() {
     refuses(
-        new Query(Selection.ALL, List.of(), "martian", 0, false, 0),
+        Query.builder(Selection.ALL).units("martian").build(),
         "unknown unit system 'martian'; use source, dictionary, metric or english (imperial), or"
             + " VARIABLE=UNIT");
-    refuses(
-        new Query(Selection.ALL, List.of(), "source", 0, false, -1),
-        "limit -1: use 0 for no limit");
+    refuses(Query.builder(Selection.ALL).limit(-1).build(), "limit -1: use 0 for no limit");
   }
 
   @Test
   void namesTheVariableThatNobodyKnowsEvenWhereThereAreNoRows() {
     var noRows = new Selection(new TimeRange(0, 0), List.of(), Set.of(), null, List.of());
     refuses(
-        new Query(noRows, List.of("TMPX"), "source", 0, false, 0),
+        Query.builder(noRows).variables(List.of("TMPX")).build(),
         "unknown variable 'TMPX'; the nearest known names are TMPF, PMSL, DWPF");
   }
 
   @Test
   void acceptsVariablesThatNoChunkHas() {
-    var query = new Query(Selection.ALL, List.of("SKNT"), "source", 0, false, 0);
+    var query = Query.builder(Selection.ALL).variables(List.of("SKNT")).build();
     assertThat(engine.open(world.state(), query).header().columns()).isEmpty();
   }
 }

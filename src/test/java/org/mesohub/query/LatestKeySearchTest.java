@@ -48,7 +48,8 @@ class LatestKeySearchTest {
         }
         Selection some = random.selection();
         var selection = new Selection(some.range(), stations, some.networks(), null, some.where());
-        var query = new Query(selection, random.variables(), random.units(), 0, false, 0);
+        var query =
+            Query.builder(selection).variables(random.variables()).units(random.units()).build();
         Answer latest = engine.latest(world.state(), query);
         List<ResultRow> rows = QueryEngineTest.rows(latest);
         assertThat(latest.header().columns())
@@ -109,7 +110,12 @@ class LatestKeySearchTest {
                 null,
                 i % 2 == 0 ? some.where() : List.of());
         long asOf = i % 5 < 3 ? 0 : world.commit - i % 7;
-        var query = new Query(selection, random.variables(), random.units(), asOf, false, 0);
+        var query =
+            Query.builder(selection)
+                .variables(random.variables())
+                .units(random.units())
+                .asOfCommit(asOf)
+                .build();
         List<ResultRow> expected =
             new OracleAdapter(world, Set.of(), (box, station) -> false).latest(query);
 

@@ -71,9 +71,4 @@ final class MemoryTiles implements TileStore {
     discarded.incrementAndGet();
     files.remove(file);
   }
-
-  @Override
-  public void request(List<Build> builds) {
-    throw new UnsupportedOperationException("the engine builds through its jobs");
-  }
 }

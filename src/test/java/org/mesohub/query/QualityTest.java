@@ -68,7 +68,10 @@ class QualityTest {
 
   private static List<AnswerBatch> answer(Quality quality, String units, ObservationBatch rows) {
     var query =
-        new Query(Selection.ALL, List.of("air_temperature", "RELH"), units, 0, false, 0)
+        Query.builder(Selection.ALL)
+            .variables(List.of("air_temperature", "RELH"))
+            .units(units)
+            .build()
             .with(quality);
     return new RowsQuery(query, COLUMNS)
         .answer(rows, TimeRange.ALL, new Origin(1, "c", 1, 1, "", ""), AnswerMerge.Order.KEYS);
@@ -193,64 +196,11 @@ class QualityTest {
   }
 
   @Test
-  void stuckAndJumpingValuesAreSpansAsAPlainLoopFindsThem() {
-    int found = 0;
-    for (long seed = 0; seed < 300; seed++) {
-      var random = new Random(seed);
-      var builder = new BatchBuilder(64);
-      int column = builder.column(KELVIN);
-      int station = builder.station(new StationKey("n", "s"));
-      var times = new ArrayList<Long>();
-      var values = new ArrayList<Integer>();
-      var spans = new ArrayList<StuckValues.Span>();
-      var checks = new StuckValues(spans::add);
-      long time = 0;
-      int value = 280;
-      for (int i = 0; i < 60; i++) {
-        time += (1 + random.nextInt(random.nextInt(10) == 0 ? 900 : 90)) * MINUTE;
-        value = random.nextInt(12) == 0 ? 240 + random.nextInt(60) : value;
-        builder.addRow(station, time);
-        builder.decimal(column, value, 0);
-        times.add(time);
-        values.add(value);
-        if (random.nextInt(7) == 0) {
-          checks.take(builder.build());
-        }
-      }
-      checks.take(builder.build());
-      checks.finish();
-      var expected = new ArrayList<String>();
-      for (int i = 0; i < values.size(); i++) {
-        boolean first = i == 0 || !values.get(i).equals(values.get(i - 1));
-        if (first) {
-          int end = i;
-          while (end + 1 < values.size() && values.get(end + 1).equals(values.get(i))) {
-            end++;
-          }
-          if (times.get(end) - times.get(i) > 24 * 60 * MINUTE) {
-            expected.add("PERSISTENCE " + times.get(i) + " " + times.get(end));
-          }
-          if (i > 0
-              && times.get(i) - times.get(i - 1) <= 60 * MINUTE
-              && Math.abs(values.get(i) - values.get(i - 1)) > 25) {
-            expected.add("STEP " + times.get(i - 1) + " " + times.get(i));
-          }
-        }
-      }
-      assertThat(spans.stream().map(s -> s.check() + " " + s.fromMicros() + " " + s.toMicros()))
-          .as("seed %d", seed)
-          .containsExactlyInAnyOrderElementsOf(expected);
-      found += expected.size();
-    }
-    assertThat(found).isGreaterThan(100);
-  }
-
-  @Test
   void conditionsSeeNoRemovedValue() {
     Selection warm = Selection.ALL.filteredBy(null, List.of(WhereParser.parse("TMPF > 50")));
     for (long seed = 0; seed < 100; seed++) {
       List<Row> rows = rows(new Random(seed));
-      var query = new Query(warm, List.of("RELH"), "source", 0, false, 0).with(Quality.REMOVE);
+      var query = Query.builder(warm).variables(List.of("RELH")).build().with(Quality.REMOVE);
       List<AnswerBatch> answer =
           new RowsQuery(query, COLUMNS)
               .answer(batch(rows), TimeRange.ALL, Origin.unknown("c"), AnswerMerge.Order.KEYS);

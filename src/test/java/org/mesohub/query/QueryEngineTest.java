@@ -199,11 +199,19 @@ public class QueryEngineTest {
         assertThat(
                 rows(
                     engine.latest(
-                        world.state(), query.selection(), query.variables(), query.units())))
+                        world.state(),
+                        Query.builder(query.selection())
+                            .variables(query.variables())
+                            .units(query.units())
+                            .build())))
             .as("latest, %s", what)
             .isEqualTo(latest);
         var now =
-            new Query(query.selection(), query.variables(), query.units(), 0, false, 0).stamp();
+            Query.builder(query.selection())
+                .variables(query.variables())
+                .units(query.units())
+                .build()
+                .stamp();
         assertThat(rows(engine.latest(world.state(), now)))
             .as("latest, stamped, %s", what)
             .isEqualTo(oracle.stamped(latest, Long.MAX_VALUE));

@@ -24,13 +24,13 @@ public final class RandomQueries {
   public Query query() {
     boolean asOf = random.nextInt(3) == 0;
     var query =
-        new Query(
-            selection(),
-            variables(),
-            units(),
-            asOf ? random.nextLong(world.commit + 1) : 0,
-            random.nextInt(4) == 0,
-            random.nextInt(3) == 0 ? 1 + random.nextInt(40) : 0);
+        Query.builder(selection())
+            .variables(variables())
+            .units(units())
+            .asOfCommit(asOf ? random.nextLong(world.commit + 1) : 0)
+            .history(random.nextInt(4) == 0)
+            .limit(random.nextInt(3) == 0 ? 1 + random.nextInt(40) : 0)
+            .build();
     return query.history() ? query : reviewed(random.nextInt(3) > 0 ? query : query.stamp());
   }
 

@@ -42,7 +42,11 @@ class RowsQueryTest {
       var random = new RandomQueries(world);
       for (int i = 0; i < 8; i++) {
         Query asked = random.query();
-        var query = new Query(asked.selection(), asked.variables(), asked.units(), 0, false, 0);
+        var query =
+            Query.builder(asked.selection())
+                .variables(asked.variables())
+                .units(asked.units())
+                .build();
         String what = "seed " + seed + ", query " + i + ": " + query;
         var rowsQuery = new RowsQuery(query, COLUMNS);
         List<Row> keys = rows(rowsQuery, rows, Order.KEYS);

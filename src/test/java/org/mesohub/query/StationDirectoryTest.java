@@ -38,7 +38,7 @@ class StationDirectoryTest {
   @Test
   void the_list_is_made_again_only_when_rows_or_deletions_change() {
     var world = new World(11, 5, 40, 60 * World.MINUTE);
-    var directory = new StationDirectory(world, new StationRegister(EMPTY));
+    var directory = new StationDirectory(world, new StationRegister(EMPTY), SummaryStore.NONE);
     CatalogueState state = world.state();
 
     List<StationInfo> first = directory.list(state, Selection.ALL);
@@ -83,7 +83,7 @@ class StationDirectoryTest {
                                       key.station(),
                                       new Seen(key.timeMicros(), key.timeMicros(), 1),
                                       Seen::plus))));
-      var directory = new StationDirectory(world, new StationRegister(EMPTY));
+      var directory = new StationDirectory(world, new StationRegister(EMPTY), SummaryStore.NONE);
 
       var listed = new TreeMap<StationKey, Seen>();
       directory
@@ -104,7 +104,7 @@ class StationDirectoryTest {
     world.put(new RowKey(old, 1));
     world.put(new RowKey(current, 9));
     world.edit(++world.commit, old, TimeRange.ALL, new Change.Rename("NEW"));
-    var directory = new StationDirectory(world, new StationRegister(EMPTY));
+    var directory = new StationDirectory(world, new StationRegister(EMPTY), SummaryStore.NONE);
 
     for (List<String> named : List.of(List.<String>of(), List.of("OLD"), List.of("1/NEW"))) {
       Selection selection =

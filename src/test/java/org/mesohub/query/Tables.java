@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.List;
 import java.util.Map;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.FormulaGuard;
 import org.mesohub.web.erddap.Dataset;
 import org.mesohub.web.erddap.TableAnswer;
 import org.mesohub.web.erddap.TableRequest;
@@ -36,7 +37,9 @@ final class Tables {
 
   /** The CSV of a table that spills after every row. */
   static String readSpilling(TableRequest request, Answer answer) {
-    var writer = new SeparatedWriter(request.written(), ',', SeparatedWriter.Heading.NONE);
+    var writer =
+        new SeparatedWriter(
+            request.written(), ',', SeparatedWriter.Heading.NONE, FormulaGuard.ON::apply);
     var table = new TableAnswer(request, writer, new MemorySpace(), 1);
     var out = new ByteBuilder(1_024);
     table.begin(answer.header().columns());
@@ -54,7 +57,11 @@ final class Tables {
   static Table read(TableRequest request, Answer answer) {
     var table =
         new TableAnswer(
-            request, new SeparatedWriter(request.written(), ',', SeparatedWriter.Heading.NONE));
+            request,
+            new SeparatedWriter(
+                request.written(), ',', SeparatedWriter.Heading.NONE, FormulaGuard.ON::apply),
+            null,
+            Long.MAX_VALUE);
     var out = new ByteBuilder(1_024);
     table.begin(answer.header().columns());
     long rows = 0;

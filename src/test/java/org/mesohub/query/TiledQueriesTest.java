@@ -66,7 +66,11 @@ class TiledQueriesTest {
     var random = new RandomQueries(world);
     long asOf =
         world.random.nextInt(3) > 0 ? 0 : Math.max(1, world.commit - world.random.nextInt(4));
-    return new Query(random.selection(), random.variables(), random.units(), asOf, false, 0)
+    return Query.builder(random.selection())
+        .variables(random.variables())
+        .units(random.units())
+        .asOfCommit(asOf)
+        .build()
         .with(world.pick(List.of(Quality.KEEP, Quality.KEEP, Quality.MARK, Quality.REMOVE)))
         .hinting(world.random.nextBoolean() ? ScanHint.NONE : ScanHint.BY_STATION);
   }

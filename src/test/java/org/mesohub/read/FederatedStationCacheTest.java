@@ -17,6 +17,8 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.observation.StationKey;
 import org.mesohub.routing.Scope;
+import org.mesohub.station.Description;
+import org.mesohub.station.RecordHistory;
 
 /** When others are asked for their stations, and what of the answers counts. */
 class FederatedStationCacheTest {
@@ -49,22 +51,15 @@ class FederatedStationCacheTest {
   private static StationInfo station(String id) {
     return new StationInfo(
         new StationKey("1", id),
-        "",
-        "",
-        "",
+        Description.of("", "", "", "", "", "", "", "", ""),
         0,
         0,
         1,
         "",
-        "",
-        "",
-        "",
-        "",
-        "",
-        "",
         List.of(),
         List.of(),
-        ListedPlace.NONE);
+        ListedPlace.NONE,
+        RecordHistory.NONE);
   }
 
   private static Listed<StationInfo> answer(PeerOutcome.State state, String... ids) {

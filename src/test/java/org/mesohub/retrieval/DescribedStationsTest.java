@@ -23,7 +23,8 @@ class DescribedStationsTest {
   private static final NetworkSpellings ROWS = new NetworkSpellings(List.of("RAWS"));
 
   private static StationDescription description(StationKey key, String name, String state) {
-    return new StationDescription(key, name, state, "", "", "", "", "", "", "", "list");
+    return new StationDescription(
+        key, Description.of("", "", "", name, state, "", "", "", ""), "list");
   }
 
   @Test

@@ -11,6 +11,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.Caller;
 import org.mesohub.ingest.IngestWorld;
+import org.mesohub.query.Quality;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 
@@ -19,7 +20,14 @@ class RetrievalTest {
   void theQueueDelayIncludesTheWaitForABusyEventLoop() throws Exception {
     Vertx vertx = Vertx.vertx();
     try (var world = new IngestWorld()) {
-      var retrieval = new Retrieval(world.catalogue, world.engine, world.pins, blocking(vertx), 4);
+      var retrieval =
+          new Retrieval(
+              world.catalogue,
+              world.engine,
+              world.pins,
+              blocking(vertx),
+              4,
+              world.catalogue::linearizable);
       var delayNanos = new CompletableFuture<Long>();
 
       vertx.runOnContext(
@@ -49,15 +57,16 @@ class RetrievalTest {
               world.engine,
               world.pins,
               vertx.createSharedWorkerExecutor("reads"),
-              4);
+              4,
+              world.catalogue::linearizable);
       world.put(new IngestWorld.Row("A", 0, 1));
       var done = new CompletableFuture<Void>();
       Retrieval fixed = live.snapshot(done).await().calledBy(Caller.ANYBODY);
 
       world.put(new IngestWorld.Row("A", 1, 2));
 
-      assertThat(fixed.count(Selection.ALL, 0).await().rows()).isEqualTo(1);
-      assertThat(live.count(Selection.ALL, 0).await().rows()).isEqualTo(2);
+      assertThat(fixed.count(Selection.ALL, 0, Quality.KEEP).await().rows()).isEqualTo(1);
+      assertThat(live.count(Selection.ALL, 0, Quality.KEEP).await().rows()).isEqualTo(2);
       assertThat(world.pins.held()).isEqualTo(1);
       done.complete(null);
       assertThat(world.pins.held()).isZero();

@@ -12,7 +12,7 @@ class ContradictionsTest {
   private final About self = about("utah", "01", "8");
 
   private static About about(String cluster, String identity, String... owned) {
-    return new About(cluster, identity, new TreeSet<>(Arrays.asList(owned)));
+    return new About(cluster, identity, new TreeSet<>(Arrays.asList(owned)), 0);
   }
 
   private static Heard heard(String where, String cluster, String identity, String... owned) {

@@ -173,7 +173,7 @@ class ForwardingTest {
       Scope scope = Scope.values()[random.nextInt(3)];
       var query = new Wanted(scope, first, first + random.nextInt(20), networks);
       Held held = here.told(random);
-      Forwarding usual = Forwarding.plan(query, held, views, NOW);
+      Forwarding usual = Forwarding.plan(query, held, views, HeldInPart.NOTHING, NOW);
       Forwarding plan =
           Forwarding.plan(
               query, held, views, new HeldInPart(overflowed, NotedDays.NONE, Map.of()), NOW);
@@ -276,6 +276,7 @@ class ForwardingTest {
             query,
             new Held(null, new TreeMap<>()),
             List.of(new PeerView("c", digest, 7, NOW)),
+            HeldInPart.NOTHING,
             NOW);
     assertThat(asks(plan, query, "c", 3, "8")).isTrue();
     assertThat(plan.avoided()).isZero();
@@ -294,6 +295,7 @@ class ForwardingTest {
             query,
             new Held(null, here.held),
             List.of(new PeerView("c", there.keeper.digest("c", 7, 0), 7, NOW)),
+            HeldInPart.NOTHING,
             NOW);
     assertThat(asks(plan, query, "c", 5, "9")).isTrue();
     assertThat(asks(plan, query, "c", 5, "8")).isTrue();
@@ -307,13 +309,19 @@ class ForwardingTest {
     there.add(40_000, "9");
     var query = new Wanted(Scope.AUTO, Integer.MIN_VALUE, Integer.MAX_VALUE, null);
     List<PeerView> peers = List.of(new PeerView("c", there.keeper.digest("c", 7, 0), 7, NOW));
-    Share share = share(Forwarding.plan(query, new Held(null, new TreeMap<>()), peers, NOW), "c");
+    Share share =
+        share(
+            Forwarding.plan(query, new Held(null, new TreeMap<>()), peers, HeldInPart.NOTHING, NOW),
+            "c");
     assertThat(share).isNotNull();
     assertThat(share.networksByDay()).containsKeys(5, 40_000).hasSizeLessThan(1_200);
 
     there.add(5 + (int) (Forwarding.PAIRS_MAX / 2), "9");
     peers = List.of(new PeerView("c", there.keeper.digest("c", 8, 0), 8, NOW));
-    share = share(Forwarding.plan(query, new Held(null, new TreeMap<>()), peers, NOW), "c");
+    share =
+        share(
+            Forwarding.plan(query, new Held(null, new TreeMap<>()), peers, HeldInPart.NOTHING, NOW),
+            "c");
     assertThat(share).isNotNull();
     assertThat(Forwarding.mayHold(query, peers, NOW)).isTrue();
     assertThat(share.networksByDay()).as("too many pairs to ask the filter of").isNull();

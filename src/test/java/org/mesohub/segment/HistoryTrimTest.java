@@ -34,7 +34,7 @@ class HistoryTrimTest {
       }
       long floor = random.nextInt(COMMITS);
 
-      VersionBatch trimmed = new HistoryTrim(floor, owned).apply(versions);
+      VersionBatch trimmed = new HistoryTrim(floor, new VersionRank(owned)).apply(versions);
 
       for (long asOf = Math.max(1, floor); asOf <= COMMITS; asOf++) {
         // A deletion above the floor takes all that was trimmed with it, or nothing.
@@ -55,7 +55,7 @@ class HistoryTrimTest {
             .isEqualTo(Version.map(expected.rows()));
         assertThat(actual.flags()).as("seed %d", seed).isEqualTo(expected.flags());
       }
-      assertThat(Version.list(new HistoryTrim(floor, owned).apply(trimmed)))
+      assertThat(Version.list(new HistoryTrim(floor, new VersionRank(owned)).apply(trimmed)))
           .as("seed %d: trimming again changes nothing", seed)
           .isEqualTo(Version.list(trimmed));
       dropped += versions.rows().rows() - trimmed.rows().rows();
@@ -68,7 +68,8 @@ class HistoryTrimTest {
     VersionBatch versions =
         Version.batch(List.of(version(1, 10L, 20L), version(2, 11L, null), version(5, 12L, 22L)));
 
-    List<Version> trimmed = Version.list(new HistoryTrim(3, Set.of()).apply(versions));
+    List<Version> trimmed =
+        Version.list(new HistoryTrim(3, new VersionRank(Set.of())).apply(versions));
 
     assertThat(trimmed.stream().map(v -> v.origin().commit() + " " + v.cells().values()).toList())
         .containsExactly("1 [20]", "2 [11]", "5 [12, 22]");
@@ -78,7 +79,7 @@ class HistoryTrimTest {
   void withoutAFloorEverythingIsKept() {
     VersionBatch versions = Version.batch(List.of(version(1, 1L, 1L), version(2, 2L, 2L)));
 
-    assertThat(new HistoryTrim(0, Set.of()).apply(versions)).isSameAs(versions);
+    assertThat(new HistoryTrim(0, new VersionRank(Set.of())).apply(versions)).isSameAs(versions);
   }
 
   private static Version version(long commit, Long temperature, Long wind) {

@@ -28,7 +28,7 @@ class ArchivingPutSessionTest {
     var objects =
         fake(ObjectApi.class, arguments -> kept.add(((ObjectApi.Wanted) arguments[0]).id()));
     var rows = fake(PutSession.class, arguments -> {});
-    var options = new PutOptions(null, "evening feed", "", "", "", false, "me");
+    var options = PutOptions.builder("evening feed").principal("me").build();
     var put =
         new ArchivingPutSession(
             objects,
@@ -57,7 +57,7 @@ class ArchivingPutSessionTest {
     var rows = answering(PutSession.class, (method, arguments) -> outcome.future());
     var put =
         new ArchivingPutSession(
-            objects, new PutOptions(token, "s", "", "", "", false, "me"), named -> rows);
+            objects, PutOptions.builder("s").token(token).principal("me").build(), named -> rows);
     put.bytes(new byte[1], 0, 1);
     Future<PutOutcome> told = put.finish();
     if (clientGoes) {

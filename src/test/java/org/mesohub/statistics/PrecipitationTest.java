@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.time.ZoneId;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntConsumer;
@@ -18,6 +19,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.Seeds;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.station.GaugeRecord;
 import org.mesohub.statistics.time.Micros;
 
 /** Each kind of report is simulated from known rain, which the totals must recover. */
@@ -633,7 +635,16 @@ class PrecipitationTest {
   @Test
   void hoursOfTheDayUseTheRecordedZoneOfACounter() {
     data.stations.add(
-        new StationFacts(Observations.STATION, "America/Phoenix", Double.NaN, 0, 0, List.of()));
+        new StationFacts(
+            Observations.STATION,
+            "America/Phoenix",
+            Double.NaN,
+            0,
+            0,
+            List.of(),
+            false,
+            Collections.emptyNavigableMap(),
+            GaugeRecord.NONE));
     data.add(LOCAL, "1T05:00=0 1T06:00=2 1T07:00=2 1T08:00=5 1T09:00=5");
     assertThat(data.run("var=precipitation&stat=sum&every=hour-of-day"))
         .map(row -> row.values()[0])

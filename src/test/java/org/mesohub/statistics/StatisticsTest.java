@@ -10,6 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.observation.StationKey;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.station.GaugeRecord;
 
 class StatisticsTest {
   private final Observations data = new Observations();
@@ -69,9 +70,26 @@ class StatisticsTest {
     data.add("TMPF", "2T03:00=50");
     data.stations.add(
         new StationFacts(
-            Observations.STATION, "America/Denver", -111, 0, 0, List.of("air_temperature")));
+            Observations.STATION,
+            "America/Denver",
+            -111,
+            0,
+            0,
+            List.of("air_temperature"),
+            false,
+            Collections.emptyNavigableMap(),
+            GaugeRecord.NONE));
     data.stations.add(
-        new StationFacts(new StationKey("n", "T"), "", 139, 0, 0, List.of("air_temperature")));
+        new StationFacts(
+            new StationKey("n", "T"),
+            "",
+            139,
+            0,
+            0,
+            List.of("air_temperature"),
+            false,
+            Collections.emptyNavigableMap(),
+            GaugeRecord.NONE));
     String query = "var=TMPF&stat=count&from=2020-03-01&to=2020-03-02&empty&zone=station";
     assertThat(data.run(query + ",solar"))
         .map(row -> row.zone() + " " + row.values()[0])
@@ -221,7 +239,17 @@ class StatisticsTest {
   @Test
   void billionsOfPeriodsAreRefusedBeforeReading() {
     StatisticsRequest request = Observations.request("var=TMPF&every=1min&empty&from=1900&to=2100");
-    var station = new StationFacts(Observations.STATION, "", 0, 0, 0, List.of());
+    var station =
+        new StationFacts(
+            Observations.STATION,
+            "",
+            0,
+            0,
+            0,
+            List.of(),
+            false,
+            Collections.emptyNavigableMap(),
+            GaugeRecord.NONE);
     assertThatThrownBy(() -> request.checkSize(Collections.nCopies(20, station)))
         .hasMessageContaining("use a longer period");
   }

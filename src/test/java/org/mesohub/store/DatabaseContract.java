@@ -17,6 +17,7 @@ import org.mesohub.segment.ChunkId;
 import org.mesohub.store.ChunkStore.Blob;
 import org.mesohub.store.RejectStore.Rejected;
 import org.mesohub.store.StoreException.Reason;
+import org.mesohub.store.connection.TopologyMonitor;
 import org.mesohub.store.mongo.Bulkhead;
 import org.mesohub.store.mongo.MongoChunkStore;
 import org.mesohub.store.mongo.MongoCommands;
@@ -163,7 +164,12 @@ abstract class DatabaseContract extends ChunkStoreContract {
   void dropsTheOldestRejectedRows() throws Exception {
     RejectStore rejects =
         new MongoRejectStore(
-            new MongoCommands(raw(), new Bulkhead(vertx, MongoOptions.of("mongodb://x"))), 700);
+            new MongoCommands(
+                raw(),
+                new Bulkhead(
+                    vertx, MongoOptions.of("mongodb://x"), new TopologyMonitor(false), null),
+                null),
+            700);
     for (int put = 0; put < 4; put++) {
       int number = put;
       await(rejects.add(IntStream.range(1, 401).mapToObj(l -> reject(number, l)).toList()));

@@ -31,6 +31,7 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.CommittedRows;
+import org.mesohub.query.DisclosedVersions;
 import org.mesohub.segment.ChunkId;
 import org.mesohub.segment.ChunkSummary;
 import org.mesohub.upkeep.CoalescingPlan.Candidate;
@@ -98,7 +99,8 @@ class CoalescingTest {
     var span = new CommittedRows.Span(commit, Long.MAX_VALUE, network -> true, "here", "there");
     List<Version> versions = new ArrayList<>();
     for (Day day : world.state().days().keySet()) {
-      try (var committed = new CommittedRows(world.engine, world.state(), day, span)) {
+      try (var committed =
+          new CommittedRows(world.engine, world.state(), day, span, DisclosedVersions.WHOLE)) {
         for (AnswerBatch batch = committed.next(); batch != null; batch = committed.next()) {
           ObservationBatch rows = batch.rows();
           var values = (ColumnVector.Decimals) rows.columns().get(0);

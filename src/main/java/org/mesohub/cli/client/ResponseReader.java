@@ -104,12 +104,6 @@ public final class ResponseReader<R> implements AutoCloseable {
     return response.trailers().get(ReadProfile.HEADER);
   }
 
-  /** The commit that was read; 0 before the end, and if the node names none. */
-  public long commit() {
-    String text = response.trailers().get("mesohub-commit");
-    return text == null ? 0 : Long.parseLong(text);
-  }
-
   /** Whether the node has confirmed a request's field {@code outside}; false before the end. */
   boolean isOutside() {
     return response.trailers().contains(StatusText.OUTSIDE);

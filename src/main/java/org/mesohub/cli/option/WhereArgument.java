@@ -29,11 +29,6 @@ import org.mesohub.query.derived.Derived;
 public final class WhereArgument {
   private WhereArgument() {}
 
-  /** As {@link #parse(String, String)} without a choice of units. */
-  public static Condition parse(String text) {
-    return parse(text, "");
-  }
-
   /**
    * States the unit of bare numbers.
    *

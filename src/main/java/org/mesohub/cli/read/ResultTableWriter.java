@@ -53,11 +53,6 @@ final class ResultTableWriter implements BatchWriter {
   }
 
   @Override
-  public String mediaType() {
-    return "text/plain";
-  }
-
-  @Override
   public void head(ByteBuilder out) {
     // Which columns it names is known after the rows.
   }

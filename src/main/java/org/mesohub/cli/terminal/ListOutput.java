@@ -88,11 +88,6 @@ public final class ListOutput {
     preferred = Stream.of(columns).map(ListOutput::title).toList();
   }
 
-  /** Renders for a file or a pipe. */
-  public byte[] render(FormulaGuard guard) {
-    return render(guard, TerminalWidth.UNLIMITED);
-  }
-
   /**
    * @param width that of a table
    */

@@ -14,12 +14,11 @@ import org.mesohub.format.RowSink;
 public abstract class TableReader extends LineReader {
   public final BatchFiller filler;
   public final TableCellParser cells;
-  final ReaderOptions options;
   private final List<String> unreadable = new ArrayList<>();
 
   public TableReader(ReaderOptions options, RowSink sink) {
     super(sink);
-    this.options = options;
+
     this.filler = new BatchFiller(options, sink);
     this.cells = new TableCellParser(filler);
   }

@@ -90,11 +90,7 @@ public sealed interface PutRows extends AutoCloseable {
   default void close() {}
 
   /** A few rows in input order, to be sorted together with those of other puts. */
-  record Few(ObservationBatch batch, Withdrawals withdrawals) implements PutRows {
-    public Few(ObservationBatch batch) {
-      this(batch, Withdrawals.NONE);
-    }
-  }
+  record Few(ObservationBatch batch, Withdrawals withdrawals) implements PutRows {}
 
   /**
    * Rows sorted in memory.
@@ -102,9 +98,6 @@ public sealed interface PutRows extends AutoCloseable {
    * @param found the read set of their last diff against the store
    */
   record Sorted(VersionBatch batch, FoundRows found, Withdrawals withdrawals) implements PutRows {
-    public Sorted(VersionBatch batch) {
-      this(batch, Withdrawals.NONE);
-    }
 
     public Sorted(VersionBatch batch, Withdrawals withdrawals) {
       this(batch, new FoundRows(), withdrawals);

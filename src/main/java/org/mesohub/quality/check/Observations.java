@@ -23,11 +23,7 @@ public interface Observations {
       Day day,
       double millimetres,
       double coverage,
-      @Nullable DoubtfulSteps steps) {
-    public DailyTotal(StationKey station, Day day, double millimetres, double coverage) {
-      this(station, day, millimetres, coverage, null);
-    }
-  }
+      @Nullable DoubtfulSteps steps) {}
 
   /**
    * Steps of a gauge that may be rain or a fault, with the times of their first and last readings.

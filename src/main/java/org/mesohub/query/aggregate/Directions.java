@@ -31,20 +31,6 @@ public final class Directions {
     return PARTS * group;
   }
 
-  /**
-   * Adds a partial result of other rows.
-   *
-   * @param groups from {@link GroupBy#merge}
-   */
-  public void merge(Directions other, int[] groups) {
-    for (int from = 0; from < Math.min(groups.length, other.sums.length / PARTS); from++) {
-      int at = reserve(groups[from]);
-      for (int part = 0; part < PARTS; part++) {
-        sums[at + part] += other.sums[PARTS * from + part];
-      }
-    }
-  }
-
   /** Adds one {@link #part} of a partial result. */
   public void merge(int group, int part, double value) {
     int at = reserve(group);

@@ -97,19 +97,6 @@ public final class Extremes {
     }
   }
 
-  /**
-   * Offers a partial result of later rows.
-   *
-   * @param groups from {@link GroupBy#merge}
-   */
-  public void merge(Extremes other, int[] groups) {
-    for (int from = 0; from < Math.min(groups.length, other.states.length); from++) {
-      if (other.states[from] >= 0) {
-        offer(groups[from], other.values[from], other.states[from], other.times[from]);
-      }
-    }
-  }
-
   /** Null for a group without values. */
   public @Nullable Decimal value(int group) {
     return group < states.length && states[group] >= 0

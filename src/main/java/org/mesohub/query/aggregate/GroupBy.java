@@ -56,26 +56,6 @@ public final class GroupBy {
     return groups;
   }
 
-  /**
-   * Adds the groups of a partial result with the same kinds of keys.
-   *
-   * @return by its group the group here, for merging accumulators
-   */
-  public int[] merge(GroupBy other) {
-    var numbers = new int[Math.min(1, other.groups)];
-    for (int i = 0; i < keys.length; i++) {
-      var next = new int[other.levels[i].size()];
-      for (int number = 0; number < next.length; number++) {
-        long pair = other.levels[i].key(number);
-        int outer = numbers[(int) (pair >>> Integer.SIZE)];
-        next[number] = levels[i].number(pair(outer, keys[i].number(other.keys[i], (int) pair)));
-      }
-      numbers = next;
-    }
-    groups = Math.max(groups, Arrays.stream(numbers).max().orElse(-1) + 1);
-    return numbers;
-  }
-
   /** All groups, ascending by their keys. */
   public int[] sorted() {
     var order = new int[groups];

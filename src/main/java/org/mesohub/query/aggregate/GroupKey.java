@@ -11,9 +11,6 @@ public abstract sealed class GroupKey permits TextKey, TimeKey {
   /** The number of a row's value. */
   abstract int number(int row);
 
-  /** The number here of a value of another key of the same kind. */
-  abstract int number(GroupKey other, int number);
-
   /** By number, the position of the value in ascending order. */
   abstract int[] ranks();
 

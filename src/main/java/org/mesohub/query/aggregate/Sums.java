@@ -57,12 +57,7 @@ public final class Sums {
   private byte[] scales;
 
   public Sums() {
-    this(0);
-  }
-
-  /** With room for some groups. */
-  public Sums(int groups) {
-    this(groups, group -> null);
+    this(0, group -> null);
   }
 
   private Sums(int groups, IntFunction<@Nullable Trace> traceOfGroup) {
@@ -228,23 +223,6 @@ public final class Sums {
       sums = Arrays.copyOf(sums, size);
       scales = Arrays.copyOf(scales, size);
     }
-  }
-
-  /**
-   * Adds a partial result of other rows.
-   *
-   * @param groups from {@link GroupBy#merge}
-   */
-  public void merge(Sums other, int[] groups) {
-    for (int from = 0; from < groups.length; from++) {
-      if (from < other.counts.length && (other.counts[from] > 0 || other.sums[from] != 0)) {
-        reserve(groups[from]);
-        counts[groups[from]] += other.counts[from];
-        addTerm(
-            groups[from], traceOfGroup.apply(groups[from]), other.sums[from], other.scales[from]);
-      }
-    }
-    other.carries.forEach((from, value) -> carry(groups[from], value));
   }
 
   /**

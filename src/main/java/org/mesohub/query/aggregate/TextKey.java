@@ -59,11 +59,6 @@ public final class TextKey extends GroupKey {
     return lastNumber;
   }
 
-  @Override
-  int number(GroupKey other, int number) {
-    return numberOf(((TextKey) other).texts.get(number));
-  }
-
   private int numberOf(String text) {
     Integer known = numbers.get(text);
     if (known != null) {

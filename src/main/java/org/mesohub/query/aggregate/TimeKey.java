@@ -140,11 +140,6 @@ public final class TimeKey extends GroupKey {
   }
 
   @Override
-  int number(GroupKey other, int number) {
-    return buckets.number(((TimeKey) other).buckets.key(number));
-  }
-
-  @Override
   int[] ranks() {
     var sorted = new long[buckets.size()];
     Arrays.setAll(sorted, buckets::key);

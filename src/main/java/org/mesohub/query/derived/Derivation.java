@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -17,7 +16,6 @@ import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
@@ -66,15 +64,6 @@ public final class Derivation {
 
   /** Per column, its position among those that are read followed by those that are derived. */
   private final int[] positions;
-
-  /**
-   * @param header the columns of the result of {@link #inputQuery}
-   * @param elevations metres, for rows that have none
-   */
-  public Derivation(
-      Query query, List<Derived> derived, List<Column> header, Map<StationKey, Double> elevations) {
-    this(query, derived, header, new Elevations(elevations));
-  }
 
   /** With elevations that may change over time. */
   public Derivation(

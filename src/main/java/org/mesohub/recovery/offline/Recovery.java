@@ -58,17 +58,6 @@ public final class Recovery implements Closeable {
   private final RecoveryPlan plan;
 
   /**
-   * Inspects a node. Fails with IllegalStateException, and says why, for a node that runs, the data
-   * of another node or a later release, a disk that has failed, and a database that does not
-   * respond.
-   *
-   * @param otherLog a folder {@code raft} to recover from instead; null: none
-   */
-  public Recovery(NodeConfig config, @Nullable Path otherLog) throws IOException {
-    this(config, otherLog, false);
-  }
-
-  /**
    * @param trustsClock whether commits that lie in the future by this machine's clock are dated
    *     back
    */

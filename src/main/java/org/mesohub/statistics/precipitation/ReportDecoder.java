@@ -1,6 +1,5 @@
 package org.mesohub.statistics.precipitation;
 
-import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import org.jspecify.annotations.Nullable;
@@ -8,21 +7,12 @@ import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.PlainNames;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.station.GaugeKind;
-import org.mesohub.statistics.time.Every;
 import org.mesohub.statistics.time.Micros;
 import org.mesohub.statistics.time.Periods;
 
 /** Turns one station's reports of one kind into {@link Amounts}. It may hold back a day of them. */
 public interface ReportDecoder {
-  /**
-   * @param kind one of {@link Reports#kinds}
-   * @param periods with which overlapping reports are aligned
-   */
-  static ReportDecoder of(Column kind, Periods periods, Amounts out) {
-    return of(kind, null, periods, out);
-  }
 
   /**
    * @param declared null to take the kind of gauge that the variable implies
@@ -55,11 +45,6 @@ public interface ReportDecoder {
             : new FixedPeriods(interval, declared != null, periods, out);
       }
     };
-  }
-
-  /** The same, aligned with the days of a zone. */
-  static ReportDecoder of(Column kind, ZoneId zone, Amounts out) {
-    return of(kind, new Periods(Every.DAY, zone, LocalTime.MIDNIGHT, TimeRange.ALL, false), out);
   }
 
   /** Times must ascend. */

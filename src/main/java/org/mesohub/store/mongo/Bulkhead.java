@@ -33,10 +33,6 @@ public final class Bulkhead {
   private final TopologyMonitor monitor;
   private final @Nullable Startup startup;
 
-  public Bulkhead(Vertx vertx, MongoOptions options) {
-    this(vertx, options, new TopologyMonitor(false), null);
-  }
-
   /**
    * @param monitor explains timeouts
    * @param startup null if deadlines always apply

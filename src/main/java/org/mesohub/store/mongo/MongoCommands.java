@@ -34,10 +34,6 @@ public record MongoCommands(MongoClient client, Bulkhead gate, @Nullable Majorit
 
   private static final JsonObject ONLY_ID = new JsonObject().put(ID, 1);
 
-  public MongoCommands(MongoClient client, Bulkhead gate) {
-    this(client, gate, null);
-  }
-
   /** Runs in turn an operation made of several calls of the client. */
   public <T extends @Nullable Object> Future<T> run(String what, Supplier<Future<T>> operation) {
     return gate.run(what, operation);

@@ -159,11 +159,6 @@ public record DatasetList(List<String> names, List<List<String>> rows) {
         HeaderText.info(dataset, columns));
   }
 
-  /** As a file of a type, with the formula guard on. */
-  public ByteBuilder write(String type) {
-    return write(type, FormulaGuard.ON);
-  }
-
   /** As a file of a type. */
   public ByteBuilder write(String type, FormulaGuard guard) {
     TableWriter writer = writer(type, guard);

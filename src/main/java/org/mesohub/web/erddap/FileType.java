@@ -68,11 +68,6 @@ public enum FileType {
     return List.of(geoJson, nc, ncCF, htmlTable, parquet, parquetWMeta, xlsx).contains(this);
   }
 
-  /** A fresh writer, with the formula guard on. */
-  public TableWriter writer(Dataset dataset, List<TableColumn> columns) {
-    return writer(dataset, columns, FormulaGuard.ON);
-  }
-
   /** A fresh writer; the guard concerns CSV, TSV and NCCSV. */
   public TableWriter writer(Dataset dataset, List<TableColumn> columns, FormulaGuard guard) {
     return switch (this) {

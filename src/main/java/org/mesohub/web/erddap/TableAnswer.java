@@ -49,11 +49,6 @@ public final class TableAnswer {
 
   private long written;
 
-  /** A table whose functions keep their rows in memory. */
-  public TableAnswer(TableRequest request, TableWriter writer) {
-    this(request, writer, null, Long.MAX_VALUE);
-  }
-
   /**
    * @param space where functions spill; null for nowhere
    * @param cellsMax the most memory that the response can get

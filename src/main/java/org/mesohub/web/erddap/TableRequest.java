@@ -54,29 +54,6 @@ public record TableRequest(
   @Internal
   public TableRequest {}
 
-  /** With flags and adjustments applied. */
-  public TableRequest(
-      Dataset dataset,
-      List<TableColumn> columns,
-      List<Constraint> constraints,
-      List<Call> calls,
-      Quality quality,
-      Places places,
-      boolean derives) {
-    this(dataset, columns, constraints, calls, quality, places, derives, false);
-  }
-
-  /** One that derives nothing. */
-  public TableRequest(
-      Dataset dataset,
-      List<TableColumn> columns,
-      List<Constraint> constraints,
-      List<Call> calls,
-      Quality quality,
-      Places places) {
-    this(dataset, columns, constraints, calls, quality, places, false);
-  }
-
   /** Option for values that fail a check. */
   private static final String QUALITY = ".qc";
 

@@ -152,16 +152,6 @@ public final class MesonetAnswer {
         : batch.rows();
   }
 
-  /** Takes rows, and appends the stations that they complete. */
-  public void rows(ObservationBatch batch, ByteBuilder out) {
-    rows(batch, row -> List.of(), out);
-  }
-
-  /** The same with the sources of each row, for {@link #sources}. */
-  public void rows(ObservationBatch batch, IntFunction<List<Source>> rowSources, ByteBuilder out) {
-    rows(batch, 0, rowSources, out, Integer.MAX_VALUE);
-  }
-
   /**
    * Takes rows from an index on, until about {@code bytesMax} have been appended, or as many cells
    * are newly held.
@@ -518,15 +508,6 @@ public final class MesonetAnswer {
   /** Whether {@link #breakOff} can end it: elsewhere nobody looks for a summary. */
   public boolean hasSummary() {
     return request.output() == Output.JSON;
-  }
-
-  /**
-   * Appends what comes after the last station when the others cannot be told.
-   *
-   * @param why what to do about it
-   */
-  public void breakOff(ByteBuilder out, String why) {
-    breakOff(out, MesonetText.REFUSED, why);
   }
 
   /** The same with another {@code RESPONSE_CODE}. */

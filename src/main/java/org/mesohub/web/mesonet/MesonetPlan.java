@@ -300,18 +300,6 @@ public final class MesonetPlan {
     return groups;
   }
 
-  /**
-   * Rows by which some stations count for a limit.
-   *
-   * @deprecated {@link MesonetAnswer} applies the limit to the stations that it writes
-   */
-  @Deprecated
-  public static Selection reporting(List<Found> found, MesonetRequest request) {
-    Selection rows = of(request, found.stream().map(MesonetPlan::selector).toList());
-    return rows.filteredBy(
-        rows.bbox(), request.wanted().present(request.checks().removeImpossible()));
-  }
-
   private static StationSelector selector(Found one) {
     return new StationSelector(one.site().key().network(), one.site().key().station());
   }

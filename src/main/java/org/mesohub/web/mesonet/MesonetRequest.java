@@ -143,34 +143,6 @@ public record MesonetRequest(
     }
   }
 
-  /** With default options. */
-  public MesonetRequest(
-      Kind kind,
-      StationFilter filter,
-      TimeRange range,
-      long attimeMicros,
-      Sensor.Wanted wanted,
-      MesonetUnits units,
-      TimeText times,
-      boolean showEmpty,
-      boolean showSensors,
-      Checks checks,
-      Output output) {
-    this(
-        kind,
-        filter,
-        range,
-        attimeMicros,
-        wanted,
-        units,
-        times,
-        showEmpty,
-        showSensors,
-        checks,
-        output,
-        ResponseOptions.DEFAULT);
-  }
-
   /**
    * The parameters of a URL of this interface. Throws {@link InvalidQueryException}.
    *
@@ -358,11 +330,6 @@ public record MesonetRequest(
    */
   private boolean counts(Site site) {
     return filter.limit() == 0 || showEmpty || (!site.variables().isEmpty() && isTold(site));
-  }
-
-  /** Whether only stations count for a limit that have rows in the time asked for. */
-  public boolean isLimitOfReporting() {
-    return filter.limit() > 0 && !showEmpty && !isAnyAge();
   }
 
   /** Whether the series of one station are wanted as CSV. */

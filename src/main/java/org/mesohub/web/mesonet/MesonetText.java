@@ -87,11 +87,6 @@ public final class MesonetText {
     return out.toString();
   }
 
-  /** Stations without observations. */
-  public static ByteBuilder metadata(MesonetRequest request, List<Found> stations) {
-    return metadata(request, stations, Map.of());
-  }
-
   /** The same with further members for the summary: name → JSON. */
   public static ByteBuilder metadata(
       MesonetRequest request, List<Found> stations, Map<String, String> notes) {
@@ -181,11 +176,6 @@ public final class MesonetText {
       }
     }
     return list("MNETCAT", objects, Map.of());
-  }
-
-  /** Networks of stations, with how many report. */
-  public static ByteBuilder networks(Collection<Site> sites, NetworkChoice wanted, long nowMicros) {
-    return networks(sites, wanted, nowMicros, Map.of());
   }
 
   /** The same with further members for the summary: name → JSON. */

@@ -23,11 +23,6 @@ public record NetworkChoice(
           "scope",
           "partial");
 
-  /** Of any status, with ISO 8601 times. */
-  public NetworkChoice(Choice ids, Choice names, boolean alphabetic) {
-    this(ids, names, alphabetic, "", TimeText.of("", false));
-  }
-
   /** Throws {@link org.mesohub.query.InvalidQueryException}. */
   public static NetworkChoice parse(Params params) {
     params.allow(KNOWN);

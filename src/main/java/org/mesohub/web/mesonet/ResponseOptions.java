@@ -6,7 +6,6 @@ import java.util.Locale;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormulaGuard;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.web.FormulaGuardParam;
 import org.mesohub.web.Params;
@@ -33,8 +32,6 @@ record ResponseOptions(
     Product product,
     @Nullable MinMax minMax,
     boolean raw) {
-  static final ResponseOptions DEFAULT =
-      parse(Params.parse(null), Output.JSON, new Product.Plain(TimeRange.ALL), 0);
 
   static ResponseOptions parse(Params params, Output output, Product product, long nowMicros) {
     return new ResponseOptions(

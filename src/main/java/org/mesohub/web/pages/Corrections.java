@@ -11,7 +11,6 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.DisplayUnits;
-import org.mesohub.observation.UnitSystem;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Channels;
 import org.mesohub.segment.Origin;
@@ -47,10 +46,6 @@ public final class Corrections {
       @Nullable Object now,
       long sinceMicros,
       String source) {}
-
-  public Corrections(UnitSystem units) {
-    this(DisplayUnits.of(units));
-  }
 
   public Corrections(DisplayUnits units) {
     this.units = units;

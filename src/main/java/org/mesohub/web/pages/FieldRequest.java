@@ -48,10 +48,6 @@ public record FieldRequest(
   @Internal
   public FieldRequest {}
 
-  public FieldRequest(String variable, long timeMicros, int withinMinutes, UnitSystem units) {
-    this(variable, timeMicros, withinMinutes, units, DisplayUnits.of(units));
-  }
-
   /**
    * Reads {@code variable}, {@code time} (the latest when there is none), {@code within} and {@code
    * units}. With {@code network}, the latest time is that of this network.

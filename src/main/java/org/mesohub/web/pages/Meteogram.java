@@ -88,17 +88,6 @@ public final class Meteogram {
   }
 
   /**
-   * The picture as PNG.
-   *
-   * @param pixels its width
-   * @param name of the station; empty when not known
-   * @param credit where the rows come from
-   */
-  public byte[] png(int pixels, String name, String credit) {
-    return png(pixels, name, credit, "");
-  }
-
-  /**
    * @param whyEmpty shown if there are no rows; empty for nothing
    */
   public byte[] png(int pixels, String name, String credit, String whyEmpty) {

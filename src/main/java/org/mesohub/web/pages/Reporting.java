@@ -16,17 +16,6 @@ import org.mesohub.web.Site;
  * by one thread at a time.
  */
 public final class Reporting {
-  /**
-   * @deprecated a station is silent by its own interval; see {@code /overview}
-   */
-  @Deprecated public static final long SILENT_MICROS = 3 * 3_600_000_000L;
-
-  /** Silent for longer, a station is taken for closed. */
-  private static final long CLOSED_MICROS = 7 * 86_400_000_000L;
-
-  /** Most silent stations that are named. */
-  private static final int SILENT_MAX = 200;
-
   private final Map<String, List<Long>> delays = new TreeMap<>();
 
   /**
@@ -89,30 +78,5 @@ public final class Reporting {
     }
     List<Long> sorted = seconds.stream().sorted().toList();
     return sorted.get(Math.min(sorted.size() - 1, (int) (share * sorted.size())));
-  }
-
-  /**
-   * Stations that have reported in the week before an instant, but not in its last three hours.
-   *
-   * @deprecated it ignores each station's interval, and omits long outages; use {@code /overview}
-   */
-  @Deprecated
-  public static List<Site> silent(List<Site> sites, long latestMicros) {
-    return sites.stream()
-        .filter(site -> site.rows() > 0)
-        .filter(site -> site.lastMicros() < latestMicros - SILENT_MICROS)
-        .filter(site -> site.lastMicros() > latestMicros - CLOSED_MICROS)
-        .sorted(Comparator.comparingLong(Site::lastMicros).reversed())
-        .toList();
-  }
-
-  /**
-   * The first 200 of them.
-   *
-   * @deprecated with {@link #silent}
-   */
-  @Deprecated
-  public static List<Site> named(List<Site> silent) {
-    return silent.subList(0, Math.min(SILENT_MAX, silent.size()));
   }
 }

@@ -1,7 +1,6 @@
 package org.mesohub.web.pages;
 
 import java.time.ZoneId;
-import java.time.ZoneOffset;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -63,21 +62,6 @@ public record SeriesRequest(
 
   @Internal
   public SeriesRequest {}
-
-  /** All variables at the latest commit, in UTC. */
-  public SeriesRequest(StationKey station, TimeRange range, UnitSystem units) {
-    this(
-        station,
-        range,
-        units,
-        DisplayUnits.of(units),
-        ZoneOffset.UTC,
-        List.of(),
-        0,
-        Quality.MARK,
-        false,
-        List.of());
-  }
 
   /**
    * Reads {@code station=NETWORK/STATION}, two of {@code from}, {@code to} and {@code hours}, and

@@ -19,7 +19,6 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.UnitSystem;
 import org.mesohub.query.Channels;
 import org.mesohub.query.InvalidQueryException;
 import org.mesohub.query.Quality;
@@ -61,13 +60,6 @@ public final class SeriesTable {
   private long seen;
   private final Map<String, Doubts> parsed = new HashMap<>();
   private long intervalMicros;
-
-  /**
-   * @param range that is shown
-   */
-  public SeriesTable(UnitSystem units, TimeRange range) {
-    this(DisplayUnits.of(units), range);
-  }
 
   public SeriesTable(DisplayUnits units, TimeRange range) {
     this.units = units;

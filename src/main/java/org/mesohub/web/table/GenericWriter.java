@@ -42,11 +42,6 @@ public final class GenericWriter implements BatchWriter {
   }
 
   @Override
-  public String mediaType() {
-    return writer.mediaType();
-  }
-
-  @Override
   public void head(ByteBuilder out) {
     writer.head(out);
   }

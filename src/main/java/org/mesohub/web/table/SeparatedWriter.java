@@ -7,7 +7,6 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.CsvText;
-import org.mesohub.format.FormulaGuard;
 
 /** Values separated by commas or tabs, with units in a line of their own, in brackets, or not. */
 public final class SeparatedWriter implements TableWriter {
@@ -25,11 +24,6 @@ public final class SeparatedWriter implements TableWriter {
     /** A line of names, and one of units. */
     TWO_LINES,
     NAMES
-  }
-
-  /** With the formula guard on. */
-  public SeparatedWriter(List<TableColumn> columns, char separator, Heading heading) {
-    this(columns, separator, heading, FormulaGuard.ON::apply);
   }
 
   /**

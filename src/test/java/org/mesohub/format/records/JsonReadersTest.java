@@ -22,6 +22,7 @@ import org.mesohub.format.FormatReaders;
 import org.mesohub.format.JsonWriter;
 import org.mesohub.format.NdjsonWriter;
 import org.mesohub.format.ReaderOptions;
+import org.mesohub.format.RowStyle;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.source.synoptic.SynopticReaderTest;
@@ -129,7 +130,8 @@ public class JsonReadersTest {
         filler.endRow(filler.stations.intern(ids, 0, 1, 1, 2), random.nextLong(1L << 51));
       }
       filler.flush();
-      BatchWriter writer = seed % 2 == 0 ? new JsonWriter(columns) : new NdjsonWriter(columns);
+      BatchWriter writer =
+          seed % 2 == 0 ? new JsonWriter(columns, RowStyle.DEFAULT) : new NdjsonWriter(columns);
       var out = new ByteBuilder(1024);
       writer.head(out);
       written.batches.forEach(batch -> writer.rows(batch, 0, batch.rows(), out));

@@ -16,11 +16,13 @@ import org.mesohub.format.ContractJsonWriter;
 import org.mesohub.format.CsvWriter;
 import org.mesohub.format.DecimalText;
 import org.mesohub.format.FormatException;
+import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.JsonWriter;
 import org.mesohub.format.MesoWestGenerator;
 import org.mesohub.format.MesoWestWriter;
 import org.mesohub.format.NdjsonWriter;
 import org.mesohub.format.RealFiles;
+import org.mesohub.format.RowStyle;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -107,7 +109,10 @@ class WritersTest {
     String contract = write(new ContractCsvWriter(), batch);
     assertThat(Collected.of(contract).rows()).isEqualTo(all.rows());
     assertThat(Collected.ofMessages(contract).rows()).isEqualTo(all.rows());
-    String csv = write(new CsvWriter(VariableDictionary.mesowest()), batch);
+    String csv =
+        write(
+            new CsvWriter(VariableDictionary.mesowest(), FormulaGuard.ON, RowStyle.DEFAULT, ','),
+            batch);
     List<String> withoutMissing =
         all.rows().stream().map(row -> row.replaceAll(" [A-Z0-9]+=missing", "")).toList();
     assertThat(Collected.of(csv).rows()).isEqualTo(withoutMissing);
@@ -116,7 +121,10 @@ class WritersTest {
   @Test
   void csv_quotes_what_needs_it_and_leaves_absent_and_missing_empty() {
     var columns = List.of(TMPF, SELV, FLOAT, TEXT);
-    String csv = write(new CsvWriter(columns), batch("8", "A,\"B", TIME));
+    String csv =
+        write(
+            new CsvWriter(columns, FormulaGuard.ON, RowStyle.DEFAULT, ','),
+            batch("8", "A,\"B", TIME));
 
     assertThat(csv)
         .isEqualTo(
@@ -142,7 +150,7 @@ class WritersTest {
     ObservationBatch batch = batch("8", "A\"\\\u0001", TIME);
 
     assertThat(write(new NdjsonWriter(columns), batch)).isEqualTo(first + "\n" + second + "\n");
-    assertThat(write(new JsonWriter(columns), batch))
+    assertThat(write(new JsonWriter(columns, RowStyle.DEFAULT), batch))
         .isEqualTo("[\n" + first + ",\n" + second + "\n]\n");
   }
 

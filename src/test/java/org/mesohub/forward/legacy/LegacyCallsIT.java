@@ -67,7 +67,7 @@ class LegacyCallsIT {
             .listen(0, "127.0.0.1")
             .await(60, TimeUnit.SECONDS);
     var at = List.of(new Endpoint("127.0.0.1", server.actualPort()));
-    var peer = new Peer("old", at, Dial.CONTRACT, null, null, false, null, null, false);
+    var peer = new Peer("old", at, Dial.CONTRACT, null, null, false, null, null, false, null, null);
     client = new PeerClient(vertx, peer, null);
   }
 

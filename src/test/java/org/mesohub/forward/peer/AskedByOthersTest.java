@@ -43,6 +43,7 @@ import org.mesohub.query.Selection;
 import org.mesohub.routing.FilterKeeper;
 import org.mesohub.routing.Scope;
 import org.mesohub.routing.Ticket;
+import org.mesohub.settings.Names;
 import org.mesohub.station.Renames;
 
 /** What a hub named {@code here} does for the cluster {@code asker}; behind it is {@code spoke}. */
@@ -56,7 +57,8 @@ class AskedByOthersTest {
   private final WorkerExecutor workers = vertx.createSharedWorkerExecutor("test", 1);
   private final Endpoint nowhere = new Endpoint("127.0.0.1", 1);
   private final Peer spoke =
-      new Peer("spoke", List.of(nowhere), Dial.BOTH, null, null, false, null, null, false);
+      new Peer(
+          "spoke", List.of(nowhere), Dial.BOTH, null, null, false, null, null, false, null, null);
   private final PeerTracker book = new PeerTracker(spoke, () -> 0);
   private final LocalCommits commits =
       (LocalCommits)
@@ -107,7 +109,7 @@ class AskedByOthersTest {
 
   private FederationSettings settings(boolean transit) {
     return new FederationSettings(
-        "here",
+        () -> new Names("here", Map.of("meso", "8"), Map.of(), Map.of(), Set.of()),
         "n1",
         nowhere,
         null,
@@ -116,10 +118,10 @@ class AskedByOthersTest {
         4,
         transit,
         1_000,
-        Map.of(),
         Map.of("meso", "8"),
         List::of,
-        Set.of());
+        Set.of(),
+        Map::of);
   }
 
   @Test
@@ -193,7 +195,8 @@ class AskedByOthersTest {
     var at = List.of(new Endpoint("127.0.0.1", port));
     var hub =
         new PeerTracker(
-            new Peer("hub", at, Dial.BOTH, null, null, false, null, null, false), () -> 0);
+            new Peer("hub", at, Dial.BOTH, null, null, false, null, null, false, null, null),
+            () -> 0);
     for (int i = 0; i < 3; i++) {
       book.breaker().failed(System.nanoTime());
     }

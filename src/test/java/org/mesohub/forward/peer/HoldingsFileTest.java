@@ -96,7 +96,9 @@ class HoldingsFileTest {
                 "8",
                 "lab",
                 Set.of(Grant.COPY),
-                new NetworkDescription("t", "i", "c", "l", "x", "d")));
+                new NetworkDescription("t", "i", "c", "l", "x", "d"),
+                List.of(),
+                null));
   }
 
   @Test

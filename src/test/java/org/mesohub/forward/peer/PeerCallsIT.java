@@ -51,6 +51,7 @@ import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.routing.Share;
 import org.mesohub.routing.Ticket;
+import org.mesohub.settings.Names;
 
 /** Calls to another cluster, played by a script. */
 class PeerCallsIT {
@@ -94,7 +95,9 @@ class PeerCallsIT {
 
   private static PeerTracker book(Dial dial, Endpoint... endpoints) {
     return new PeerTracker(
-        new Peer("peer", List.of(endpoints), dial, null, null, false, null, null, false), () -> 0);
+        new Peer(
+            "peer", List.of(endpoints), dial, null, null, false, null, null, false, null, null),
+        () -> 0);
   }
 
   @Test
@@ -225,7 +228,7 @@ class PeerCallsIT {
         new PeerRows(
             book,
             new NetworkReorder(book.names(), Order.KEYS, day -> null),
-            new AnswerCheck(Order.KEYS, TimeRange.ALL, (day, station) -> true),
+            new AnswerCheck(Order.KEYS, TimeRange.ALL, (day, station) -> true, false),
             new Workers(),
             new WaitBudget(vertx, Duration.ofSeconds(PATIENCE_S), Long.MAX_VALUE),
             0);
@@ -280,7 +283,7 @@ class PeerCallsIT {
     var patience = Duration.ofSeconds(PATIENCE_S);
     var settings =
         new FederationSettings(
-            "here",
+            () -> new Names("here", Map.of(), Map.of(), Map.of(), Set.of()),
             "n1",
             book.peer().endpoints().get(0),
             null,
@@ -290,9 +293,9 @@ class PeerCallsIT {
             false,
             1,
             Map.of(),
-            Map.of(),
             List::of,
-            Set.of());
+            Set.of(),
+            Map::of);
     var asked =
         new SubqueryAttempts.Template(
             vertx,

@@ -32,7 +32,8 @@ class TunnelServerTest {
       new TunnelServer(
           vertx,
           context,
-          new Peer("private", List.of(), Dial.IN, null, null, false, null, null, false));
+          new Peer(
+              "private", List.of(), Dial.IN, null, null, false, null, null, false, null, null));
 
   /** What went through each line. */
   private final BlockingQueue<String> came = new LinkedBlockingQueue<>();

@@ -130,15 +130,17 @@ public class ObservationApiIT {
     FakeNode.Put put = port.node.puts.get(0);
     assertThat(put.options)
         .isEqualTo(
-            new PutOptions(
-                    new PutOptions.Token("c", 4),
-                    "f.gz",
-                    "CC0-1.0",
-                    "8",
-                    "mesowest",
-                    true,
-                    "anonymous")
-                .toBuilder().caller("127.0.0.1").build());
+            PutOptions.builder("f.gz")
+                .token(new PutOptions.Token("c", 4))
+                .licence("CC0-1.0")
+                .defaultNetwork("8")
+                .format("mesowest")
+                .dryRun(true)
+                .principal("anonymous")
+                .build()
+                .toBuilder()
+                .caller("127.0.0.1")
+                .build());
     assertThat(put.bytes).containsExactly("ab".getBytes(), "c".getBytes());
   }
 

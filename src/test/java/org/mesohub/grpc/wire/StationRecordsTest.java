@@ -54,26 +54,26 @@ class StationRecordsTest {
   void positional_constructors_agree_with_the_accessors() {
     List<Located> stations =
         List.of(
-            new StationDescription(KEY, "n", "s", "c", "1", "2", "3", "w", "a", "z", ""),
-            new Site(KEY, "1", "2", "3", "n", "s", "c", "w", "a", "z", 0, 0, 0, List.of()),
+            new StationDescription(
+                KEY, Description.of("1", "2", "3", "n", "s", "c", "w", "a", "z"), ""),
+            new Site(
+                KEY,
+                Description.of("1", "2", "3", "n", "s", "c", "w", "a", "z"),
+                0,
+                0,
+                0,
+                List.of()),
             new StationInfo(
                 KEY,
-                "1",
-                "2",
-                "3",
+                Description.of("1", "2", "3", "n", "s", "c", "w", "a", "z"),
                 0,
                 0,
                 0,
-                "n",
-                "s",
-                "c",
-                "w",
-                "a",
-                "z",
                 "",
                 List.of(),
                 List.of(),
-                ListedPlace.NONE));
+                ListedPlace.NONE,
+                RecordHistory.NONE));
 
     for (Located s : stations) {
       assertThat(List.of(s.latitude(), s.longitude(), s.elevation()))

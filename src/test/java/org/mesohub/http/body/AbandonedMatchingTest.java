@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.FormulaGuard;
 import org.mesohub.http.erddap.TableBody;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -30,7 +31,12 @@ class AbandonedMatchingTest {
     var dataset = new Dataset("observations", "", "x", 1, 0, 0, List.of(), Set.of());
     TableRequest request =
         TableRequest.parse(dataset, TableColumns.of(List.of()), "station&station=~\"K.*\"", 0);
-    var table = new TableAnswer(request, FileType.csv0.writer(dataset, request.written()));
+    var table =
+        new TableAnswer(
+            request,
+            FileType.csv0.writer(dataset, request.written(), FormulaGuard.ON),
+            null,
+            Long.MAX_VALUE);
     PreparedRead read = PreparedRead.unnamed(() -> Future.succeededFuture(new NoRows()));
     var pieces =
         new TableBody(null, read, columns -> table, null, new RowMemory(1 << 30).share("client"));

@@ -37,6 +37,8 @@ import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
 import org.mesohub.query.Query;
+import org.mesohub.station.Description;
+import org.mesohub.station.RecordHistory;
 
 /** What a limit of the Mesonet API costs where of thousands of stations one of the last reports. */
 class FirstReportingIT {
@@ -108,22 +110,15 @@ class FirstReportingIT {
             i ->
                 new StationInfo(
                     new StationKey("1", "K" + i),
-                    "40.77",
-                    "-111.97",
-                    "1288",
+                    Description.of("40.77", "-111.97", "1288", "", "", "", "", "", ""),
                     0,
                     2_000_000_000_000_000L,
                     9,
                     "",
-                    "",
-                    "",
-                    "",
-                    "",
-                    "",
-                    "",
                     List.of("air_temperature"),
                     List.of(),
-                    NodeApi.ListedPlace.NONE))
+                    NodeApi.ListedPlace.NONE,
+                    RecordHistory.NONE))
         .toList();
   }
 

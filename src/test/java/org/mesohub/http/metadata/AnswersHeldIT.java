@@ -40,6 +40,8 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.AnswerHeader;
 import org.mesohub.query.AnswerSources;
+import org.mesohub.station.Description;
+import org.mesohub.station.RecordHistory;
 
 /**
  * Answers that are made as a whole have a share of the heap, until their clients have read them.
@@ -112,22 +114,24 @@ class AnswersHeldIT {
             i ->
                 new StationInfo(
                     new StationKey("1", "K" + i),
-                    "40.77",
-                    "-111.97",
-                    "1288",
+                    Description.of(
+                        "40.77",
+                        "-111.97",
+                        "1288",
+                        "A station with a name",
+                        "UT",
+                        "US",
+                        "NWS",
+                        "ACTIVE",
+                        ""),
                     0,
                     1,
                     1,
-                    "A station with a name",
-                    "UT",
-                    "US",
-                    "NWS",
-                    "ACTIVE",
-                    "",
                     "",
                     List.of(),
                     List.of(),
-                    NodeApi.ListedPlace.NONE))
+                    NodeApi.ListedPlace.NONE,
+                    RecordHistory.NONE))
         .toList();
   }
 

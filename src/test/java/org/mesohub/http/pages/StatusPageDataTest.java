@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.json.JsonObject;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Counts;
@@ -25,7 +26,7 @@ class StatusPageDataTest {
         0,
         false,
         new Counts(3, 0, 0, 3, 0, 0, 0),
-        new Seen(paused, 5, 0, List.of()),
+        new Seen(paused, 5, 0, List.of(), Set.of(), false),
         null,
         null,
         null);

@@ -20,6 +20,7 @@ import org.mesohub.query.KnownKeys;
 import org.mesohub.query.PutKeys;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
+import org.mesohub.segment.Withdrawals;
 
 /** Small puts are compared by what is known of their days, and count as if everything was read. */
 @Tag("long")
@@ -46,8 +47,9 @@ class KnownKeysTest {
                   .put(
                       IngestWorld.info(null, "s", "?"),
                       small
-                          ? new PutRows.Few(batch)
-                          : new PutRows.Sorted(Sorter.sort(batch, ORIGIN).batch()),
+                          ? new PutRows.Few(batch, Withdrawals.NONE)
+                          : new PutRows.Sorted(
+                              Sorter.sort(batch, ORIGIN).batch(), Withdrawals.NONE),
                       null)
                   .get(30, TimeUnit.SECONDS);
           assertThat(new long[] {outcome.stored(), outcome.unchanged(), outcome.corrected()})
@@ -199,7 +201,10 @@ class KnownKeysTest {
   private static void put(IngestWorld world, Row... rows) throws Exception {
     world
         .committer
-        .put(IngestWorld.info(null, "s", "?"), new PutRows.Few(IngestWorld.batch(rows)), null)
+        .put(
+            IngestWorld.info(null, "s", "?"),
+            new PutRows.Few(IngestWorld.batch(rows), Withdrawals.NONE),
+            null)
         .get(30, TimeUnit.SECONDS);
   }
 

@@ -30,6 +30,7 @@ import org.mesohub.segment.EncodedChunk;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
+import org.mesohub.segment.Withdrawals;
 
 /** A spilled put must commit the very chunks that the same rows make in memory. */
 class OrderedSpillTest {
@@ -124,7 +125,10 @@ class OrderedSpillTest {
       var uploaded = Map.copyOf(world.stored);
       PreparedCommit expected =
           preparer.prepare(
-              world.state(), new PutRows.Sorted(sorted(rows)), PutSource.of(ORIGIN), false);
+              world.state(),
+              new PutRows.Sorted(sorted(rows), Withdrawals.NONE),
+              PutSource.of(ORIGIN),
+              false);
 
       assertThat(actual.body()).isEqualTo(expected.body());
       assertThat(actual.days()).isEqualTo(expected.days());

@@ -99,7 +99,7 @@ class CommitPreparerTest {
       PreparedCommit draft =
           world.drafter.prepare(
               world.state(),
-              new PutRows.Few(batch(new Row("A", 0, 1))),
+              new PutRows.Few(batch(new Row("A", 0, 1)), Withdrawals.NONE),
               PutSource.of(ORIGIN),
               true);
       assertThat(draft.body()).isNull();

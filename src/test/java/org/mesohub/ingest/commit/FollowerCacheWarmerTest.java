@@ -17,6 +17,7 @@ import org.mesohub.ingest.buffer.PutRows;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
+import org.mesohub.segment.Withdrawals;
 
 /** A node that is about to lead reads beforehand what its first puts need. */
 class FollowerCacheWarmerTest {
@@ -39,7 +40,11 @@ class FollowerCacheWarmerTest {
       world.stored.clear();
       for (int day = 0; day < DAYS; day++) {
         ObservationBatch fresh = IngestWorld.batch(new Row("NEW", -day * DAY_MINUTES, 1));
-        assertThat(put(world, new PutRows.Few(fresh)).get(60, TimeUnit.SECONDS).stored()).isOne();
+        assertThat(
+                put(world, new PutRows.Few(fresh, Withdrawals.NONE))
+                    .get(60, TimeUnit.SECONDS)
+                    .stored())
+            .isOne();
       }
     }
   }
@@ -50,7 +55,8 @@ class FollowerCacheWarmerTest {
       fill(world);
       // Within the log, but past the keys that are kept for small puts: as another leader's.
       ObservationBatch late = IngestWorld.batch(new Row("LATE", 500, 1));
-      put(world, new PutRows.Sorted(Sorter.sort(late, ORIGIN).batch())).get(60, TimeUnit.SECONDS);
+      put(world, new PutRows.Sorted(Sorter.sort(late, ORIGIN).batch(), Withdrawals.NONE))
+          .get(60, TimeUnit.SECONDS);
       understudy(world).refresh();
 
       world.stored.clear();
@@ -75,13 +81,15 @@ class FollowerCacheWarmerTest {
       int first = -day * DAY_MINUTES;
       var rows = new Row[40_000];
       Arrays.setAll(rows, i -> new Row("S" + i % 100, first + i / 100, random.nextInt(1_000_000)));
-      var sorted = new PutRows.Sorted(Sorter.sort(IngestWorld.batch(rows), ORIGIN).batch());
+      var sorted =
+          new PutRows.Sorted(
+              Sorter.sort(IngestWorld.batch(rows), ORIGIN).batch(), Withdrawals.NONE);
       put(world, sorted).get(60, TimeUnit.SECONDS);
     }
   }
 
   private static PutRows few(String station, int minute) {
-    return new PutRows.Few(IngestWorld.batch(new Row(station, minute, 1)));
+    return new PutRows.Few(IngestWorld.batch(new Row(station, minute, 1)), Withdrawals.NONE);
   }
 
   private static CompletableFuture<PutOutcome> put(IngestWorld world, PutRows rows) {

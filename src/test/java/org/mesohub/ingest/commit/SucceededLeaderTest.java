@@ -19,6 +19,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.Sorter;
+import org.mesohub.segment.Withdrawals;
 import org.mesohub.station.Change;
 import org.mesohub.station.Description;
 import org.mesohub.station.Edit;
@@ -84,7 +85,9 @@ class SucceededLeaderTest {
             (info, rows) -> world.drafter.prepare(world.state(), rows, PutSource.of(ORIGIN), false),
             Runnable::run,
             1)) {
-      var rows = new PutRows.Sorted(Sorter.sort(IngestWorld.batch(FIFTY), ORIGIN).batch());
+      var rows =
+          new PutRows.Sorted(
+              Sorter.sort(IngestWorld.batch(FIFTY), ORIGIN).batch(), Withdrawals.NONE);
       assertThat(
               puts.put(IngestWorld.info(null, "s", "?"), rows)
                   .get(30, TimeUnit.SECONDS)

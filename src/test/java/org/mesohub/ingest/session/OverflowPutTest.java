@@ -28,12 +28,14 @@ import org.mesohub.api.Overflow;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
+import org.mesohub.format.profile.Profiles;
 import org.mesohub.ingest.Ingest;
 import org.mesohub.ingest.IngestLimits;
 import org.mesohub.ingest.IngestWorld;
 import org.mesohub.ingest.NetworkRules;
 import org.mesohub.ingest.Space;
 import org.mesohub.retrieval.Pins;
+import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
 
@@ -65,13 +67,15 @@ class OverflowPutTest implements Overflow {
             world.catalogue,
             world.engine,
             world,
+            new StationRegister(world),
             world,
             world.leases,
             new Pins(),
             new Ingest.Settings(
                 spill,
                 new NetworkRules("1", Map.of(), Map.of()),
-                new IngestLimits(1_000_000, 3_000, 10, Long.MAX_VALUE, 1)),
+                new IngestLimits(1_000_000, 3_000, 10, Long.MAX_VALUE, 1),
+                Profiles.SHIPPED),
             new Space() {
               @Override
               public Optional<String> shortage() {
@@ -137,8 +141,7 @@ class OverflowPutTest implements Overflow {
   }
 
   private static PutOptions options(PutOptions.@Nullable Token token, boolean passedOn) {
-    return new PutOptions(
-        token, "", "", "", "", false, "somebody", PutOptions.Hints.NONE, passedOn);
+    return PutOptions.builder("").token(token).principal("somebody").passedOn(passedOn).build();
   }
 
   /** Rows of one station, one a minute, ascending. */

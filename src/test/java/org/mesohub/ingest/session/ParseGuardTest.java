@@ -16,6 +16,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.FormatReader;
 import org.mesohub.format.FormatReaders;
+import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
 import org.mesohub.ingest.IngestWorld;
@@ -121,7 +122,7 @@ class ParseGuardTest {
           "station,time,air_temperature (degC)\nKSLC,2024-01-01T00:00:00Z,1.5\n".getBytes(UTF_8));
       out.write("\n".repeat(16 * PIECE).getBytes(UTF_8));
     }
-    FormatReader reader = FormatReaders.detect(guard);
+    FormatReader reader = FormatReaders.detect(ReaderOptions.DEFAULTS, guard);
     nanosPerReading = ParseGuard.SLICE_NANOS;
     Runnable leaveAtThirdSlice =
         () -> {

@@ -91,8 +91,9 @@ class PutQueueTest {
                   puts.put(
                       IngestWorld.info(null, "s" + put, "?"),
                       small
-                          ? new PutRows.Few(batch)
-                          : new PutRows.Sorted(Sorter.sort(batch, ORIGIN).batch()))));
+                          ? new PutRows.Few(batch, Withdrawals.NONE)
+                          : new PutRows.Sorted(
+                              Sorter.sort(batch, ORIGIN).batch(), Withdrawals.NONE))));
         }
         for (Sent one : sent) {
           one.outcome.get(60, TimeUnit.SECONDS);
@@ -495,7 +496,8 @@ class PutQueueTest {
   }
 
   private static PutRows sorted(Row... rows) {
-    return new PutRows.Sorted(Sorter.sort(IngestWorld.batch(rows), ORIGIN).batch());
+    return new PutRows.Sorted(
+        Sorter.sort(IngestWorld.batch(rows), ORIGIN).batch(), Withdrawals.NONE);
   }
 
   private static PreparedCommit draft(IngestWorld world, PutRows rows) {
@@ -505,7 +507,10 @@ class PutQueueTest {
   private static void commit(IngestWorld world, Row... rows) {
     world
         .committer
-        .put(IngestWorld.info(null, "s", "?"), new PutRows.Few(IngestWorld.batch(rows)), null)
+        .put(
+            IngestWorld.info(null, "s", "?"),
+            new PutRows.Few(IngestWorld.batch(rows), Withdrawals.NONE),
+            null)
         .orTimeout(60, TimeUnit.SECONDS)
         .join();
   }

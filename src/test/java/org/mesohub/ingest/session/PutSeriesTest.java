@@ -18,6 +18,7 @@ import org.mesohub.ingest.commit.PutFootprint;
 import org.mesohub.ingest.commit.PutInfo;
 import org.mesohub.ingest.commit.PutJob;
 import org.mesohub.segment.RowKey;
+import org.mesohub.segment.Withdrawals;
 
 class PutSeriesTest {
   private static final int FILES = 60;
@@ -85,7 +86,9 @@ class PutSeriesTest {
       String station = "S" + (faulty ? random.nextInt(12) : file);
       int minute = random.nextInt(4);
       var rows =
-          new PutRows.Few(batch(new Row(station, minute, 1), new Row(station, minute + 1, 1)));
+          new PutRows.Few(
+              batch(new Row(station, minute, 1), new Row(station, minute + 1, 1)),
+              Withdrawals.NONE);
       PutInfo info = info(null, Integer.toString(file), "");
       turn.offer(info, rows, sometimes() ? null : PutFootprint.of(info, rows))
           .whenComplete(

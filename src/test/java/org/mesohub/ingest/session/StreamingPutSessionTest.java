@@ -24,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
+import org.mesohub.format.profile.Profiles;
 import org.mesohub.ingest.Ingest;
 import org.mesohub.ingest.IngestLimits;
 import org.mesohub.ingest.IngestWorld;
@@ -38,6 +39,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.retrieval.Pins;
+import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.Origin;
 
 /** What a put takes in while nobody reads it: every worker is kept busy with something else. */
@@ -46,7 +48,10 @@ class StreamingPutSessionTest {
   private static final int SPILLED_ROWS = 100_000;
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final PutOptions WITH_TOKEN =
-      new PutOptions(new PutOptions.Token("client", 1), "s", "", "", "", false, "somebody");
+      PutOptions.builder("s")
+          .token(new PutOptions.Token("client", 1))
+          .principal("somebody")
+          .build();
 
   /** Too many to be read without a worker. */
   private static final ObservationBatch ROWS =
@@ -73,10 +78,12 @@ class StreamingPutSessionTest {
             world.catalogue,
             world.engine,
             world,
+            new StationRegister(world),
             world,
             world.leases,
             new Pins(),
-            new Ingest.Settings(spill, new NetworkRules("1", Map.of(), Map.of()), limits),
+            new Ingest.Settings(
+                spill, new NetworkRules("1", Map.of(), Map.of()), limits, Profiles.SHIPPED),
             Space.UNLIMITED,
             () -> IngestWorld.NOON);
     occupyParsers(busy);

@@ -35,6 +35,7 @@ import org.mesohub.format.ReadSettings;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RealFiles;
 import org.mesohub.format.SourceHints;
+import org.mesohub.format.profile.Profiles;
 import org.mesohub.format.source.bufr.Encoder;
 import org.mesohub.ingest.Ingest;
 import org.mesohub.ingest.IngestLimits;
@@ -55,7 +56,9 @@ import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
+import org.mesohub.retrieval.StationRegister;
 import org.mesohub.segment.Origin;
+import org.mesohub.segment.Withdrawals;
 
 /** Puts that take back stored cells: corrected reports, moved columns and replaced sources. */
 @Tag("long")
@@ -93,10 +96,11 @@ class WithdrawalTest {
             world.catalogue,
             world.engine,
             world,
+            new StationRegister(world),
             world,
             world.leases,
             world.pins,
-            new Ingest.Settings(spill, NETWORKS, LIMITS),
+            new Ingest.Settings(spill, NETWORKS, LIMITS, Profiles.SHIPPED),
             Space.UNLIMITED,
             () -> IngestWorld.NOON);
   }
@@ -402,7 +406,7 @@ class WithdrawalTest {
     world.storing =
         () -> {
           if (!once.getAndSet(true)) {
-            var late = new PutRows.Few(row("A", DATE + HOUR, Map.of(SAMPLE, 2)));
+            var late = new PutRows.Few(row("A", DATE + HOUR, Map.of(SAMPLE, 2)), Withdrawals.NONE);
             ingest.put(IngestWorld.info(null, "other", ""), late).join();
           }
           return Future.succeededFuture();
@@ -484,7 +488,7 @@ class WithdrawalTest {
     var hints =
         new PutOptions.Hints(
             DATE, null, "", new ReadSettings("", "", "", 0, 0, replace, "", replace));
-    return new PutOptions(null, source, "", "", "", dryRun, "somebody", hints);
+    return PutOptions.builder(source).dryRun(dryRun).principal("somebody").hints(hints).build();
   }
 
   private PutOutcome put(String source, String text) throws Exception {
@@ -560,7 +564,7 @@ class WithdrawalTest {
   /** The values of every row as of a commit; 0 for the latest. */
   private Map<String, Map<Column, String>> values(long commit) {
     Map<String, Map<Column, String>> all = new TreeMap<>();
-    var query = new Query(Selection.ALL, List.of(), "source", commit, false, 0);
+    var query = Query.builder(Selection.ALL).asOfCommit(commit).build();
     try (Answer answer = world.engine.open(world.state(), query)) {
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
         ObservationBatch rows = batch.rows();

@@ -26,6 +26,7 @@ import org.mesohub.proto.internal.v1.TableReading;
 import org.mesohub.segment.Origin;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
+import org.mesohub.segment.Withdrawals;
 
 /** Puts of several sources in one commit keep their origin, their listing and their revert. */
 class SharedSourcesTest {
@@ -52,10 +53,13 @@ class SharedSourcesTest {
     List<CompletableFuture<PutOutcome>> outcomes = new ArrayList<>();
     for (Put put : puts) {
       PutOptions options =
-          new PutOptions(null, put.source, put.licence, "", "", false, put.principal)
+          PutOptions.builder(put.source)
+              .licence(put.licence)
+              .principal(put.principal)
+              .build()
               .toBuilder()
-                  .series(put.source.equals(OF_SERIES) ? new PutOptions.Series() : null)
-                  .build();
+              .series(put.source.equals(OF_SERIES) ? new PutOptions.Series() : null)
+              .build();
       var info =
           new PutInfo(
               put.id,
@@ -70,7 +74,9 @@ class SharedSourcesTest {
               null,
               PutFindings.NONE,
               TableReading.getDefaultInstance());
-      outcomes.add(at.world.committer.put(info, new PutRows.Few(IngestWorld.batch(put.row)), null));
+      outcomes.add(
+          at.world.committer.put(
+              info, new PutRows.Few(IngestWorld.batch(put.row), Withdrawals.NONE), null));
     }
     queued.complete(true);
     return outcomes.stream().map(outcome -> outcome.join().commit()).toList();

@@ -41,12 +41,14 @@ import org.mesohub.proto.internal.v1.TableReading;
 import org.mesohub.query.Answer;
 import org.mesohub.query.AnswerBatch;
 import org.mesohub.query.CommittedRows;
+import org.mesohub.query.DisclosedVersions;
 import org.mesohub.query.Query;
 import org.mesohub.query.Selection;
 import org.mesohub.segment.RowKey;
 import org.mesohub.segment.Sorter;
 import org.mesohub.segment.VersionBatch;
 import org.mesohub.segment.VersionCursor;
+import org.mesohub.segment.Withdrawals;
 
 /** The write path in memory, with everything that can happen to rows before and after a revert. */
 final class UndoWorld implements AutoCloseable {
@@ -92,7 +94,8 @@ final class UndoWorld implements AutoCloseable {
         group.stream()
             .map(
                 rows ->
-                    world.committer.put(info(source, "test"), new PutRows.Few(batch(rows)), null))
+                    world.committer.put(
+                        info(source, "test"), new PutRows.Few(batch(rows), Withdrawals.NONE), null))
             .toList();
     queued.complete(true);
     held.join();
@@ -100,7 +103,7 @@ final class UndoWorld implements AutoCloseable {
   }
 
   private PutInfo info(String source, String format) {
-    var options = new PutOptions(null, source, "", "", "", false, "feed");
+    var options = PutOptions.builder(source).principal("feed").build();
     return new PutInfo(
         "P" + ++puts,
         options,
@@ -189,7 +192,8 @@ final class UndoWorld implements AutoCloseable {
   void copyRows(UndoWorld from) {
     var span = new CommittedRows.Span(copiedRows, from.state().commit(), any -> true, "a", "b");
     for (Day day : from.state().days().keySet()) {
-      try (var rows = new CommittedRows(from.world.engine, from.state(), day, span)) {
+      try (var rows =
+          new CommittedRows(from.world.engine, from.state(), day, span, DisclosedVersions.WHOLE)) {
         for (AnswerBatch batch = rows.next(); batch != null; batch = rows.next()) {
           var versions =
               new VersionBatch(
@@ -209,8 +213,7 @@ final class UndoWorld implements AutoCloseable {
     assertThat(restarted.retention()).isEqualTo(state().retention());
     Map<RowKey, Map<Column, String>> all = new TreeMap<>();
     try (Answer answer =
-        world.engine.open(
-            restarted, new Query(Selection.ALL, List.of(), "source", asOf, false, 0))) {
+        world.engine.open(restarted, Query.builder(Selection.ALL).asOfCommit(asOf).build())) {
       for (AnswerBatch batch = answer.next(); batch != null; batch = answer.next()) {
         for (int row = 0; row < batch.rows().rows(); row++) {
           all.put(RowKey.of(batch.rows(), row), cells(batch.rows(), row));

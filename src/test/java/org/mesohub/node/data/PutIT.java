@@ -225,26 +225,11 @@ class PutIT {
     }
     var config = NodeFixture.config(folder.resolve("other"));
     var renamed =
-        new NodeConfig(
-            "node2",
-            2,
-            NodeConfig.Cluster.alone("another-cluster"),
-            config.data(),
-            config.listen(),
-            null,
-            null,
-            null,
-            config.tokens(),
-            config.history(),
-            config.capacityBytes(),
-            config.retention(),
-            config.networks(),
-            config.owner(),
-            config.limits(),
-            config.cache(),
-            config.compaction(),
-            config.metrics(),
-            config.federation());
+        config.toBuilder()
+            .nodeId("node2")
+            .nodeNumber(2)
+            .cluster(NodeConfig.Cluster.alone("another-cluster"))
+            .build();
     assertThatThrownBy(() -> NodeFixture.await(Node.start(renamed)))
         .hasMessageContaining("another-cluster");
   }

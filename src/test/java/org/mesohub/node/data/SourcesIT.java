@@ -12,6 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.config.TestPeers;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.node.OracleWorld.Key;
@@ -122,7 +123,7 @@ class SourcesIT {
         peers.entrySet().stream()
             .map(
                 peer ->
-                    new NodeConfig.Peer(
+                    TestPeers.of(
                         peer.getKey(), List.of(new HostPort("127.0.0.1", peer.getValue())), null))
             .toList();
     return new NodeFixture(

@@ -480,7 +480,8 @@ class LostChunksIT {
         null,
         null,
         push,
-        pull);
+        pull,
+        false);
   }
 
   @Tag("slow")

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.config.TestPeers;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.node.OracleWorld.Key;
@@ -75,7 +76,7 @@ class AskedClusterIT {
             .filter(Member::contact)
             .map(member -> HostPort.parse(member.publicAddress()).orElseThrow())
             .toList();
-    var peers = List.of(new NodeConfig.Peer("trio", reachable, null));
+    var peers = List.of(TestPeers.of("trio", reachable, null));
     asker =
         new NodeFixture(
             NodeFixture.config(

@@ -27,6 +27,7 @@ import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.config.NodeConfig.Peer;
 import org.mesohub.config.NodeConfig.Peer.Dial;
+import org.mesohub.config.TestPeers;
 import org.mesohub.node.AddressTranslator;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
@@ -49,13 +50,26 @@ class DialOutIT {
   void start() throws Exception {
     List<Integer> ports = FreePorts.some(2);
     nat = new AddressTranslator(ports.get(0));
-    hub = node("hub", ports.get(0), true, new Peer("lab", List.of(), Dial.IN, null, null));
+    hub =
+        node(
+            "hub",
+            ports.get(0),
+            true,
+            new NodeConfig.Peer("lab", List.of(), Dial.IN, null, null, null, null, false));
     lab =
         node(
             "lab",
             ports.get(1),
             false,
-            new Peer("hub", List.of(new HostPort("127.0.0.1", nat.port())), Dial.OUT, null, null));
+            new NodeConfig.Peer(
+                "hub",
+                List.of(new HostPort("127.0.0.1", nat.port())),
+                Dial.OUT,
+                null,
+                null,
+                null,
+                null,
+                false));
   }
 
   private NodeFixture node(String name, int port, boolean transit, Peer peer) {
@@ -79,7 +93,7 @@ class DialOutIT {
     put(hub, "12", "s2", 1, "2.0");
     awaitRows(hub, query(Scope.SCOPE_ALL), List.of("11/s1 0: 1.0", "12/s2 1: 2.0"));
     awaitRows(lab, query(Scope.SCOPE_ALL), List.of("11/s1 0: 1.0", "12/s2 1: 2.0"));
-    var known = new Peer("hub", List.of(new HostPort("127.0.0.1", hub.port())), null);
+    var known = TestPeers.of("hub", List.of(new HostPort("127.0.0.1", hub.port())), null);
     try (NodeFixture other = node("other", FreePorts.one(), false, known)) {
       awaitRows(other, query(Scope.SCOPE_ALL), List.of("11/s1 0: 1.0", "12/s2 1: 2.0"));
     }

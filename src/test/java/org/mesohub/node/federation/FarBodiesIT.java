@@ -37,6 +37,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.config.TestPeers;
 import org.mesohub.host.SystemClock;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
@@ -71,7 +72,7 @@ class FarBodiesIT {
     List<Integer> ports = FreePorts.some(2);
     far = new ScriptedPeer(vertx, "far", ports.get(1), value(20));
     far.holds("21", MONDAY, MONDAY + 5);
-    var peer = new NodeConfig.Peer("far", List.of(new HostPort("127.0.0.1", ports.get(1))), null);
+    var peer = TestPeers.of("far", List.of(new HostPort("127.0.0.1", ports.get(1))), null);
     // On a stopped clock, requests that overlap are always concurrent.
     long now = SystemClock.micros();
     node =

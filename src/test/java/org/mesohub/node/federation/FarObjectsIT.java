@@ -22,6 +22,7 @@ import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.config.NodeConfig.Peer.Dial;
+import org.mesohub.config.TestPeers;
 import org.mesohub.node.AddressTranslator;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.ObjectClient;
@@ -54,7 +55,7 @@ class FarObjectsIT {
   }
 
   private static NodeConfig.Peer peer(String name, int port) {
-    return new NodeConfig.Peer(name, List.of(new HostPort("127.0.0.1", port)), null);
+    return TestPeers.of(name, List.of(new HostPort("127.0.0.1", port)), null);
   }
 
   private void start(
@@ -225,14 +226,21 @@ class FarObjectsIT {
         ports.get(0),
         true,
         Map.of(),
-        new NodeConfig.Peer("lab", List.of(), Dial.IN, null, null));
+        new NodeConfig.Peer("lab", List.of(), Dial.IN, null, null, null, null, false));
     start(
         "lab",
         ports.get(1),
         false,
         Map.of("12", Set.of("hub")),
         new NodeConfig.Peer(
-            "hub", List.of(new HostPort("127.0.0.1", ports.get(0))), Dial.OUT, null, null));
+            "hub",
+            List.of(new HostPort("127.0.0.1", ports.get(0))),
+            Dial.OUT,
+            null,
+            null,
+            null,
+            null,
+            false));
     start("far", ports.get(2), false, Map.of(), peer("hub", ports.get(0)));
     byte[] bytes = noise(4, 9 * MIB + 1);
     at("lab").put("cam", "", bytes);

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.config.TestPeers;
 import org.mesohub.host.SystemClock;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
@@ -96,7 +97,7 @@ public class FederationIT {
               .skip(1)
               .map(
                   peer ->
-                      new NodeConfig.Peer(
+                      TestPeers.of(
                           peer,
                           List.of(new HostPort("127.0.0.1", portOf.getOrDefault(peer, 1))),
                           null))
@@ -468,7 +469,7 @@ public class FederationIT {
     put(at("a"), "12", "s1", 0, "2.0");
     put(at("a"), "13", "s1", 0, "3.0");
     put(at("a"), "14", "s1", 0, "4.0");
-    var peer = new NodeConfig.Peer("a", List.of(new HostPort("127.0.0.1", ports.get(0))), null);
+    var peer = TestPeers.of("a", List.of(new HostPort("127.0.0.1", ports.get(0))), null);
     for (String name : List.of("b", "c")) {
       clusters.put(
           name,
@@ -498,7 +499,7 @@ public class FederationIT {
       List<NodeConfig.Peer> peers =
           Stream.of(line.substring(2).split(" "))
               .map(p -> List.of(new HostPort("127.0.0.1", portOf.get(p))))
-              .map(at -> new NodeConfig.Peer(nameAt(portOf, at.get(0).port()), at, null))
+              .map(at -> TestPeers.of(nameAt(portOf, at.get(0).port()), at, null))
               .toList();
       Map<String, Set<String>> closed =
           name.equals("c") ? Map.of("KSL", Set.of("h"), "13", Set.of("h", "a")) : Map.of();
@@ -703,7 +704,7 @@ public class FederationIT {
   }
 
   private static NodeConfig.Peer peer(String name, int port) {
-    return new NodeConfig.Peer(name, List.of(new HostPort("127.0.0.1", port)), null);
+    return TestPeers.of(name, List.of(new HostPort("127.0.0.1", port)), null);
   }
 
   private static NodeConfig.Federation federation(NodeConfig.Peer... peers) {
@@ -727,8 +728,7 @@ public class FederationIT {
     List<Integer> ports = FreePorts.some(2);
     clusters.put("b", new NodeFixture(config("b", ports.get(1), NodeConfig.Federation.NONE)));
     put(at("b"), "11", "s1", 0, "1.0");
-    var peers =
-        List.of(new NodeConfig.Peer("x", List.of(new HostPort("127.0.0.1", ports.get(1))), null));
+    var peers = List.of(TestPeers.of("x", List.of(new HostPort("127.0.0.1", ports.get(1))), null));
     clusters.put(
         "a",
         new NodeFixture(

@@ -43,6 +43,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.config.TestPeers;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.federation.ScriptedPeer.Row;
 import org.mesohub.node.federation.ScriptedPeer.Script;
@@ -102,13 +103,13 @@ class HostilePeersIT {
     bad.holds("31", MONDAY, MONDAY + 5);
     var peers =
         List.of(
-            new NodeConfig.Peer(
+            TestPeers.of(
                 "good",
                 List.of(
                     new HostPort("127.0.0.1", ports.get(1)),
                     new HostPort("127.0.0.1", ports.get(3))),
                 null),
-            new NodeConfig.Peer("bad", List.of(new HostPort("127.0.0.1", ports.get(2))), null));
+            TestPeers.of("bad", List.of(new HostPort("127.0.0.1", ports.get(2))), null));
     node = start("a", ports.get(0), peers, Duration.ofSeconds(60));
     hasty = start("hasty", ports.get(4), peers, Duration.ofMillis(1_500));
   }

@@ -25,6 +25,7 @@ import org.mesohub.FreePorts;
 import org.mesohub.api.FederationApi;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.config.TestPeers;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.DigestsRequest;
@@ -87,7 +88,7 @@ class LaterPeerIT {
         .requestHandler(later)
         .listen(ports.get(1), "127.0.0.1")
         .await(60, TimeUnit.SECONDS);
-    var peer = new NodeConfig.Peer("later", List.of(new HostPort("127.0.0.1", ports.get(1))), null);
+    var peer = TestPeers.of("later", List.of(new HostPort("127.0.0.1", ports.get(1))), null);
     here =
         new NodeFixture(
             NodeFixture.config(

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.config.TestPeers;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.node.OracleWorld.Key;
@@ -46,7 +47,7 @@ class LatestAnywhereIT {
       for (int j = 0; j < NAMES.size(); j++) {
         if (j != i) {
           var at = new HostPort("127.0.0.1", ports.get(j));
-          peers.add(new NodeConfig.Peer(NAMES.get(j), List.of(at), null));
+          peers.add(TestPeers.of(NAMES.get(j), List.of(at), null));
         }
       }
       var federation = new NodeConfig.Federation(peers, Duration.ofSeconds(30), 4, false);

@@ -23,6 +23,7 @@ import org.mesohub.FreePorts;
 import org.mesohub.api.FederationApi;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.config.TestPeers;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.federation.ScriptedPeer.Row;
 import org.mesohub.observation.TimeRange;
@@ -62,8 +63,7 @@ class ManySpokesIT {
               vertx, name, ports.get(i + 1), (reply, q) -> reply.header().rows(List.of(row)).end());
       spoke.holds(row.network(), MONDAY, MONDAY + 3_650);
       spokes.add(spoke);
-      peers.add(
-          new NodeConfig.Peer(name, List.of(new HostPort("127.0.0.1", ports.get(i + 1))), null));
+      peers.add(TestPeers.of(name, List.of(new HostPort("127.0.0.1", ports.get(i + 1))), null));
       listen(client, name, ports.get(0));
     }
     var federation = new NodeConfig.Federation(peers, Duration.ofSeconds(30), 4, true);

@@ -44,7 +44,14 @@ class PassingLeaderIT {
     var idaho = List.of(new HostPort("127.0.0.1", ports.get(12)));
     var peer =
         new NodeConfig.Peer(
-            "idaho", idaho, NodeConfig.Peer.Dial.BOTH, null, null, NodeConfig.Chosen.ALL);
+            "idaho",
+            idaho,
+            NodeConfig.Peer.Dial.BOTH,
+            null,
+            null,
+            NodeConfig.Chosen.ALL,
+            null,
+            false);
     var federation = new NodeConfig.Federation(List.of(peer), Duration.ofSeconds(10), 4, false);
     List<Member> members = new ArrayList<>();
     for (int n = 0; n < 3; n++) {

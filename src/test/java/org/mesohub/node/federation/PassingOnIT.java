@@ -64,7 +64,9 @@ class PassingOnIT {
         NodeConfig.Peer.Dial.BOTH,
         null,
         null,
-        push);
+        push,
+        null,
+        false);
   }
 
   private void start(String name, Map<String, Set<String>> closed, NodeConfig.Peer... peers) {
@@ -341,7 +343,7 @@ class PassingOnIT {
 
   private NodeConfig.Peer puller(String name, NodeConfig.Pull pull) {
     NodeConfig.Peer peer = peer(name, null);
-    return new NodeConfig.Peer(name, peer.endpoints(), peer.dial(), null, null, null, pull);
+    return new NodeConfig.Peer(name, peer.endpoints(), peer.dial(), null, null, null, pull, false);
   }
 
   /** A deletion holds where it was made: the other's copy stays, and does not come back. */

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.config.TestPeers;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
@@ -67,7 +68,7 @@ class PeerExcessIT {
         .requestHandler(this::called)
         .listen(ports.get(1), "127.0.0.1")
         .await(60, TimeUnit.SECONDS);
-    var bad = new NodeConfig.Peer("bad", List.of(new HostPort("127.0.0.1", ports.get(1))), null);
+    var bad = TestPeers.of("bad", List.of(new HostPort("127.0.0.1", ports.get(1))), null);
     node =
         new NodeFixture(
             NodeFixture.config(

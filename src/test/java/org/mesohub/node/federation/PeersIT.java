@@ -28,6 +28,7 @@ import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.config.TestPeers;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.placement.Member;
 import org.mesohub.placement.Members;
@@ -185,7 +186,7 @@ class PeersIT {
 
   @Test
   void what_cannot_be_is_refused_in_words_of_the_configuration() throws Exception {
-    var named = new NodeConfig.Peer("named", List.of(new HostPort("127.0.0.1", 1)), null);
+    var named = TestPeers.of("named", List.of(new HostPort("127.0.0.1", 1)), null);
     NodeFixture here = alone("here", named);
     assertThat(run(4, here, "peer", "add", "here", "-e=127.0.0.1:1"))
         .contains("'here' is this cluster");

@@ -83,7 +83,8 @@ class ContractFederationIT {
   }
 
   private static Peer peer(String name, int port, Dial dial) {
-    return new Peer(name, List.of(new HostPort("127.0.0.1", port)), dial, null, null);
+    return new NodeConfig.Peer(
+        name, List.of(new HostPort("127.0.0.1", port)), dial, null, null, null, null, false);
   }
 
   /** The days of {@code FederationIT.query}. */

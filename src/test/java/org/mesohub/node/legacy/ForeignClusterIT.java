@@ -30,7 +30,6 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
-import org.mesohub.config.NodeConfig.Peer;
 import org.mesohub.config.NodeConfig.Peer.Dial;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
@@ -98,8 +97,15 @@ class ForeignClusterIT {
         .listen(ports.get(1), "127.0.0.1")
         .await(60, TimeUnit.SECONDS);
     var peer =
-        new Peer(
-            "other", List.of(new HostPort("127.0.0.1", ports.get(1))), Dial.CONTRACT, null, null);
+        new NodeConfig.Peer(
+            "other",
+            List.of(new HostPort("127.0.0.1", ports.get(1))),
+            Dial.CONTRACT,
+            null,
+            null,
+            null,
+            null,
+            false);
     hub =
         new NodeFixture(
             NodeFixture.config(

@@ -24,7 +24,6 @@ import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
 import org.mesohub.config.NodeConfig.Chosen;
-import org.mesohub.config.NodeConfig.Peer;
 import org.mesohub.config.NodeConfig.Peer.Dial;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
@@ -56,13 +55,15 @@ class ForeignPushIT {
 
   private NodeFixture node(String name, int port, int otherPort) {
     var peer =
-        new Peer(
+        new NodeConfig.Peer(
             "other",
             List.of(new HostPort("127.0.0.1", otherPort)),
             Dial.CONTRACT,
             null,
             null,
-            Chosen.ALL);
+            Chosen.ALL,
+            null,
+            false);
     return new NodeFixture(
         NodeFixture.config(
             folder.resolve(name),

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.config.TestPeers;
 import org.mesohub.node.Federation;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.HttpProbe.Reply;
@@ -133,8 +134,7 @@ class HttpCompletenessIT {
   void followersRelayTheSame() throws Exception {
     List<Member> members = NodeFixture.three();
     var peer =
-        new NodeConfig.Peer(
-            "b", List.of(new HostPort("127.0.0.1", FreePorts.some(1).get(0))), null);
+        TestPeers.of("b", List.of(new HostPort("127.0.0.1", FreePorts.some(1).get(0))), null);
     var federation = new NodeConfig.Federation(List.of(peer), Duration.ofSeconds(5), 4, false);
     List<NodeFixture> nodes =
         NodeFixture.startAll(

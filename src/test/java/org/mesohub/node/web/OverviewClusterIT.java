@@ -13,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
 import org.mesohub.config.HostPort;
 import org.mesohub.config.NodeConfig;
+import org.mesohub.config.TestPeers;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.placement.Member;
@@ -32,8 +33,7 @@ class OverviewClusterIT {
   void everyMemberServesItAndSaysThatPeersAreLeftOut() throws Exception {
     List<Member> members = NodeFixture.three();
     var peer =
-        new NodeConfig.Peer(
-            "b", List.of(new HostPort("127.0.0.1", FreePorts.some(1).get(0))), null);
+        TestPeers.of("b", List.of(new HostPort("127.0.0.1", FreePorts.some(1).get(0))), null);
     var federation = new NodeConfig.Federation(List.of(peer), Duration.ofSeconds(5), 4, false);
     List<NodeFixture> nodes =
         NodeFixture.startAll(

@@ -281,7 +281,7 @@ class CheckSuiteTest {
       own[6] = station == 8 ? 90 : 0;
       for (int day = 0; day < own.length; day++) {
         network.totals.add(
-            new Observations.DailyTotal(key(station), Day.of(at(24 * day)), own[day], 1));
+            new Observations.DailyTotal(key(station), Day.of(at(24 * day)), own[day], 1, null));
       }
     }
     List<Finding> found = network.check();
@@ -295,7 +295,7 @@ class CheckSuiteTest {
     for (int station = 0; station < 5; station++) {
       network.place(station, 0, 1);
       network.totals.add(
-          new Observations.DailyTotal(key(station), Day.of(at(0)), station == 2 ? 90 : 0, 1));
+          new Observations.DailyTotal(key(station), Day.of(at(0)), station == 2 ? 90 : 0, 1, null));
     }
     assertThat(spans(network.check())).containsExactly("S2 wet_gauge 0-24 1");
     var amount = new Change.Flag(HOURLY_RAIN.variable() + "/3600s", Grade.GOOD);
@@ -516,7 +516,7 @@ class CheckSuiteTest {
       network.place(i, 0, 1);
       network.totals.add(
           new Observations.DailyTotal(
-              key(i), Day.of(at(0)), i == 0 ? own : others, i == 0 ? 0.2 : 1));
+              key(i), Day.of(at(0)), i == 0 ? own : others, i == 0 ? 0.2 : 1, null));
     }
     assertThat(network.check(key(0)::equals, TimeRange.ALL))
         .extracting(CheckSuiteTest::grade)
@@ -531,7 +531,7 @@ class CheckSuiteTest {
       for (int day = 0; day < 60; day++) {
         network.totals.add(
             new Observations.DailyTotal(
-                key(i), Day.of(at(24 * day)), i != 2 && day < 7 ? 3 : 0, day == 3 ? 0.5 : 1));
+                key(i), Day.of(at(24 * day)), i != 2 && day < 7 ? 3 : 0, day == 3 ? 0.5 : 1, null));
       }
     }
     assertThat(spans(network.check(any -> true, new TimeRange(at(59 * 24), at(60 * 24)))))
@@ -572,7 +572,7 @@ class CheckSuiteTest {
       for (int day = 0; day < 3; day++) {
         network.totals.add(
             new Observations.DailyTotal(
-                key(i), Day.of(at(24 * day)), day == (i == 0 ? 2 : 1) ? 120 : 0, 1));
+                key(i), Day.of(at(24 * day)), day == (i == 0 ? 2 : 1) ? 120 : 0, 1, null));
       }
     }
     assertThat(network.check()).isEmpty();
@@ -585,7 +585,7 @@ class CheckSuiteTest {
       network.place(i, 0, 2);
       for (int day = 0; day < 2; day++) {
         network.totals.add(
-            new Observations.DailyTotal(key(i), Day.of(at(24 * day)), i == 0 ? 0 : 12, 1));
+            new Observations.DailyTotal(key(i), Day.of(at(24 * day)), i == 0 ? 0 : 12, 1, null));
       }
     }
     assertThat(network.check())
@@ -624,7 +624,8 @@ class CheckSuiteTest {
       network.place(i, 0, 5);
       for (int day = 0; day < 5; day++) {
         int rain = i == 2 ? (day < 4 ? during : after) : day < 4 ? 20 : 0;
-        network.totals.add(new Observations.DailyTotal(key(i), Day.of(at(24 * day)), rain, 1));
+        network.totals.add(
+            new Observations.DailyTotal(key(i), Day.of(at(24 * day)), rain, 1, null));
       }
     }
     network.put(2, HOURLY_RAIN, 99 * HOUR, 0);

@@ -98,7 +98,8 @@ class PlantedFaultsTest {
                     Network.key(key.getKey()),
                     key.getValue(),
                     hours.mean() * hours.count(),
-                    hours.count() / 24.0)));
+                    hours.count() / 24.0,
+                    null)));
     return network;
   }
 }

@@ -59,15 +59,6 @@ class GroupByTest {
         }
       }
     }
-
-    void merge(Partial other) {
-      int[] numbers = groups.merge(other.groups);
-      sums.merge(other.sums, numbers);
-      directions.merge(other.directions, numbers);
-      for (int i = 0; i < extremes.size(); i++) {
-        extremes.get(i).merge(other.extremes.get(i), numbers);
-      }
-    }
   }
 
   private static List<Row> batch(Random random, boolean huge) {
@@ -88,7 +79,7 @@ class GroupByTest {
   }
 
   @Test
-  void mergedPartialResultsAreExact() {
+  void resultsAreExact() {
     for (long seed = 0; seed < 400; seed++) {
       var random = new Random(seed);
       boolean huge = seed % 2 == 0;
@@ -97,15 +88,12 @@ class GroupByTest {
               Comparator.comparing(Row::station)
                   .thenComparingLong(row -> Math.floorDiv(row.time, BUCKET)));
       var all = new Partial();
-      for (int parts = 0; parts < 3; parts++) {
-        var part = new Partial();
-        for (int batches = random.nextInt(4); batches > 0; batches--) {
-          List<Row> rows = batch(random, huge);
-          part.add(rows);
-          rows.forEach(row -> expected.computeIfAbsent(row, key -> new ArrayList<>()).add(row));
-        }
-        all.merge(part);
+      for (int batches = random.nextInt(10); batches > 0; batches--) {
+        List<Row> rows = batch(random, huge);
+        all.add(rows);
+        rows.forEach(row -> expected.computeIfAbsent(row, key -> new ArrayList<>()).add(row));
       }
+
       int[] order = all.groups.sorted();
       assertThat(order).as("seed %d", seed).hasSize(expected.size());
       int position = 0;

@@ -124,7 +124,7 @@ class ResultFingerprintTest {
                 name(world, all.asVersions(VersionRead.UNFILTERED), false),
                 name(world, all.asVersions(new VersionRead(List.of())), false)))
         .doesNotHaveDuplicates();
-    var history = new Query(Selection.ALL, List.of(), "source", 0, true, 0);
+    var history = Query.builder(Selection.ALL).history(true).build();
     assertThat(name(world, history.withDeletions(true), false))
         .isNotEqualTo(name(world, history, false));
     for (Quality quality : Quality.values()) {

@@ -43,7 +43,12 @@ class BulkheadTest {
 
   @Test
   void runsSoManyAtOnceQueuesSomeAndRefusesTheRest() throws Exception {
-    Bulkhead gate = new Bulkhead(vertx, new MongoOptions("mongodb://x", "d", 60_000, 2, 3));
+    Bulkhead gate =
+        new Bulkhead(
+            vertx,
+            new MongoOptions("mongodb://x", "d", 60_000, 2, 3),
+            new TopologyMonitor(false),
+            null);
     List<Promise<Integer>> begun = new ArrayList<>();
     List<Future<Integer>> results = new ArrayList<>();
     for (int i = 0; i < 6; i++) {
@@ -71,7 +76,12 @@ class BulkheadTest {
   @Test
   void anOperationWithoutAnswerFailsAndKeepsItsPlaceUntilTheDriverGivesUp() throws Exception {
     var timers = new VertxTimers(vertx);
-    Bulkhead gate = new Bulkhead(timers, new MongoOptions("mongodb://x", "d", 60_000, 1, 1));
+    Bulkhead gate =
+        new Bulkhead(
+            timers,
+            new MongoOptions("mongodb://x", "d", 60_000, 1, 1),
+            new TopologyMonitor(false),
+            null);
     Promise<String> hanging = Promise.promise();
     Future<String> first = gate.run("a read", hanging::future);
     Future<String> second = gate.run("a write", () -> Future.succeededFuture("ran"));
@@ -133,7 +143,8 @@ class BulkheadTest {
 
   @Test
   void failuresAndThrownErrorsComeOutAsStoreExceptions() {
-    Bulkhead gate = new Bulkhead(vertx, MongoOptions.of("mongodb://x"));
+    Bulkhead gate =
+        new Bulkhead(vertx, MongoOptions.of("mongodb://x"), new TopologyMonitor(false), null);
     StoreException thrown =
         failure(
             gate.run(
@@ -149,7 +160,12 @@ class BulkheadTest {
 
   @Test
   void answersOnTheContextOfTheCaller() throws Exception {
-    Bulkhead gate = new Bulkhead(vertx, new MongoOptions("mongodb://x", "d", 60_000, 1, 1));
+    Bulkhead gate =
+        new Bulkhead(
+            vertx,
+            new MongoOptions("mongodb://x", "d", 60_000, 1, 1),
+            new TopologyMonitor(false),
+            null);
     Promise<String> elsewhere = Promise.promise();
     Context context = vertx.getOrCreateContext();
     Promise<Void> done = Promise.promise();

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.FormulaGuard;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -61,7 +62,12 @@ class WideRowsTest {
     List<Column> stored =
         IntStream.range(0, width).mapToObj(i -> Column.decimal("x" + i, 0, "m")).toList();
     TableRequest request = TableRequest.parse(DATASET, TableColumns.of(stored), "", 0);
-    var table = new TableAnswer(request, format.writer(DATASET, request.written()));
+    var table =
+        new TableAnswer(
+            request,
+            format.writer(DATASET, request.written(), FormulaGuard.ON),
+            null,
+            Long.MAX_VALUE);
     table.begin(List.of());
     return table;
   }

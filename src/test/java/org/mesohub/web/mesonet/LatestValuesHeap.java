@@ -49,7 +49,7 @@ final class LatestValuesHeap {
     for (int i = 0; i < VARIABLES.size(); i++) {
       Column column = VariableDictionary.named(VARIABLES.get(i)).orElseThrow().column();
       answer.begin(List.of(column), true);
-      answer.rows(latest(column, i), out);
+      answer.rows(latest(column, i), 0, row -> List.of(), out, Integer.MAX_VALUE);
       answer.flush(out);
     }
   }

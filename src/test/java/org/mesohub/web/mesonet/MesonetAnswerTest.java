@@ -49,7 +49,10 @@ class MesonetAnswerTest {
             List.of(
                 new ColumnVector.Texts(
                     reports, 1, new byte[1], new int[1], new String[] {"X".repeat(32_000)}))),
-        new ByteBuilder(1_000));
+        0,
+        row -> List.of(),
+        new ByteBuilder(1_000),
+        Integer.MAX_VALUE);
     // The arrays of the time and the sensor count as three rows.
     assertThat(answer.cells()).isEqualTo(3 * 2 + 1_000);
   }
@@ -179,7 +182,7 @@ class MesonetAnswerTest {
     var out = new ByteBuilder(1_000);
     answer.head(out);
     answer.begin(batches.get(0).columns().stream().map(ColumnVector::column).toList(), true);
-    batches.forEach(batch -> answer.rows(batch, out));
+    batches.forEach(batch -> answer.rows(batch, 0, row -> List.of(), out, Integer.MAX_VALUE));
     answer.tail(out, Map.of());
     return new JsonObject(out.toString()).getJsonArray("STATION");
   }

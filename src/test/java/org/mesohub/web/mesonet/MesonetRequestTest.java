@@ -12,6 +12,7 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.query.InvalidQueryException;
+import org.mesohub.station.Description;
 import org.mesohub.web.Site;
 import org.mesohub.web.mesonet.MesonetRequest.Kind;
 import org.mesohub.web.mesonet.StationFilter.Found;
@@ -169,15 +170,7 @@ class MesonetRequestTest {
     Site site = site("1", id, "40.77", "-111.96", "UT");
     return new Site(
         site.key(),
-        site.latitude(),
-        site.longitude(),
-        "",
-        "",
-        "UT",
-        "US",
-        "",
-        "",
-        "",
+        Description.of(site.latitude(), site.longitude(), "", "", "UT", "US", "", "", ""),
         Timestamps.parse("2018-03-01"),
         Timestamps.parse("2018-04-01"),
         rows,
@@ -236,15 +229,7 @@ class MesonetRequestTest {
       String network, String id, String lat, String lon, String state, String... variables) {
     return new Site(
         new StationKey(network, id),
-        lat,
-        lon,
-        "",
-        "",
-        state,
-        "US",
-        "",
-        "",
-        "",
+        Description.of(lat, lon, "", "", state, "US", "", "", ""),
         1,
         2,
         3,

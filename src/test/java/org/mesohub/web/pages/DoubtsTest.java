@@ -6,6 +6,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -36,7 +37,7 @@ class DoubtsTest {
 
   @Test
   void ofSeveralSensorsTheOneThatFailedIsLeftOut() {
-    var table = new SeriesTable(UnitSystem.METRIC, TimeRange.ALL);
+    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), TimeRange.ALL);
     table.begin(List.of(LOW, HIGH, Quality.FAILED_CHECKS));
     table.rows(
         new ObservationBatch(

@@ -10,6 +10,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.station.Description;
 import org.mesohub.web.Params;
 import org.mesohub.web.Site;
 
@@ -20,15 +21,7 @@ class FieldRequestTest {
     long micros = Timestamps.parse(last);
     return new Site(
         new StationKey("1", id),
-        latitude,
-        latitude,
-        "",
-        "",
-        "",
-        "",
-        "",
-        "",
-        "",
+        Description.of(latitude, latitude, "", "", "", "", "", "", ""),
         micros,
         micros,
         1,

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.UnitSystem;
@@ -38,7 +39,7 @@ class MeteogramTest {
       time[i] = i * HOUR;
       tens[i] = 10L * i;
     }
-    var table = new SeriesTable(UnitSystem.METRIC, request().range());
+    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), request().range());
     table.begin(List.of(column));
     table.rows(
         new ObservationBatch(
@@ -52,8 +53,8 @@ class MeteogramTest {
 
   private static BufferedImage picture(SeriesTable table, int width) throws Exception {
     byte[] png =
-        new Meteogram(request(), table, new Corrections(UnitSystem.METRIC))
-            .png(width, "Salt Lake City — 塩湖市", "Mesohub");
+        new Meteogram(request(), table, new Corrections(DisplayUnits.of(UnitSystem.METRIC)))
+            .png(width, "Salt Lake City — 塩湖市", "Mesohub", "");
     return ImageIO.read(new ByteArrayInputStream(png));
   }
 
@@ -69,7 +70,7 @@ class MeteogramTest {
   private static byte[] wind(long speed, long direction) {
     Column speeds = Column.decimal("wind_speed", 0, "m/s");
     Column directions = Column.decimal("wind_from_direction", 0, "deg");
-    var table = new SeriesTable(UnitSystem.METRIC, request().range());
+    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), request().range());
     table.begin(List.of(speeds, directions));
     table.rows(
         new ObservationBatch(
@@ -80,13 +81,14 @@ class MeteogramTest {
             List.of(
                 new ColumnVector.Decimals(speeds, 1, new byte[1], new long[] {speed}),
                 new ColumnVector.Decimals(directions, 1, new byte[1], new long[] {direction}))));
-    return new Meteogram(request(), table, new Corrections(UnitSystem.METRIC)).png(600, "", "");
+    return new Meteogram(request(), table, new Corrections(DisplayUnits.of(UnitSystem.METRIC)))
+        .png(600, "", "", "");
   }
 
   /** Four hourly temperatures, of which the middle two have a mark in a column of texts. */
   private static SeriesTable marked(Column marks, String mark) {
     Column column = Column.decimal("air_temperature", 0, "Cel");
-    var table = new SeriesTable(UnitSystem.METRIC, request().range());
+    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), request().range());
     table.begin(List.of(column, marks));
     table.rows(
         new ObservationBatch(
@@ -167,7 +169,7 @@ class MeteogramTest {
     }
     values[12_345] = 40;
     values[287_654] = -40;
-    var table = new SeriesTable(UnitSystem.METRIC, request().range());
+    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), request().range());
     table.begin(List.of(column));
     for (int from = 0; from < rows; from += 5_000) {
       table.rows(

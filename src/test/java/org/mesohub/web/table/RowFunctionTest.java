@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.FormulaGuard;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Timestamps;
@@ -81,7 +82,7 @@ class RowFunctionTest {
 
   private static String csv(Rows rows) {
     var out = new ByteBuilder(1_000);
-    new SeparatedWriter(COLUMNS, ',', Heading.NONE).rows(rows, out);
+    new SeparatedWriter(COLUMNS, ',', Heading.NONE, FormulaGuard.ON::apply).rows(rows, out);
     return out.toString();
   }
 

@@ -75,7 +75,7 @@ class ContainersTest {
   }
 
   private static String format(byte[] input) {
-    FormatReader reader = FormatReaders.detect(new Collected());
+    FormatReader reader = FormatReaders.detect(ReaderOptions.DEFAULTS, new Collected());
     reader.feed(input, 0, input.length);
     reader.finish();
     return reader.format();
@@ -357,7 +357,7 @@ class ContainersTest {
         Layer.outermost(
             ReaderOptions.DEFAULTS,
             sink,
-            inner -> FormatReaders.detect(sink),
+            inner -> FormatReaders.detect(ReaderOptions.DEFAULTS, sink),
             FormatReaders::detect);
     layer.countEntries(Layer.ENTRIES_MAX - 3);
     assertEntriesLeft(new TarReader(layer), 3);
@@ -365,7 +365,8 @@ class ContainersTest {
 
   @Test
   void an_archive_has_at_most_a_million_entries() {
-    assertEntriesLeft(FormatReaders.detect(new Collected()), Layer.ENTRIES_MAX);
+    assertEntriesLeft(
+        FormatReaders.detect(ReaderOptions.DEFAULTS, new Collected()), Layer.ENTRIES_MAX);
   }
 
   private static void assertEntriesLeft(FormatReader reader, int entries) {
@@ -404,6 +405,7 @@ class ContainersTest {
     var reserved = new ArrayList<Long>();
     FormatReader reader =
         FormatReaders.detect(
+            ReaderOptions.DEFAULTS,
             new ForwardingSink(all) {
               @Override
               public void reserve(long bytes) {
@@ -427,6 +429,7 @@ class ContainersTest {
     for (byte[] input : samples()) {
       FormatReader reader =
           FormatReaders.detect(
+              ReaderOptions.DEFAULTS,
               new ForwardingSink(new Collected()) {
                 @Override
                 public void batch(ObservationBatch batch) {

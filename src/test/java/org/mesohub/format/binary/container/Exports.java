@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.Collected;
+import org.mesohub.format.FormulaGuard;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -43,7 +44,7 @@ public final class Exports {
     List<Column> stored = batch.columns().stream().map(ColumnVector::column).toList();
     List<TableColumn> columns =
         TableColumns.of(stored).stream().filter(column -> column.name().matches(NAMES)).toList();
-    TableWriter writer = type.writer(Dataset.ANY, columns);
+    TableWriter writer = type.writer(Dataset.ANY, columns, FormulaGuard.ON);
     var out = new ByteBuilder(1_024);
     writer.head(out);
     writer.rows(new RowReader(columns, stored).read(batch), out);

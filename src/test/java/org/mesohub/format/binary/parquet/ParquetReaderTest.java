@@ -162,6 +162,7 @@ class ParquetReaderTest {
       int[] left = {allowed};
       FormatReader reader =
           FormatReaders.detect(
+              ReaderOptions.DEFAULTS,
               new ForwardingSink(new Collected()) {
                 @Override
                 public void reserve(long bytes) {

@@ -36,10 +36,6 @@ public final class Proposals {
   /** The columns whose questions came after {@link Answers#questionsMax} others. */
   private final Set<String> omitted = new HashSet<>();
 
-  public Proposals(Answers answers, RowSink sink, String network, List<String> headings) {
-    this(answers, sink, network, "", headings);
-  }
-
   /** With a station that is not empty, only its own series keep their names. */
   public Proposals(
       Answers answers, RowSink sink, String network, String station, List<String> headings) {

@@ -246,7 +246,7 @@ class ColumnMeaningsTest {
 
   @Test
   void aPossibleMeaningIsAskedWithoutADefault() {
-    var proposals = new Proposals(Answers.NONE, null, "n", List.of());
+    var proposals = new Proposals(Answers.NONE, null, "n", "", List.of());
     for (Meaning meaning : meanings(RowPeriod.INSTANT, "Hive temp=30", "Suhu=21.5")) {
       assertThat(proposals.takes("x", meaning, RowPeriod.INSTANT)).isFalse();
     }
