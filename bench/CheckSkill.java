@@ -63,7 +63,7 @@ public final class CheckSkill {
       List<Finding> own = findings.stream().filter(one -> one.station().equals(site.station())).toList();
       var context =
           new Event.Context(ZoneOffset.UTC, site.variables(), site.stored().toMicros(), site.stored());
-      for (Event event : Event.describe(Event.occurrences(own, network -> true), context)) {
+      for (Event event : Event.group(own, context, network -> true)) {
         all++;
         others += event.findings().stream().anyMatch(faults::covers) ? 0 : 1;
       }

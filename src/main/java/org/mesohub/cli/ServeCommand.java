@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -183,14 +184,14 @@ final class ServeCommand implements Callable<Integer> {
       throw CliException.usage(String.valueOf(e.getMessage()));
     }
     Thread.setDefaultUncaughtExceptionHandler(ServeCommand::threadDied);
-    OutOfMemoryExit.install(System.err);
+    CompletableFuture<Void> watched = OutOfMemoryExit.install(System.err);
 
     Footprint.limitCompiler();
     certificateProblem(supervisor.config()).ifPresent(LOG::error);
     ReloadSignal.install(() -> reload(supervisor, source));
     // From the beginning: a node can lead before it lets clients in.
     Runtime.getRuntime().addShutdownHook(new Thread(() -> close(supervisor), "shutdown"));
-    return supervisor.start();
+    return supervisor.start().compose(node -> Future.fromCompletionStage(watched).map(node));
   }
 
   private static void reload(Supervisor supervisor, ConfigSource source) {

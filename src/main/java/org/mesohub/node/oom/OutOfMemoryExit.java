@@ -9,8 +9,10 @@ import com.sun.management.HotSpotDiagnosticMXBean;
 import java.io.PrintStream;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.concurrent.Threads;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
@@ -60,8 +62,9 @@ public final class OutOfMemoryExit {
    * Installs the checks for the life of the process, ahead of any uncaught-exception handler.
    *
    * @param log receives the last message and its stack trace
+   * @return completes once direct memory is watched too, which takes up to a second
    */
-  public static void install(PrintStream log) {
+  public static CompletableFuture<Void> install(PrintStream log) {
     var exit = new OutOfMemoryExit(log);
     Thread.UncaughtExceptionHandler previous = Thread.getDefaultUncaughtExceptionHandler();
     Thread.setDefaultUncaughtExceptionHandler(
@@ -84,8 +87,13 @@ public final class OutOfMemoryExit {
           "this JVM may keep running after an OutOfMemoryError that is caught ({}): start it with -XX:+ExitOnOutOfMemoryError",
           e.toString());
     }
+    return CompletableFuture.runAsync(
+        exit::watchDirectMemory, task -> Threads.daemon("mesohub-recorder-start", task).start());
+  }
+
+  private void watchDirectMemory() {
     try {
-      DirectExhaustion.watch(exit::halt);
+      DirectExhaustion.watch(this::halt);
     } catch (RuntimeException | LinkageError e) {
       LOG.warn(
           "this JVM may keep running when its direct memory is exhausted ({}): it needs the module jdk.jfr and a writable java.io.tmpdir",

@@ -31,6 +31,16 @@ public record Event(List<Finding> findings, boolean ongoing, String text, Notice
       ZoneId zone, Collection<String> variables, long lastMicros, TimeRange checked) {}
 
   /**
+   * Groups the findings of one station, and returns the events in time order.
+   *
+   * @param networks evidence from other networks is removed
+   */
+  public static List<Event> group(
+      Collection<Finding> findings, Context station, Predicate<String> networks) {
+    return describe(occurrences(findings, networks), station);
+  }
+
+  /**
    * As {@link #group}, but a fault that recurs is one event, whose cause is its last occurrence.
    */
   public static List<Event> summarize(
