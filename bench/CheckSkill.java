@@ -7,11 +7,11 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
-import org.mesohub.quality.check.Check;
-import org.mesohub.quality.check.CheckSuite;
-import org.mesohub.quality.check.CheckedSite;
-import org.mesohub.quality.check.Event;
-import org.mesohub.quality.check.Finding;
+import org.mesohub.weather.check.Check;
+import org.mesohub.weather.check.CheckSuite;
+import org.mesohub.weather.check.CheckedSite;
+import org.mesohub.weather.check.Event;
+import org.mesohub.weather.check.Finding;
 
 /**
  * Measures how many events the checks report in one year of INMET's hourly files, and how many

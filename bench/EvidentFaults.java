@@ -1,6 +1,6 @@
 import java.util.List;
 import java.util.function.IntPredicate;
-import org.mesohub.quality.check.Finding;
+import org.mesohub.weather.check.Finding;
 
 /**
  * Decides from the files' values alone whether a finding covers an evident fault. It uses no limit

@@ -17,11 +17,11 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.quality.check.CheckSuite;
-import org.mesohub.quality.check.CheckedSite;
-import org.mesohub.quality.check.Finding;
-import org.mesohub.quality.check.Observations;
-import org.mesohub.station.Located;
+import org.mesohub.weather.check.CheckSuite;
+import org.mesohub.weather.check.CheckedSite;
+import org.mesohub.weather.check.Finding;
+import org.mesohub.weather.check.Observations;
+import org.mesohub.observation.station.Located;
 
 /** One year of INMET's hourly files in memory, whose values a benchmark can alter and check. */
 final class InmetYear implements Observations {

@@ -8,7 +8,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import org.mesohub.statistics.StatisticsOption;
+import org.mesohub.weather.statistics.StatisticsOption;
 
 /**
  * Prints the questions of a list, and then drawn ones, each after a question mark. Fails unless the

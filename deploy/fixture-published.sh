@@ -5,7 +5,7 @@
 set -euo pipefail
 [ $# -eq 1 ] || { echo "usage: deploy/fixture-published.sh JAR" >&2; exit 2; }
 jar=$(readlink -f "$1")
-target="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)/src/test/resources/org/mesohub/migration/formats/published.zip"
+target="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)/src/test/resources/org/mesohub/node/migration/formats/published.zip"
 work=$(mktemp -d)
 cd "$work"
 printf '%s\n' 'listen: 127.0.0.1:0' 'data: data' 'cluster: {id: lab}' \

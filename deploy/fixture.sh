@@ -6,7 +6,7 @@
 set -euo pipefail
 [ $# -eq 2 ] || [ $# -eq 3 ] || { echo "usage: deploy/fixture.sh JAR COMMIT [PART]" >&2; exit 2; }
 jar=$(readlink -f "$1")
-target="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)/src/test/resources/org/mesohub/migration/formats/$2.zip"
+target="$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)/src/test/resources/org/mesohub/node/migration/formats/$2.zip"
 work=$(mktemp -d)
 node=
 peer=

@@ -23,7 +23,7 @@ import net.rubyeye.xmemcached.XMemcachedClientBuilder;
 import org.mesohub.cli.bench.BenchCall;
 import org.mesohub.cli.bench.LegacyBenchCalls;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.config.HostPort;
+import org.mesohub.api.config.HostPort;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 

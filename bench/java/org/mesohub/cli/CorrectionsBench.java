@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.function.IntConsumer;
 import org.mesohub.cli.bench.BenchCall;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.config.HostPort;
+import org.mesohub.api.config.HostPort;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.VariableDictionary;

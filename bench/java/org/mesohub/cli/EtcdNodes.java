@@ -22,7 +22,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.config.HostPort;
+import org.mesohub.api.config.HostPort;
 
 /** Three etcd nodes on loopback, talked to by the same gRPC client as Mesohub. */
 final class EtcdNodes implements SmallOps {

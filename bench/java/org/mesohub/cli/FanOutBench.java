@@ -19,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
-import org.mesohub.config.HostPort;
+import org.mesohub.api.config.HostPort;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.wire.DigestBacklog;
 import org.mesohub.observation.Column;
@@ -35,13 +35,13 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.Selection;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.routing.Digest;
-import org.mesohub.routing.FilterKeeper;
-import org.mesohub.routing.Forwarding;
-import org.mesohub.routing.PeerView;
-import org.mesohub.routing.Wanted;
-import org.mesohub.segment.Origin;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.api.routing.Digest;
+import org.mesohub.api.routing.FilterKeeper;
+import org.mesohub.api.routing.Forwarding;
+import org.mesohub.api.routing.PeerView;
+import org.mesohub.api.routing.Wanted;
+import org.mesohub.storage.segment.Origin;
 
 /** What it costs to look whom to ask, what clusters tell each other, and to ask many of them. */
 final class FanOutBench {
@@ -92,7 +92,7 @@ final class FanOutBench {
       for (int i = 0; i < 20_000; i++) {
         var wanted =
             new Wanted(
-                org.mesohub.routing.Scope.AUTO,
+                org.mesohub.api.routing.Scope.AUTO,
                 DAY + i % DAYS,
                 DAY + i % DAYS,
                 new TreeSet<>(List.of("x" + i % 7)));

@@ -1,6 +1,6 @@
 package org.mesohub.cli;
 
-import org.mesohub.web.table.OutputFormat;
+import org.mesohub.http.wire.table.OutputFormat;
 import io.vertx.grpc.common.ServiceMethod;
 import java.io.IOException;
 import java.io.InputStream;
@@ -19,7 +19,7 @@ import org.mesohub.cli.client.QueryResultReader;
 
 import org.mesohub.cli.read.ResultWriter;
 import org.mesohub.cli.write.PutUpload;
-import org.mesohub.config.HostPort;
+import org.mesohub.api.config.HostPort;
 import org.mesohub.proto.v1.CompactRequest;
 import org.mesohub.proto.v1.CompactResponse;
 import org.mesohub.proto.v1.Condition;
@@ -33,7 +33,7 @@ import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StatusRequest;
 import org.mesohub.proto.v1.StatusResponse;
-import org.mesohub.query.AnswerBatch;
+import org.mesohub.storage.scan.AnswerBatch;
 
 /** A node in its own process, used through one long-lived connection. */
 final class MesohubStore implements BenchStore {

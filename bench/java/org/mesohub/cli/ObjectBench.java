@@ -20,15 +20,15 @@ import java.util.function.IntFunction;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.object.ObjectDownload;
 import org.mesohub.cli.object.UploadAttempt;
-import org.mesohub.config.HostPort;
+import org.mesohub.api.config.HostPort;
 import org.mesohub.proto.v1.PutObjectHeader;
 import org.mesohub.proto.v1.Scope;
-import org.mesohub.segment.ChunkId;
-import org.mesohub.store.ChunkStore;
-import org.mesohub.store.EmbeddedMongo;
-import org.mesohub.store.Identity;
-import org.mesohub.store.MongoOptions;
-import org.mesohub.store.MongoVerticle;
+import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.store.ChunkStore;
+import org.mesohub.storage.store.EmbeddedMongo;
+import org.mesohub.storage.store.Identity;
+import org.mesohub.storage.store.MongoOptions;
+import org.mesohub.storage.store.MongoVerticle;
 
 /**
  * The embedded engine by itself, a node alone and three nodes, by turns: each stores the same bytes

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
-import org.mesohub.config.HostPort;
+import org.mesohub.api.config.HostPort;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 

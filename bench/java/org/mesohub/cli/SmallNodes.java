@@ -15,7 +15,7 @@ import java.util.function.IntPredicate;
 import org.mesohub.cli.bench.BenchRows;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.config.HostPort;
+import org.mesohub.api.config.HostPort;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.v1.Column;

@@ -4,6 +4,7 @@ import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static com.tngtech.archunit.library.dependencies.SlicesRuleDefinition.slices;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
@@ -17,10 +18,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -39,109 +42,122 @@ class ArchitectureTest {
   /** Every module above this one may use it. */
   private static final String NOTICES = "notice";
 
-  private record Layer(String name, Set<String> uses) {}
+  /** A module. Other modules name it by the last part of its package. */
+  private record Layer(String path, Set<String> uses) {
+    String name() {
+      return path.substring(path.lastIndexOf('.') + 1);
+    }
+
+    String folder() {
+      return path.split("\\.", 2)[0];
+    }
+  }
 
   /** From the bottom up: each module with those that it may use, all of which come before it. */
   private static final String MODULES =
       """
-      hash:;
-      heap:;
-      concurrent:;
-      disk:;
+      support.hash:;
+      support.heap:;
+      support.concurrent:;
+      support.disk:;
+      support.tls:;
+      support.net:;
       observation:;
-      notice: observation;
-      station: observation;
-      quality: observation station;
-      format: heap observation station quality;
-      segment: heap hash observation;
-      placement: segment;
-      catalog: proto observation station quality segment placement;
-      query: heap hash observation station quality segment catalog;
-      statistics: observation station query;
-      overview: observation station quality query statistics;
-      report: observation station quality query statistics;
-      web: hash observation station quality format segment query statistics overview report;
-      export: hash observation format station catalog;
-      routing: hash observation station;
-      tls:;
-      bus: concurrent placement tls;
-      store: disk concurrent segment placement;
-      replication: proto concurrent segment placement catalog routing tls store;
-      cluster: heap disk concurrent proto placement catalog;
-      api: heap proto observation station format segment placement catalog query statistics overview routing store;
-      settings: concurrent hash proto observation station format catalog routing tls cluster api;
-      admission: heap api;
-      access: hash quality observation station segment catalog query overview routing store api;
-      read: store concurrent observation station catalog query overview routing api access;
-      analysis: proto read routing heap concurrent admission overview hash observation station quality format query statistics api report access;
-      monitor: read heap segment routing concurrent observation station quality catalog query statistics overview api analysis;
-      config: heap proto hash disk catalog cluster observation station format query statistics placement tls api;
-      retrieval: disk concurrent heap observation station quality segment catalog query statistics store cluster api admission;
-      cache: heap concurrent hash observation query routing api;
-      ingest: heap settings proto hash concurrent observation station quality format segment catalog query store cluster api
-          admission retrieval;
-      objects: heap proto concurrent observation segment catalog query store cluster api admission
-          retrieval ingest;
-      upkeep: heap proto concurrent observation segment catalog query store cluster api access retrieval
-          ingest;
-      deletion: proto ingest concurrent observation station segment catalog query store cluster api access retrieval
+      observation.notice: observation;
+      observation.station: observation;
+      observation.rules: observation station;
+      format: heap observation station rules;
+      storage.segment: hash heap observation;
+      storage.placement: segment;
+      storage.catalog: proto observation station rules segment placement;
+      storage.scan: hash heap observation station rules segment catalog;
+      storage.store: concurrent disk segment placement;
+      cluster.bus: concurrent tls placement;
+      cluster.raft: proto heap concurrent disk placement catalog;
+      cluster.replication: proto concurrent tls segment placement catalog store;
+      weather.check: observation station rules;
+      weather.statistics: observation station scan;
+      weather.overview: observation station rules scan check statistics;
+      weather.report: observation station rules scan check statistics;
+      api.routing: hash observation station;
+      api: proto heap observation station format segment placement catalog scan store statistics overview routing;
+      api.settings: proto hash concurrent tls observation station format catalog raft routing api;
+      api.admission: heap api;
+      api.access: hash observation station rules segment catalog scan store overview routing api;
+      api.config: proto hash heap disk tls observation station format placement catalog scan raft statistics api;
+      query.local: heap concurrent disk observation station rules segment catalog scan store raft statistics api admission;
+      query.cache: hash heap concurrent observation scan routing api;
+      query.context: concurrent observation station catalog scan store overview routing api access;
+      query.question: proto hash heap concurrent observation station rules format scan check statistics overview report routing api
+          admission access context;
+      query.monitor: heap concurrent observation station rules segment catalog scan check statistics overview routing api context
+          question;
+      query.alerts: proto hash concurrent net observation station catalog scan raft statistics overview routing api settings config
+          context question;
+      http.wire: hash observation station rules format segment scan check statistics overview report;
+      http: proto hash heap concurrent observation station format catalog scan store statistics overview report routing api
+          admission access cache context question monitor wire;
+      grpc: proto hash heap concurrent tls observation station rules format segment placement catalog scan store check statistics
+          overview report routing api settings admission access config local cache context question monitor wire http;
+      input.ingest: proto hash heap concurrent observation station rules format segment catalog scan store raft api settings
+          admission local;
+      input.objects: proto heap concurrent observation segment catalog scan store raft api admission local ingest;
+      input.feed: proto disk net segment config;
+      input.mqtt: hash heap concurrent observation format store api config;
+      input.senders: hash observation format api settings admission access config grpc;
+      federation: proto hash heap concurrent disk tls net observation station rules format segment catalog scan store statistics
+          report routing api settings access config question grpc;
+      node.upkeep: proto heap concurrent observation segment catalog scan store raft api access local ingest;
+      node.deletion: proto concurrent observation station segment catalog scan store raft api access local ingest upkeep;
+      node.backup: proto hash concurrent disk segment catalog scan store raft routing api settings config local ingest upkeep;
+      node.recovery: proto concurrent disk tls observation segment placement catalog scan store raft settings config local grpc
           upkeep;
-      backup: hash proto settings concurrent segment catalog query routing store cluster api retrieval
-          ingest upkeep disk config;
-      feed: disk proto segment config;
-      alerts: feed read settings proto routing hash concurrent observation station catalog query statistics overview cluster api analysis config;
-      mqtt: heap hash concurrent observation format store api config;
-      http: proto read heap concurrent hash observation station format catalog query statistics overview web routing store api access admission analysis monitor cache report;
-      grpc: read heap retrieval settings concurrent proto hash observation station quality format segment placement catalog query statistics overview routing tls store api access admission analysis monitor cache http report web;
-      senders: settings hash observation format api admission access config grpc;
-      forward: disk config feed settings heap proto concurrent observation station quality format segment catalog query statistics routing tls store api
-          access grpc analysis report hash;
-      recovery: settings disk concurrent proto observation segment placement catalog query tls store cluster config
-          retrieval upkeep grpc;
-      host: disk concurrent placement tls store cluster config ingest recovery;
-      service: quality concurrent access placement heap hash recovery settings proto observation station segment catalog query routing tls store replication cluster
-          api config retrieval ingest objects upkeep deletion grpc forward host;
-      coordination: concurrent tls proto segment placement catalog query store replication cluster api
-          retrieval ingest upkeep grpc recovery host;
-      migration: proto observation station segment catalog query cluster api settings retrieval ingest grpc service;
-      node: migration heap disk settings station concurrent proto observation format segment placement catalog query overview monitor alerts mqtt senders routing tls bus store
-          replication cluster api access admission config retrieval cache ingest objects upkeep deletion
-          backup http grpc forward recovery host service coordination analysis;
-      cli: disk forward http settings concurrent proto hash observation station quality format segment placement catalog query statistics overview web export tls api config grpc recovery
-          node report analysis backup feed;
+      node.host: concurrent disk tls placement store raft config ingest recovery;
+      node.service: proto hash heap concurrent tls observation station rules segment placement catalog scan store raft replication
+          routing api settings access config local grpc ingest objects federation upkeep deletion recovery host;
+      node.coordination: proto concurrent tls segment placement catalog scan store raft replication api local grpc ingest upkeep
+          recovery host;
+      node.migration: proto observation station segment catalog scan raft api settings local grpc ingest service;
+      node: proto heap concurrent disk tls observation station format segment placement catalog scan store bus raft replication
+          overview routing api settings admission access config local cache question monitor alerts http grpc ingest objects mqtt
+          senders federation upkeep deletion backup recovery host service coordination migration;
+      cli.export.dataset: hash observation station format catalog;
+      cli: proto hash concurrent disk tls net observation station rules format segment placement catalog scan check statistics
+          overview report api settings config question wire http grpc feed federation backup recovery node dataset;
       """;
 
   private static final List<Layer> LAYERS =
       Stream.of(MODULES.strip().split(";")).map(ArchitectureTest::layer).toList();
 
+  private static final Map<String, Optional<Layer>> BY_PACKAGE = new HashMap<>();
+
   /** Public sub-packages, which other modules may use. */
   private static final Set<String> EXPORTED =
       Set.of(
-          "backup.folder",
-          "feed.fetch",
-          "feed.follow",
           "format.profile",
           "format.table.mapping",
           "http.spool",
+          "http.wire.edr",
+          "http.wire.erddap",
+          "http.wire.mesonet",
+          "http.wire.overview",
+          "http.wire.pages",
+          "http.wire.pattern",
+          "http.wire.report",
+          "http.wire.statistics",
+          "http.wire.table",
+          "input.feed.fetch",
+          "input.feed.follow",
+          "node.backup.folder",
           "node.oom",
-          "quality.check",
-          "query.aggregate",
-          "query.derived",
-          "query.grid",
-          "statistics.index",
-          "statistics.precipitation",
-          "statistics.time",
-          "web.statistics",
-          "recovery.offline",
-          "upkeep.damage",
-          "web.edr",
-          "web.erddap",
-          "web.mesonet",
-          "web.overview",
-          "web.pages",
-          "web.pattern",
-          "web.report",
-          "web.table");
+          "node.recovery.offline",
+          "node.upkeep.damage",
+          "storage.scan.aggregate",
+          "storage.scan.derived",
+          "storage.scan.grid",
+          "weather.statistics.index",
+          "weather.statistics.precipitation",
+          "weather.statistics.time");
 
   /**
    * Modules that start, repair or administer the store and the log, and so need more than their
@@ -151,29 +167,28 @@ class ArchitectureTest {
       Set.of("node", "recovery", "host", "coordination");
 
   private static final String[] PURE = {
-    "org.mesohub.hash..",
-    "org.mesohub.heap..",
+    "org.mesohub.support.hash..",
+    "org.mesohub.support.heap..",
     "org.mesohub.observation..",
-    "org.mesohub.notice..",
-    "org.mesohub.station..",
-    "org.mesohub.quality..",
+    "org.mesohub.weather.check..",
+    "org.mesohub.weather.statistics..",
     "org.mesohub.format..",
-    "org.mesohub.segment..",
-    "org.mesohub.catalog..",
-    "org.mesohub.placement..",
-    "org.mesohub.routing..",
-    "org.mesohub.query..",
-    "org.mesohub.overview..",
-    "org.mesohub.report..",
-    "org.mesohub.export..",
-    "org.mesohub.web.."
+    "org.mesohub.storage.segment..",
+    "org.mesohub.storage.catalog..",
+    "org.mesohub.storage.placement..",
+    "org.mesohub.api.routing..",
+    "org.mesohub.storage.scan..",
+    "org.mesohub.weather.overview..",
+    "org.mesohub.weather.report..",
+    "org.mesohub.cli.export.dataset..",
+    "org.mesohub.http.wire.."
   };
 
   /** What other modules may see of the two adapters below them: ports and their failures. */
   private static final Map<String, Set<String>> PORTS =
       Map.of(
           "store", Set.of("ChunkStore", "RejectStore", "StoreException"),
-          "cluster", Set.of("CatalogueLog", "RosterFile", "ReplicatedLog", "LogException"));
+          "raft", Set.of("CatalogueLog", "RosterFile", "ReplicatedLog", "LogException"));
 
   /**
    * The default methods of {@code api} interfaces that may be inherited, as class.method/arity.
@@ -181,11 +196,7 @@ class ArchitectureTest {
    */
   private static final Set<String> INHERITED =
       Set.of(
-          // A shorthand for latest(Query), which is abstract.
-          "FederatedNode.latest/3",
-          "LocalNode.latest/3",
-          "ScopedNode.latest/3",
-          "DisclosedNode.latest/3",
+
           // Equal to listDays for a node without access control.
           "FederatedNode.countDays/1",
           "LocalNode.countDays/1",
@@ -266,34 +277,41 @@ class ArchitectureTest {
         .that()
         .resideInAnyPackage(
             "org.mesohub.observation..",
-            "org.mesohub.station..",
             "org.mesohub.format..",
-            "org.mesohub.segment..",
-            "org.mesohub.query..")
+            "org.mesohub.storage.segment..",
+            "org.mesohub.storage.scan..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("com.google.protobuf..", "org.mesohub.proto..")
         .check(classes);
   }
 
+  /** With the order of the modules, this leaves no cycle between the top-level folders. */
+  @Test
+  void theModulesOfAFolderFollowEachOther() {
+    List<String> folders = LAYERS.stream().map(Layer::folder).toList();
+    assertThat(folders).isSortedAccordingTo(Comparator.comparing(folders::indexOf));
+    assertThat(LAYERS).extracting(Layer::name).doesNotHaveDuplicates();
+  }
+
   @Test
   void layersUseOnlyWhatIsBelowThem() {
     Set<String> below = new TreeSet<>(Set.of(GENERATED));
     for (Layer layer : LAYERS) {
-      assertThat(below).as("what %s may use is below it", layer.name).containsAll(layer.uses);
-      below.add(layer.name);
+      assertThat(below).as("what %s may use is below it", layer.name()).containsAll(layer.uses);
+      below.add(layer.name());
     }
     Map<String, Set<String>> allowed =
         LAYERS.stream().collect(Collectors.toMap(Layer::name, Layer::uses));
     List<String> wrong = new ArrayList<>();
     for (JavaClass from : classes) {
-      String own = packageOf(from);
+      String own = moduleOf(from);
       if (own.isEmpty() || own.equals(GENERATED)) {
         continue;
       }
-      assertThat(allowed).as("package of %s is in the map", from.getName()).containsKey(own);
+
       for (Dependency dependency : from.getDirectDependenciesFromSelf()) {
-        String target = packageOf(dependency.getTargetClass().getBaseComponentType());
+        String target = moduleOf(dependency.getTargetClass().getBaseComponentType());
         if (!target.isEmpty()
             && !target.equals(own)
             && !allowed.get(own).contains(target)
@@ -314,13 +332,13 @@ class ArchitectureTest {
   void storeAndLogAreUsedThroughTheirPorts() {
     List<String> wrong = new ArrayList<>();
     for (JavaClass from : classes) {
-      String own = packageOf(from);
+      String own = moduleOf(from);
       for (Dependency dependency : from.getDirectDependenciesFromSelf()) {
         JavaClass target = dependency.getTargetClass().getBaseComponentType();
-        Set<String> ports = PORTS.get(packageOf(target));
+        Set<String> ports = PORTS.get(moduleOf(target));
         if (ports != null
             && !ADMINISTRATIVE.contains(own)
-            && !own.equals(packageOf(target))
+            && !own.equals(moduleOf(target))
             && !ports.contains(outermost(target))) {
           wrong.add(dependency.getDescription());
         }
@@ -335,12 +353,12 @@ class ArchitectureTest {
     for (JavaClass from : classes) {
       for (Dependency dependency : from.getDirectDependenciesFromSelf()) {
         JavaClass target = dependency.getTargetClass().getBaseComponentType();
-        if (!packageOf(from).equals(packageOf(target)) && isInternal(target)) {
+        if (!moduleOf(from).equals(moduleOf(target)) && isInternal(target)) {
           wrong.add(dependency.getDescription());
         }
       }
       from.getAccessesFromSelf().stream()
-          .filter(access -> !packageOf(from).equals(packageOf(access.getTargetOwner())))
+          .filter(access -> !moduleOf(from).equals(moduleOf(access.getTargetOwner())))
           .filter(
               access -> access.getTarget().resolveMember().filter(m -> isModuleOnly(m)).isPresent())
           .forEach(access -> wrong.add(access.getDescription()));
@@ -354,7 +372,7 @@ class ArchitectureTest {
     Set<String> inherited = new TreeSet<>();
     for (JavaClass type : classes) {
       for (JavaClass port : type.getAllRawInterfaces()) {
-        if (packageOf(port).equals("api")
+        if (moduleOf(port).equals("api")
             && (port.isEquivalentTo(NodeApi.class) || holds(type, port))) {
           for (Method method : port.reflect().getMethods()) {
             if (method.isDefault()
@@ -385,9 +403,9 @@ class ArchitectureTest {
     noClasses()
         .that()
         .resideInAnyPackage(
-            "org.mesohub.analysis..",
-            "org.mesohub.alerts..",
-            "org.mesohub.monitor..",
+            "org.mesohub.query.question..",
+            "org.mesohub.query.alerts..",
+            "org.mesohub.query.monitor..",
             "org.mesohub.http..")
         .should()
         .accessTargetWhere(
@@ -397,15 +415,22 @@ class ArchitectureTest {
 
   @Test
   void subPackagesHaveNoCycles() {
-    slices().matching("org.mesohub.(*).(**)").should().beFreeOfCycles().check(classes);
+    slices()
+        .matching("org.mesohub.(**)")
+        .should()
+        .beFreeOfCycles()
+        .check(
+            classes.that(
+                DescribedPredicate.describe(
+                    "are in sub-packages", ArchitectureTest::isInSubPackage)));
   }
 
-  /** A root and its sub-packages use each other, which could hide a cycle between two of these. */
+  /** A module's root and its sub-packages use each other, but never in a cycle of classes. */
   @Test
-  void noCycleOfClassesJoinsTwoSubPackages() {
+  void noCycleOfClassesJoinsTwoPackages() {
     Map<JavaClass, Set<JavaClass>> reachable = new HashMap<>();
     classes.stream()
-        .filter(ArchitectureTest::isInSubPackage)
+        .filter(type -> !Set.of("", GENERATED).contains(moduleOf(type)))
         .forEach(type -> reachable.put(type, reachableInModule(type)));
     List<String> wrong = new ArrayList<>();
     reachable.forEach(
@@ -424,7 +449,7 @@ class ArchitectureTest {
     while (!open.isEmpty()) {
       for (Dependency dependency : open.remove().getDirectDependenciesFromSelf()) {
         JavaClass target = dependency.getTargetClass().getBaseComponentType();
-        if (packageOf(target).equals(packageOf(start)) && seen.add(target)) {
+        if (moduleOf(target).equals(moduleOf(start)) && seen.add(target)) {
           open.add(target);
         }
       }
@@ -433,29 +458,20 @@ class ArchitectureTest {
   }
 
   @Test
-  void theArchitectureDocumentNamesEveryPackage() throws IOException {
+  void theArchitectureDocumentNamesEveryModule() throws IOException {
     List<String> lines = Files.readAllLines(Path.of("docs/development/architecture.md"));
-    classes.stream()
-        .filter(type -> !Set.of("", GENERATED).contains(packageOf(type)))
-        .map(type -> type.getPackageName().substring(ROOT.length()))
-        .distinct()
-        .forEach(
-            name -> {
-              String[] parts = name.split("\\.");
-              assertThat(lines)
-                  .withFailMessage("docs/development/architecture.md lacks %s", name)
-                  .anyMatch(
-                      line ->
-                          line.startsWith("| `" + parts[0] + "`")
-                              && line.contains("`" + parts[parts.length - 1] + "`"));
-            });
+    for (Layer layer : LAYERS) {
+      assertThat(lines)
+          .withFailMessage("docs/development/architecture.md lacks %s", layer.path())
+          .anyMatch(line -> line.startsWith("| `" + layer.folder() + "` |"))
+          .anyMatch(line -> line.startsWith("| `" + layer.path() + "` |"));
+    }
   }
 
   private static boolean isInSubPackage(JavaClass type) {
-    String module = packageOf(type);
-    return !module.isEmpty()
-        && !module.equals(GENERATED)
-        && !type.getPackageName().equals(ROOT + module);
+    return layerOf(type)
+        .filter(layer -> !type.getPackageName().equals(ROOT + layer.path()))
+        .isPresent();
   }
 
   private static boolean isModuleOnly(HasAnnotations<?> element) {
@@ -472,21 +488,33 @@ class ArchitectureTest {
   void onlyTheBusKnowsHazelcast() {
     noClasses()
         .that()
-        .resideOutsideOfPackage("org.mesohub.bus..")
+        .resideOutsideOfPackage("org.mesohub.cluster.bus..")
         .should()
         .dependOnClassesThat()
         .resideInAnyPackage("com.hazelcast..", "io.vertx.spi.cluster.hazelcast..")
         .check(classes);
   }
 
-  /** First package below the root; empty for classes of others and for the root itself. */
-  private static String packageOf(JavaClass type) {
-    String name = type.getPackageName() + ".";
-    if (!name.startsWith(ROOT)) {
+  /** Empty for the classes of others and of the root package. Fails for one outside the map. */
+  private static String moduleOf(JavaClass type) {
+    String name = type.getPackageName();
+    if (!name.startsWith(ROOT) || type.getSimpleName().equals("package-info")) {
       return "";
     }
-    String rest = name.substring(ROOT.length());
-    return rest.isEmpty() ? "" : rest.substring(0, rest.indexOf('.'));
+    return name.startsWith(ROOT + GENERATED)
+        ? GENERATED
+        : layerOf(type)
+            .orElseThrow(() -> new AssertionError(name + " is in no module of the map"))
+            .name();
+  }
+
+  private static Optional<Layer> layerOf(JavaClass type) {
+    return BY_PACKAGE.computeIfAbsent(
+        type.getPackageName(),
+        name ->
+            LAYERS.stream()
+                .filter(layer -> (name + ".").startsWith(ROOT + layer.path() + "."))
+                .max(Comparator.comparingInt(layer -> layer.path().length())));
   }
 
   private static String outermost(JavaClass type) {

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.mesohub.api.PutOptions;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.HostPort;
-import org.mesohub.query.Query;
-import org.mesohub.query.RuleMode;
-import org.mesohub.query.ScanHint;
-import org.mesohub.query.Selection;
-import org.mesohub.query.VersionRead;
-import org.mesohub.tls.PublicTls;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.RuleMode;
+import org.mesohub.storage.scan.ScanHint;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.VersionRead;
+import org.mesohub.support.tls.PublicTls;
 
 /** A component that is added to one of these records must be added to its builder too. */
 class BuildersTest {

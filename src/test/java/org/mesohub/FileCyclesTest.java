@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.grpc.GrpcServices;
-import org.mesohub.ingest.Committer;
-import org.mesohub.ingest.Ingest;
+import org.mesohub.input.ingest.Committer;
+import org.mesohub.input.ingest.Ingest;
 
 /** A class that assembles others is not used by them, directly or indirectly. */
 @Tag("long")
@@ -31,7 +31,7 @@ class FileCyclesTest {
     for (JavaClass type :
         new ClassFileImporter()
             .withImportOption(new ImportOption.DoNotIncludeTests())
-            .importPackages("org.mesohub.ingest", "org.mesohub.grpc")) {
+            .importPackages("org.mesohub.input.ingest", "org.mesohub.grpc")) {
       Set<String> used = USES.computeIfAbsent(file(type), file -> new HashSet<>());
       type.getDirectDependenciesFromSelf().forEach(use -> used.add(file(use.getTargetClass())));
       used.remove(file(type));

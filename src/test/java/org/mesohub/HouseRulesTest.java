@@ -29,28 +29,28 @@ class HouseRulesTest {
   /** The files that may match the wording of messages, because no code comes with those. */
   private static final Set<String> MESSAGE_ADAPTERS =
       Set.of(
-          "cache/MemcachedServer", // memcached
+          "query/cache/MemcachedServer", // memcached
           "cli/Console", // the operating system
           "cli/client/NodeClient", // Vert.x gRPC
-          "cluster/LogStop", // Ratis and the operating system
-          "config/ConfigFile", // SnakeYAML
-          "coordination/ClusterMonitor", // the operating system of another member
+          "cluster/raft/LogStop", // Ratis and the operating system
+          "api/config/ConfigFile", // SnakeYAML
+          "node/coordination/ClusterMonitor", // the operating system of another member
           "format/binary/netcdf/Hdf5Datasets", // jHDF
           "node/StartupChecks", // the operating system
-          "store/mongo/MongoErrors"); // the MongoDB driver
+          "storage/store/mongo/MongoErrors"); // the MongoDB driver
 
   /**
    * The files that still match the product's own wording. Remove those that get codes; add none.
    */
   private static final Set<String> MESSAGES_WITHOUT_CODES =
       Set.of(
-          "alerts/Outbox",
+          "query/alerts/Outbox",
           "cli/write/FollowDestination",
-          "forward/peer/PeerFailure",
+          "federation/peer/PeerFailure",
           "grpc/web/UploadOptions",
-          "heap/HeapPlan",
-          "mqtt/MessageDecoder",
-          "service/LocalNode");
+          "support/heap/HeapPlan",
+          "input/mqtt/MessageDecoder",
+          "node/service/LocalNode");
 
   @Test
   void everyPackageSaysWhatItIsAndIsNullMarked() throws IOException {
@@ -83,7 +83,7 @@ class HouseRulesTest {
     assertThat(linesWith(Pattern.compile("\\bmaxMemory\\b")))
         .singleElement()
         .asString()
-        .startsWith("org/mesohub/heap/HeapPlan.java:");
+        .startsWith("org/mesohub/support/heap/HeapPlan.java:");
   }
 
   /**

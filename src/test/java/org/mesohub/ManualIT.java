@@ -26,8 +26,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.LeakCheck;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
 
 /**
  * Runs the commands of the README, of the written pages for users, and of the pages of the public

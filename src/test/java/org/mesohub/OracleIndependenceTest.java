@@ -37,7 +37,7 @@ class OracleIndependenceTest {
         .contains(
             "org.mesohub.node.model.oracle.Station",
             "org.mesohub.node.OracleWorld",
-            "org.mesohub.query.oracle.Review");
+            "org.mesohub.storage.scan.oracle.Review");
     for (String oracle : oracles) {
       assertThat(forbiddenUses(oracle)).as(oracle).isEmpty();
     }
@@ -45,12 +45,12 @@ class OracleIndependenceTest {
 
   @Test
   void anAdapterWouldBreakTheRule() throws Exception {
-    assertThat(forbiddenUses("org.mesohub.query.OracleAdapter"))
+    assertThat(forbiddenUses("org.mesohub.storage.scan.OracleAdapter"))
         .contains(
-            "org.mesohub.station.Change", // imported
-            "org.mesohub.query.Query", // of the same package
-            "org.mesohub.query.World") // a helper of tests
-        .doesNotContain("org.mesohub.query.oracle.QueryOracle");
+            "org.mesohub.observation.station.Change", // imported
+            "org.mesohub.storage.scan.Query", // of the same package
+            "org.mesohub.storage.scan.World") // a helper of tests
+        .doesNotContain("org.mesohub.storage.scan.oracle.QueryOracle");
   }
 
   private static List<String> oracles() throws IOException {

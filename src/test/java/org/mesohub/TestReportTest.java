@@ -17,7 +17,7 @@ class TestReportTest {
       """
       <testcase name='skips'><skipped type='org.opentest4j.TestAbortedException'><![CDATA[
       org.opentest4j.TestAbortedException: Assumption failed: no memcached
-        at org.mesohub.cache.Memcached]]></skipped></testcase>
+        at org.mesohub.query.cache.Memcached]]></skipped></testcase>
       """;
 
   @TempDir Path folder;
@@ -26,7 +26,7 @@ class TestReportTest {
   private boolean accepts(String tests, boolean strict, String... expected) throws Exception {
     Files.writeString(
         folder.resolve("TEST-a.xml"),
-        "<testsuite name='org.mesohub.cache.CacheIT' time='1.5'>" + tests + "</testsuite>");
+        "<testsuite name='org.mesohub.query.cache.CacheIT' time='1.5'>" + tests + "</testsuite>");
     var report = new TestReport();
     report.read(folder);
     return report.print(new PrintStream(printed, true, UTF_8), List.of(expected), strict);

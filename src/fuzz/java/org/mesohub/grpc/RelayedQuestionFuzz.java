@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.mesohub.analysis.Question;
 import org.mesohub.api.ApiException;
 import org.mesohub.grpc.wire.Messages;
 import org.mesohub.proto.v1.RelayedQuestion;
-import org.mesohub.query.InvalidQueryException;
+import org.mesohub.query.question.Question;
+import org.mesohub.storage.scan.InvalidQueryException;
 
 /** A question that a partner sends to the owner of its networks, perhaps through a hub. */
 class RelayedQuestionFuzz {

@@ -4,9 +4,9 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.routing.Grant;
-import org.mesohub.station.Disclosure;
-import org.mesohub.station.NetworkDescription;
+import org.mesohub.api.routing.Grant;
+import org.mesohub.observation.station.Disclosure;
+import org.mesohub.observation.station.NetworkDescription;
 
 /**
  * A network that this cluster may read at a peer.

@@ -2,8 +2,8 @@ package org.mesohub.api;
 
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.Noticed;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.Noticed;
 
 /**
  * An expected failure, mapped by each adapter to its own status. The message is for the client and

@@ -4,8 +4,8 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.segment.ChunkId;
-import org.mesohub.store.ChunkStore.Blob;
+import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.store.ChunkStore.Blob;
 
 /**
  * Backs up a running cluster and restores into a new one. Threading and failures are those of

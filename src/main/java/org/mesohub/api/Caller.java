@@ -3,7 +3,7 @@ package org.mesohub.api;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.query.ReadProfile;
+import org.mesohub.storage.scan.ReadProfile;
 
 /**
  * The originator of a request, for access control and fair queueing.

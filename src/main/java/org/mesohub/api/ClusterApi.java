@@ -3,7 +3,7 @@ package org.mesohub.api;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.placement.Member;
+import org.mesohub.storage.placement.Member;
 
 /**
  * Cluster status and membership, as seen by one node. Threading and failures are those of {@link

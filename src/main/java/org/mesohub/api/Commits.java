@@ -4,8 +4,8 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Predicate;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.Selection;
-import org.mesohub.segment.RevertDiff;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.segment.RevertDiff;
 
 /** Lists and reverts the commits of this cluster. Failures are {@link ApiException}s. */
 public interface Commits {

@@ -9,10 +9,10 @@ import java.util.stream.Collectors;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.query.StationTimeline;
-import org.mesohub.station.Period;
-import org.mesohub.statistics.StationZones;
+import org.mesohub.observation.station.Period;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.storage.scan.StationTimeline;
+import org.mesohub.weather.statistics.StationZones;
 
 /**
  * Resolves the zone {@code station} or {@code solar} for a read that has one range and one zone for

@@ -1,8 +1,8 @@
 package org.mesohub.api;
 
 import java.util.List;
-import org.mesohub.catalog.Restorations;
 import org.mesohub.observation.Day;
+import org.mesohub.storage.catalog.Restorations;
 
 /**
  * The content fingerprints of the days in one snapshot of a cluster.

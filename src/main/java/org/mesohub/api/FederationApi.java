@@ -10,21 +10,21 @@ import java.util.SortedSet;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.catalog.DayEntry;
+import org.mesohub.api.routing.About;
+import org.mesohub.api.routing.AccessRules;
+import org.mesohub.api.routing.Choice;
+import org.mesohub.api.routing.DaysPart;
+import org.mesohub.api.routing.Digest;
+import org.mesohub.api.routing.NetworkAccess;
+import org.mesohub.api.routing.NotedDays;
+import org.mesohub.api.routing.PassCursor;
+import org.mesohub.api.routing.Sharing;
 import org.mesohub.observation.Day;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.Selection;
-import org.mesohub.routing.About;
-import org.mesohub.routing.AccessRules;
-import org.mesohub.routing.Choice;
-import org.mesohub.routing.DaysPart;
-import org.mesohub.routing.Digest;
-import org.mesohub.routing.NetworkAccess;
-import org.mesohub.routing.NotedDays;
-import org.mesohub.routing.PassCursor;
-import org.mesohub.routing.Sharing;
-import org.mesohub.segment.VersionBatch;
-import org.mesohub.station.Edit;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.storage.catalog.DayEntry;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.segment.VersionBatch;
 
 /**
  * The operations that a cluster offers its peers. Threading and failures are those of {@link

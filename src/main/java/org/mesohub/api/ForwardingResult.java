@@ -4,9 +4,9 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.AnswerSources;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.AnswerHeader;
+import org.mesohub.storage.scan.AnswerSources;
 
 /** Base of the decorators of a result: every method delegates to {@link #delegate}. */
 public abstract class ForwardingResult implements AnswerStream {

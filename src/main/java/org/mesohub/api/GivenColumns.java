@@ -8,7 +8,7 @@ import org.mesohub.format.SensorRecord;
 import org.mesohub.format.table.mapping.GivenUnits;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.proto.v1.PutHeader;
-import org.mesohub.query.VariableNames;
+import org.mesohub.storage.scan.VariableNames;
 
 /** The options {@code column} and {@code units} of a put, which answer for every table. */
 public final class GivenColumns {

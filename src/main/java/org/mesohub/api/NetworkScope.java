@@ -7,9 +7,9 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.notice.ChangeCode;
-import org.mesohub.routing.NetworkAccess;
-import org.mesohub.routing.Ticket;
+import org.mesohub.api.routing.NetworkAccess;
+import org.mesohub.api.routing.Ticket;
+import org.mesohub.observation.notice.ChangeCode;
 
 /**
  * The networks that a caller may read and change.

@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.Query;
-import org.mesohub.query.Selection;
+import org.mesohub.storage.catalog.DayEntry;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
 
 /**
  * A change feed: while a subscriber listens, polls once a second for changed days and reads their

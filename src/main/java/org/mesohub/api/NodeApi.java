@@ -11,21 +11,21 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.overview.Listing;
-import org.mesohub.query.Quality;
-import org.mesohub.query.Query;
-import org.mesohub.query.Selection;
-import org.mesohub.query.StationPlace;
-import org.mesohub.station.Description;
-import org.mesohub.station.Edit;
-import org.mesohub.station.Located;
-import org.mesohub.station.RecordHistory;
-import org.mesohub.station.StoredId;
-import org.mesohub.store.RejectStore.Rejected;
+import org.mesohub.observation.station.Description;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Located;
+import org.mesohub.observation.station.RecordHistory;
+import org.mesohub.observation.station.StoredId;
+import org.mesohub.storage.catalog.DayEntry;
+import org.mesohub.storage.scan.Quality;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.StationPlace;
+import org.mesohub.storage.store.RejectStore.Rejected;
+import org.mesohub.weather.overview.Listing;
 
 /**
  * The operations that a node offers its clients. Callable from any thread; every future completes,

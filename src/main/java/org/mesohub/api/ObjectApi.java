@@ -4,9 +4,9 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.catalog.StoredObject;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.segment.ChunkId;
+import org.mesohub.storage.catalog.StoredObject;
+import org.mesohub.storage.segment.ChunkId;
 
 /**
  * Object storage: arbitrary bytes under an id. Threading and failures are those of {@link NodeApi}.
@@ -117,7 +117,7 @@ public interface ObjectApi {
 
   /**
    * A stream of whole blocks and their proof hashes for a peer, in the order that {@link
-   * org.mesohub.segment.BlockProof} verifies. At most one {@link #next} may be in flight.
+   * org.mesohub.storage.segment.BlockProof} verifies. At most one {@link #next} may be in flight.
    */
   interface Blocks {
     Item object();

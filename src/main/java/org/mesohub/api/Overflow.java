@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.function.Supplier;
 import org.mesohub.observation.Column;
-import org.mesohub.segment.VersionCursor;
+import org.mesohub.storage.segment.VersionCursor;
 
 /** Redirects puts to peers when this cluster is full. Thread-safe. */
 public interface Overflow {

@@ -5,10 +5,10 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.overview.Health;
-import org.mesohub.overview.Overview;
-import org.mesohub.overview.OverviewRequest;
-import org.mesohub.overview.StationStatus;
+import org.mesohub.weather.overview.Health;
+import org.mesohub.weather.overview.Overview;
+import org.mesohub.weather.overview.OverviewRequest;
+import org.mesohub.weather.overview.StationStatus;
 
 /**
  * The present state of stations that are not retired. Results include every acknowledged write.

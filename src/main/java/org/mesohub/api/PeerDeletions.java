@@ -1,8 +1,8 @@
 package org.mesohub.api;
 
 import java.util.List;
-import org.mesohub.routing.Choice;
-import org.mesohub.segment.Tombstone;
+import org.mesohub.api.routing.Choice;
+import org.mesohub.storage.segment.Tombstone;
 
 /** Replicates deletions between clusters. Tombstones are in their exported form. Methods block. */
 public interface PeerDeletions {

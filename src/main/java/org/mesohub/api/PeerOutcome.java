@@ -5,11 +5,11 @@ import java.time.Instant;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.heap.HeapPlan;
-import org.mesohub.notice.Argument;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.ReadCode;
-import org.mesohub.notice.Severity;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.ReadCode;
+import org.mesohub.observation.notice.Severity;
+import org.mesohub.support.heap.HeapPlan;
 
 /**
  * The outcome of a request to a peer.

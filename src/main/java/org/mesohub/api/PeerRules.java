@@ -2,13 +2,13 @@ package org.mesohub.api;
 
 import io.vertx.core.Future;
 import java.util.List;
-import org.mesohub.query.Quality;
-import org.mesohub.query.Query;
-import org.mesohub.query.Selection;
-import org.mesohub.query.VersionRead;
-import org.mesohub.station.Change;
-import org.mesohub.station.Edit;
-import org.mesohub.station.Ledger;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Ledger;
+import org.mesohub.storage.scan.Quality;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.VersionRead;
 
 /** Finds the rules that other clusters have made. A version read reports them. */
 public final class PeerRules {

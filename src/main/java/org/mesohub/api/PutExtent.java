@@ -3,7 +3,7 @@ package org.mesohub.api;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import org.mesohub.observation.Column;
-import org.mesohub.query.Selection;
+import org.mesohub.storage.scan.Selection;
 
 /**
  * Bounds on the rows of a put that may be a download from another cluster.

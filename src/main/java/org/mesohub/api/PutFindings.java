@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Question;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.Severity;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.Severity;
 
 /**
  * Diagnostics of a put's input, besides rejected rows.

@@ -3,7 +3,7 @@ package org.mesohub.api;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Day;
-import org.mesohub.store.RejectStore.Rejected;
+import org.mesohub.storage.store.RejectStore.Rejected;
 
 /**
  * The outcome of a put.

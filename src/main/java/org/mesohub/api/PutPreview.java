@@ -5,9 +5,9 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.InputTable;
 import org.mesohub.format.Question;
 import org.mesohub.format.StationRecord;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.notice.Notice;
 
 /**
  * How a dry run understood its input, for a client that shows a form. Every list is bounded.

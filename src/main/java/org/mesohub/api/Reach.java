@@ -3,7 +3,7 @@ package org.mesohub.api;
 import java.time.Duration;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.routing.Scope;
+import org.mesohub.api.routing.Scope;
 
 /**
  * The context of a read: its federation scope, deadline and cancellation.

@@ -5,9 +5,9 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadLocalRandom;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException.Reason;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.CellLimitException;
-import org.mesohub.query.InvalidQueryException;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.storage.scan.InvalidQueryException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

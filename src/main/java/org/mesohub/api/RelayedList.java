@@ -1,7 +1,7 @@
 package org.mesohub.api;
 
-import org.mesohub.query.Selection;
-import org.mesohub.routing.Ticket;
+import org.mesohub.api.routing.Ticket;
+import org.mesohub.storage.scan.Selection;
 
 /**
  * A request for stations or days, forwarded from one cluster to another.

@@ -1,8 +1,8 @@
 package org.mesohub.api;
 
 import org.jspecify.annotations.Nullable;
-import org.mesohub.routing.Ticket;
-import org.mesohub.segment.ChunkId;
+import org.mesohub.api.routing.Ticket;
+import org.mesohub.storage.segment.ChunkId;
 
 /**
  * A request for an object, forwarded from one cluster to another.

@@ -1,6 +1,6 @@
 package org.mesohub.api;
 
-import org.mesohub.routing.Ticket;
+import org.mesohub.api.routing.Ticket;
 
 /**
  * A request for a list of objects, forwarded from one cluster to another.

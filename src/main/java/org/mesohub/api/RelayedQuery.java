@@ -2,10 +2,10 @@ package org.mesohub.api;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.query.Query;
-import org.mesohub.query.SumGrid;
-import org.mesohub.routing.DaysPart;
-import org.mesohub.routing.Ticket;
+import org.mesohub.api.routing.DaysPart;
+import org.mesohub.api.routing.Ticket;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.SumGrid;
 
 /**
  * A query forwarded from one cluster to another.

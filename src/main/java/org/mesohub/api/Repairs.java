@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
 import org.mesohub.observation.Day;
-import org.mesohub.segment.ChunkId;
-import org.mesohub.store.ChunkStore.Blob;
+import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.store.ChunkStore.Blob;
 
 /** Repairs lost chunks. Threading and failures are those of {@link NodeApi}. */
 public interface Repairs {

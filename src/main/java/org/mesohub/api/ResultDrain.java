@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.query.AnswerBatch;
+import org.mesohub.storage.scan.AnswerBatch;
 
 /** Loops over the batches of a result. The given functions run on workers, one batch at a time. */
 public final class ResultDrain {

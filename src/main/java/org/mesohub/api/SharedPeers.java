@@ -2,7 +2,7 @@ package org.mesohub.api;
 
 import io.vertx.core.Future;
 import java.util.List;
-import org.mesohub.notice.Notice;
+import org.mesohub.observation.notice.Notice;
 
 /**
  * Manages the peers that are added at run time, in addition to the configured ones, and replicated

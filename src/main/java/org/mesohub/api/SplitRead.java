@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PreparedRead.AnswerName;
-import org.mesohub.query.Selection;
-import org.mesohub.station.Edit;
-import org.mesohub.statistics.Workspace;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.weather.statistics.Workspace;
 
 /**
  * The plan of a read in which the selected rows of each network are at one cluster, which can

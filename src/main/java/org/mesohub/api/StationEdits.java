@@ -9,15 +9,15 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.UUID;
 import java.util.function.Predicate;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.Selection;
-import org.mesohub.station.Change;
-import org.mesohub.station.Edit;
-import org.mesohub.station.RecordHistory;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.RecordHistory;
+import org.mesohub.storage.scan.Selection;
 
 /** The station records and rules of this cluster. Failures are {@link ApiException}s. */
 public interface StationEdits {

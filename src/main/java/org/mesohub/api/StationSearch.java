@@ -2,10 +2,10 @@ package org.mesohub.api;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.query.VariableNames;
-import org.mesohub.station.Located;
-import org.mesohub.station.SearchFold;
-import org.mesohub.station.SearchWords;
+import org.mesohub.observation.station.Located;
+import org.mesohub.observation.station.SearchFold;
+import org.mesohub.observation.station.SearchWords;
+import org.mesohub.storage.scan.VariableNames;
 
 /**
  * Search criteria for stations, in addition to a selection. A station must meet all of them; an

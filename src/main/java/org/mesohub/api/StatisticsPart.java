@@ -2,11 +2,11 @@ package org.mesohub.api;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
-import org.mesohub.query.AnswerSources;
-import org.mesohub.station.Edit;
-import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.storage.scan.AnswerSources;
+import org.mesohub.weather.statistics.StatisticsRow;
 
 /**
  * The finished statistics of some networks.

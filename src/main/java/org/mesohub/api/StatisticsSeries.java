@@ -10,7 +10,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.StatsSeries;
 import org.mesohub.proto.v1.StatsSeriesList;
-import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.weather.statistics.StatisticsRow;
 
 /**
  * Rows of statistics to and from a {@code StatsSeriesList}. Both ways can replace their stations.

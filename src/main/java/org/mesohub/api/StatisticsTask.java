@@ -3,7 +3,7 @@ package org.mesohub.api;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Predicate;
-import org.mesohub.statistics.StatisticsOptions;
+import org.mesohub.weather.statistics.StatisticsOptions;
 
 /**
  * A request for statistics that other clusters compute for the networks of a {@link SplitRead}.

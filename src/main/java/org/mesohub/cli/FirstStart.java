@@ -5,13 +5,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.config.ConfigException;
+import org.mesohub.api.config.ConfigSource;
+import org.mesohub.api.config.FirstToken;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.api.settings.StoredAccess;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigSource;
-import org.mesohub.config.FirstToken;
-import org.mesohub.config.HostPort;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.settings.StoredAccess;
 
 /**
  * Gives a new node its administrator's token: that of the environment, or else a new one if other

@@ -2,7 +2,7 @@ package org.mesohub.cli;
 
 import java.util.Collection;
 import java.util.List;
-import org.mesohub.query.Suggestions;
+import org.mesohub.storage.scan.Suggestions;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 

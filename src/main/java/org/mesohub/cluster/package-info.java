@@ -1,4 +1,4 @@
-/** Consensus: the catalogue's {@link ReplicatedLog}, which {@link RatisLog} implements. */
+/** What makes several nodes one: the bus, the Raft log and the replication of chunks. */
 @NullMarked
 package org.mesohub.cluster;
 

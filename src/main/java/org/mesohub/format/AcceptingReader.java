@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.mesohub.format.binary.container.InputSpool;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Spools an input, reads it on trial until no proposal is new, and then reads it with the proposals

@@ -3,9 +3,9 @@ package org.mesohub.format;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.Noticed;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.Noticed;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * The input as a whole cannot be read (a bad row is a reject instead). The message says what was

@@ -3,8 +3,8 @@ package org.mesohub.format;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.notice.Notice;
 
 /**
  * How the columns of a table were understood.

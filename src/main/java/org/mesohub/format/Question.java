@@ -1,8 +1,8 @@
 package org.mesohub.format;
 
 import java.util.List;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * What the sender must state before an input can be read, or should confirm.

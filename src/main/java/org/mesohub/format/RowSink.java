@@ -2,11 +2,11 @@ package org.mesohub.format;
 
 import java.util.List;
 import java.util.function.Supplier;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.WholeReports;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
 
 /** Takes what a {@link FormatReader} reads, in input order. Called on the thread that feeds. */
 public interface RowSink {

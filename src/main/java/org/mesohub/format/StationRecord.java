@@ -13,11 +13,11 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.station.Change;
-import org.mesohub.station.Described;
-import org.mesohub.station.Description;
-import org.mesohub.station.Description.Field;
-import org.mesohub.station.Edit;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Described;
+import org.mesohub.observation.station.Description;
+import org.mesohub.observation.station.Description.Field;
+import org.mesohub.observation.station.Edit;
 
 /**
  * One entry of a station list. Texts are empty and numbers null where the list has no value.

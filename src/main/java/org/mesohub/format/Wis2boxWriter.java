@@ -28,10 +28,10 @@ import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.station.Change.Sensor;
-import org.mesohub.station.Identifiers;
-import org.mesohub.station.Period;
-import org.mesohub.station.RecordHistory;
+import org.mesohub.observation.station.Change.Sensor;
+import org.mesohub.observation.station.Identifiers;
+import org.mesohub.observation.station.Period;
+import org.mesohub.observation.station.RecordHistory;
 
 /**
  * Writes the {@link Wis2boxTemplate}. Identifiers, positions and sensor heights that a row lacks

@@ -4,12 +4,12 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import org.mesohub.api.AnnouncedNetwork;
+import org.mesohub.api.settings.Partner;
+import org.mesohub.api.settings.StoredDisclosures;
+import org.mesohub.observation.station.Disclosure;
+import org.mesohub.observation.station.NetworkDescription;
 import org.mesohub.proto.v1.Announcement;
 import org.mesohub.proto.v1.NetworksResponse;
-import org.mesohub.settings.Partner;
-import org.mesohub.settings.StoredDisclosures;
-import org.mesohub.station.Disclosure;
-import org.mesohub.station.NetworkDescription;
 
 /** Converts the networks that a cluster announces to and from their messages. */
 public final class AnnouncementCodec {

@@ -21,7 +21,7 @@ import org.mesohub.proto.v1.PeerOutcomes;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryHeader;
 import org.mesohub.proto.v1.QueryResponse;
-import org.mesohub.query.AnswerBatch;
+import org.mesohub.storage.scan.AnswerBatch;
 
 /**
  * One {@code mesohub.v1.QueryResponse}, parsed for clients. Numbers are read into arrays on

@@ -20,9 +20,9 @@ import org.mesohub.proto.v1.PutRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Source;
 import org.mesohub.proto.v1.SourceRuns;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.segment.Batches;
-import org.mesohub.segment.Origin;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.segment.Batches;
+import org.mesohub.storage.segment.Origin;
 
 /**
  * Converts batches to and from {@code mesohub.v1.ColumnBatch}. The cost grows with the number of

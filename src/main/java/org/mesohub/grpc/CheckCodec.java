@@ -5,18 +5,18 @@ import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.grpc.wire.ColumnCodec;
-import org.mesohub.notice.Audience;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.Audience;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.CheckEvent;
 import org.mesohub.proto.v1.CheckFinding;
 import org.mesohub.proto.v1.Station;
 import org.mesohub.proto.v1.UncheckedValues;
-import org.mesohub.quality.check.Check;
-import org.mesohub.quality.check.Event;
-import org.mesohub.quality.check.Finding;
-import org.mesohub.quality.check.Unchecked;
+import org.mesohub.weather.check.Check;
+import org.mesohub.weather.check.Event;
+import org.mesohub.weather.check.Finding;
+import org.mesohub.weather.check.Unchecked;
 
 /** The messages of {@code mesohub.v1.CheckService}. */
 public final class CheckCodec {

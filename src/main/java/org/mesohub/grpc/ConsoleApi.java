@@ -6,6 +6,7 @@ import io.vertx.grpc.server.Service;
 import java.util.concurrent.Callable;
 import java.util.function.Supplier;
 import org.mesohub.api.Right;
+import org.mesohub.api.settings.StoredConsoles;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.v1.ConsolePorts;
 import org.mesohub.proto.v1.ConsolePortsRequest;
@@ -16,8 +17,7 @@ import org.mesohub.proto.v1.ListConsolesRequest;
 import org.mesohub.proto.v1.ListConsolesResponse;
 import org.mesohub.proto.v1.RevokeConsoleRequest;
 import org.mesohub.proto.v1.SettingChange;
-import org.mesohub.retrieval.ApiErrors;
-import org.mesohub.settings.StoredConsoles;
+import org.mesohub.query.local.ApiErrors;
 
 /** Serves {@code mesohub.v1.ConsoleService}. */
 public record ConsoleApi(Vertx vertx, StoredConsoles keys, Supplier<ConsolePorts> ports) {

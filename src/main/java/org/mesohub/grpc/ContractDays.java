@@ -8,6 +8,7 @@ import java.util.TreeSet;
 import org.mesohub.Internal;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.routing.NetworkAccess;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.ReadCalls;
 import org.mesohub.grpc.legacy.LegacyAccessPolicy;
@@ -17,7 +18,6 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.contract.DateResponse;
 import org.mesohub.proto.contract.Dates;
 import org.mesohub.proto.v1.Scope;
-import org.mesohub.routing.NetworkAccess;
 
 /**
  * Serves {@code getUniqueDateIds} of the legacy (2018) protocol: the days of all clusters, or a

@@ -1,8 +1,8 @@
 package org.mesohub.grpc;
 
 import org.jspecify.annotations.Nullable;
-import org.mesohub.tls.ClusterTrusts;
-import org.mesohub.tls.PublicTls;
+import org.mesohub.support.tls.ClusterTrusts;
+import org.mesohub.support.tls.PublicTls;
 
 /**
  * The settings of a listening port.

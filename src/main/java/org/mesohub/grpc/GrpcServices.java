@@ -9,16 +9,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.access.NetworkDescriptions;
-import org.mesohub.admission.RelayTurns;
-import org.mesohub.analysis.Owners;
 import org.mesohub.api.Alerts;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Sensors;
 import org.mesohub.api.SharedPeers;
-import org.mesohub.cache.ResultCache;
+import org.mesohub.api.access.NetworkDescriptions;
+import org.mesohub.api.admission.RelayTurns;
+import org.mesohub.api.settings.RememberedAnswers;
 import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.ObjectReadLimiter;
 import org.mesohub.grpc.call.ProxiedCallers;
@@ -43,7 +42,8 @@ import org.mesohub.grpc.service.SensorApi;
 import org.mesohub.grpc.service.StationApi;
 import org.mesohub.http.Readiness;
 import org.mesohub.http.WebGuard;
-import org.mesohub.settings.RememberedAnswers;
+import org.mesohub.query.cache.ResultCache;
+import org.mesohub.query.question.Owners;
 
 /**
  * The dependencies of the public services.

@@ -6,14 +6,14 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Set;
 import org.mesohub.api.ApiException;
-import org.mesohub.catalog.EditCodec;
-import org.mesohub.hash.Sha256;
+import org.mesohub.observation.rules.FindingReason;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Disclosure;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Stamp;
 import org.mesohub.proto.v1.StationEdit;
-import org.mesohub.quality.FindingReason;
-import org.mesohub.station.Change;
-import org.mesohub.station.Disclosure;
-import org.mesohub.station.Edit;
-import org.mesohub.station.Stamp;
+import org.mesohub.storage.catalog.EditCodec;
+import org.mesohub.support.hash.Sha256;
 
 /**
  * The flags and adjustments that a cluster has made on a partner's network, on their way to the

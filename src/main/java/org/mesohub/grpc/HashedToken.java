@@ -12,10 +12,10 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.Right;
-import org.mesohub.hash.Sha256;
+import org.mesohub.api.settings.StoredAccess;
 import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.proto.v1.TokenInfo;
-import org.mesohub.settings.StoredAccess;
+import org.mesohub.support.hash.Sha256;
 
 /**
  * A configured or stored token, without its secret.

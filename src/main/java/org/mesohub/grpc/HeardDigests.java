@@ -15,12 +15,12 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.FederationApi.Reachable;
 import org.mesohub.api.FederationApi.Told;
+import org.mesohub.api.routing.DayFilter;
+import org.mesohub.api.routing.Digest;
 import org.mesohub.grpc.wire.DigestBacklog.Subject;
 import org.mesohub.proto.v1.DigestPiece;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.KnownDigest;
-import org.mesohub.routing.DayFilter;
-import org.mesohub.routing.Digest;
 
 /**
  * The digests received from a peer, over one call or several: its own and those of the clusters

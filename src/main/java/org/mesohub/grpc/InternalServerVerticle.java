@@ -24,8 +24,8 @@ import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.proxy.HttpLeaderProxy;
 import org.mesohub.grpc.proxy.InternalPortLimits;
 import org.mesohub.grpc.proxy.ReadRouter;
-import org.mesohub.placement.Member;
-import org.mesohub.tls.PeerTls;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.support.tls.PeerTls;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -13,7 +13,7 @@ import org.mesohub.api.PutSession;
 import org.mesohub.format.ConsoleReport;
 import org.mesohub.grpc.proxy.LeaderProxy;
 import org.mesohub.grpc.proxy.ProxiedPut;
-import org.mesohub.placement.Member;
+import org.mesohub.storage.placement.Member;
 
 /**
  * Puts a console's report at the current leader, for a listener that authenticates its clients

@@ -5,7 +5,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.placement.Member;
+import org.mesohub.storage.placement.Member;
 
 /**
  * This node's current view of which member is the leader. Callable from any thread; never blocks.

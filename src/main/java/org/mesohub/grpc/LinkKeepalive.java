@@ -2,8 +2,8 @@ package org.mesohub.grpc;
 
 import java.time.Duration;
 import java.util.function.Consumer;
+import org.mesohub.api.routing.HeartbeatPace;
 import org.mesohub.proto.v1.LinkMessage;
-import org.mesohub.routing.HeartbeatPace;
 
 /**
  * Sends the messages without data that keep one end of a {@code Connect} call open at proxies and

@@ -9,16 +9,16 @@ import java.util.Map;
 import java.util.TreeSet;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
-import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.station.Description;
+import org.mesohub.observation.station.Period;
+import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.proto.v1.DayInfo;
 import org.mesohub.proto.v1.RecordedPosition;
 import org.mesohub.proto.v1.StationInfo;
-import org.mesohub.query.StationPlace;
-import org.mesohub.station.Description;
-import org.mesohub.station.Period;
-import org.mesohub.station.RecordHistory;
+import org.mesohub.storage.catalog.DayEntry;
+import org.mesohub.storage.scan.StationPlace;
 import org.pcollections.TreePVector;
 
 /** Decodes the lists of another cluster. A malformed entry fails as INVALID. */

@@ -15,8 +15,6 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.grpc.call.KeepAlive;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Membership;
 import org.mesohub.proto.internal.v1.ConfigurationProposal;
 import org.mesohub.proto.internal.v1.MemberServiceGrpcClient;
 import org.mesohub.proto.internal.v1.NodeInfoRequest;
@@ -34,8 +32,10 @@ import org.mesohub.proto.internal.v1.RejectsAfterRequest;
 import org.mesohub.proto.internal.v1.SharedConfiguration;
 import org.mesohub.proto.v1.Reject;
 import org.mesohub.proto.v1.RejectsRequest;
-import org.mesohub.store.RejectStore.Rejected;
-import org.mesohub.tls.PeerTls;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Membership;
+import org.mesohub.storage.store.RejectStore.Rejected;
+import org.mesohub.support.tls.PeerTls;
 
 /**
  * The client for the internal ports of the other members. Every request has a timeout. Thread-safe.

@@ -5,15 +5,15 @@ import java.util.EnumMap;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NoticeCodec;
-import org.mesohub.overview.OpenFindings;
-import org.mesohub.overview.Overview;
-import org.mesohub.overview.Overview.Heading;
-import org.mesohub.overview.Overview.Kind;
-import org.mesohub.overview.State;
 import org.mesohub.proto.v1.OverviewCell;
 import org.mesohub.proto.v1.OverviewColumn;
 import org.mesohub.proto.v1.OverviewHeader;
 import org.mesohub.proto.v1.OverviewRow;
+import org.mesohub.weather.overview.OpenFindings;
+import org.mesohub.weather.overview.Overview;
+import org.mesohub.weather.overview.Overview.Heading;
+import org.mesohub.weather.overview.Overview.Kind;
+import org.mesohub.weather.overview.State;
 
 /** Converts an overview to its messages and back. */
 public final class OverviewCodec {

@@ -11,14 +11,14 @@ import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.access.TrustedProxies;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.access.TrustedProxies;
 import org.mesohub.grpc.call.HeaderOverrideRequest;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.proxy.LeaderProxy;
-import org.mesohub.notice.FailureCode;
-import org.mesohub.tls.PinnedKey;
+import org.mesohub.observation.notice.FailureCode;
+import org.mesohub.support.tls.PinnedKey;
 
 /**
  * The loopback port at which links and their reverse tunnels end. It identifies callers by their

@@ -17,10 +17,13 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Right;
-import org.mesohub.concurrent.WorkerPools;
+import org.mesohub.api.admission.Shares;
+import org.mesohub.api.settings.ClusterKeys;
+import org.mesohub.api.settings.NodeInvitations;
+import org.mesohub.api.settings.Partner;
+import org.mesohub.api.settings.Settings;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ProxyHeaders;
@@ -34,12 +37,9 @@ import org.mesohub.proto.v1.LinkServiceGrpcService;
 import org.mesohub.proto.v1.ReclaimRequest;
 import org.mesohub.proto.v1.RedeemRequest;
 import org.mesohub.proto.v1.RedeemResponse;
-import org.mesohub.retrieval.ApiErrors;
-import org.mesohub.settings.ClusterKeys;
-import org.mesohub.settings.NodeInvitations;
-import org.mesohub.settings.Partner;
-import org.mesohub.settings.Settings;
-import org.mesohub.tls.PinnedKey;
+import org.mesohub.query.local.ApiErrors;
+import org.mesohub.support.concurrent.WorkerPools;
+import org.mesohub.support.tls.PinnedKey;
 
 /**
  * Serves {@code mesohub.v1.LinkService}, and opens the {@link PartnerListener} when it is first

@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.mesohub.Internal;
+import org.mesohub.api.routing.Sharing;
 import org.mesohub.grpc.wire.ColumnCodec;
 import org.mesohub.grpc.wire.MessageBytes;
 import org.mesohub.grpc.wire.Messages;
@@ -29,13 +30,12 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.ClosedNetwork;
 import org.mesohub.proto.v1.PassedPolicies;
 import org.mesohub.proto.v1.PassedRows;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.routing.Sharing;
-import org.mesohub.segment.Batches;
-import org.mesohub.segment.CorruptChunkException;
-import org.mesohub.segment.MeaningsCodec;
-import org.mesohub.segment.Origin;
-import org.mesohub.segment.VersionBatch;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.segment.Batches;
+import org.mesohub.storage.segment.CorruptChunkException;
+import org.mesohub.storage.segment.MeaningsCodec;
+import org.mesohub.storage.segment.Origin;
+import org.mesohub.storage.segment.VersionBatch;
 
 /**
  * Converts replication batches to and from {@code mesohub.v1.PassedRows}. The cost grows with the

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.proto.internal.v1.NodeInfoResponse;
 import org.mesohub.proto.internal.v1.ProbeResponse;
-import org.mesohub.store.RejectStore.Rejected;
+import org.mesohub.storage.store.RejectStore.Rejected;
 
 /** The RPCs that a node serves to the other members of its cluster. Every future completes. */
 public interface PeerNode {
@@ -27,11 +27,14 @@ public interface PeerNode {
   Future<Boolean> clearBefore(long runsEpoch);
 
   /**
-   * Returns the rejected rows that the node stores; see {@link org.mesohub.store.RejectStore#find}.
+   * Returns the rejected rows that the node stores; see {@link
+   * org.mesohub.storage.store.RejectStore#find}.
    */
   Future<List<Rejected>> rejects(@Nullable String putId, int limit);
 
-  /** Returns the node's next rejected rows; see {@link org.mesohub.store.RejectStore.Pages}. */
+  /**
+   * Returns the node's next rejected rows; see {@link org.mesohub.storage.store.RejectStore.Pages}.
+   */
   default Future<List<Rejected>> rejectsAfter(String key) {
     return Future.succeededFuture(List.of());
   }

@@ -8,15 +8,15 @@ import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.StatisticsPart;
 import org.mesohub.api.StatisticsSeries;
 import org.mesohub.api.StatisticsTask;
-import org.mesohub.notice.Notice;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.PeerStatistics;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.RelayedStatistics;
 import org.mesohub.proto.v1.StatsRequest;
-import org.mesohub.query.Selection;
-import org.mesohub.query.VersionRead;
-import org.mesohub.statistics.StatisticsOptions;
-import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.VersionRead;
+import org.mesohub.weather.statistics.StatisticsOptions;
+import org.mesohub.weather.statistics.StatisticsRow;
 
 /** The statistics that clusters compute for each other, to and from their messages. */
 public final class PeerStatisticsCodec {

@@ -7,9 +7,9 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
 import java.util.function.ToLongFunction;
 import org.mesohub.Internal;
-import org.mesohub.admission.SendBudget;
-import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.admission.SendBudget;
+import org.mesohub.api.admission.Shares;
 import org.mesohub.grpc.call.ConnectionTracker;
 import org.mesohub.http.StallWatch;
 

@@ -1,8 +1,8 @@
 package org.mesohub.grpc;
 
 import org.mesohub.grpc.wire.Messages;
-import org.mesohub.heap.HeapPlan;
 import org.mesohub.http.StallWatch;
+import org.mesohub.support.heap.HeapPlan;
 
 /**
  * The resource limits and timeouts of the public port, for all clients together.

@@ -8,11 +8,11 @@ import io.vertx.core.net.NetClientOptions;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
 import org.mesohub.proto.internal.v1.ProbeResponse;
-import org.mesohub.tls.PeerTls;
-import org.mesohub.tls.TlsDiagnosis;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
+import org.mesohub.support.tls.PeerTls;
+import org.mesohub.support.tls.TlsDiagnosis;
 
 /** Opens a new connection to each port of a member, and verifies its certificate's names. */
 record PortProbe(Vertx vertx, @Nullable PeerTls tls) {

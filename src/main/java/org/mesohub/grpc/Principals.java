@@ -17,21 +17,21 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.access.AddressLimiter;
-import org.mesohub.access.RefusalLog;
-import org.mesohub.access.TrustedProxies;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.Right;
+import org.mesohub.api.access.AddressLimiter;
+import org.mesohub.api.access.RefusalLog;
+import org.mesohub.api.access.TrustedProxies;
+import org.mesohub.api.settings.StoredAccess;
 import org.mesohub.grpc.call.Authenticator;
 import org.mesohub.grpc.call.ProxyHeaders;
-import org.mesohub.hash.Sha256;
 import org.mesohub.http.Credentials;
-import org.mesohub.notice.FailureCode;
+import org.mesohub.observation.notice.FailureCode;
 import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.proto.v1.TokenInfo;
-import org.mesohub.settings.StoredAccess;
+import org.mesohub.support.hash.Sha256;
 
 /**
  * Authenticates callers by {@code authorization: Bearer <token>} or, without one, by the

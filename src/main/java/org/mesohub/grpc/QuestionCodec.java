@@ -2,13 +2,10 @@ package org.mesohub.grpc;
 
 import com.google.protobuf.Message;
 import java.time.ZoneId;
-import org.mesohub.analysis.CheckQuery;
-import org.mesohub.analysis.Owners;
-import org.mesohub.analysis.Question;
 import org.mesohub.api.ApiException;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.TimeExpression;
-import org.mesohub.overview.OverviewRequest;
+import org.mesohub.observation.station.Disclosures;
 import org.mesohub.proto.v1.CheckRequest;
 import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.QueryRequest;
@@ -16,11 +13,14 @@ import org.mesohub.proto.v1.RelayedQuestion;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.WorkbookRequest;
-import org.mesohub.query.Query;
-import org.mesohub.query.RuleMode;
-import org.mesohub.report.ReportRequest;
-import org.mesohub.station.Disclosures;
-import org.mesohub.statistics.StatisticsOptions;
+import org.mesohub.query.question.CheckQuery;
+import org.mesohub.query.question.Owners;
+import org.mesohub.query.question.Question;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.RuleMode;
+import org.mesohub.weather.overview.OverviewRequest;
+import org.mesohub.weather.report.ReportRequest;
+import org.mesohub.weather.statistics.StatisticsOptions;
 
 /**
  * Converts questions to and from the requests of {@code mesohub.v1}, which are their serialized

@@ -1,7 +1,7 @@
 package org.mesohub.grpc;
 
 import org.jspecify.annotations.Nullable;
-import org.mesohub.tls.PeerTls;
+import org.mesohub.support.tls.PeerTls;
 
 /**
  * The settings for proxying calls to the leader.

@@ -4,8 +4,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.util.JsonFormat;
 import java.nio.charset.StandardCharsets;
 import org.mesohub.proto.v1.ClimateReport;
-import org.mesohub.report.Report;
-import org.mesohub.report.ReportJson;
+import org.mesohub.weather.report.Report;
+import org.mesohub.weather.report.ReportJson;
 
 /** Converts between a report and its message through the JSON form, so the two cannot diverge. */
 public final class ReportCodec {

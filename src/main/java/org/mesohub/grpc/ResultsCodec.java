@@ -5,8 +5,6 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Function;
-import org.mesohub.analysis.StationResults;
-import org.mesohub.analysis.StatisticsPage;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
@@ -18,8 +16,10 @@ import org.mesohub.proto.v1.PackedStatistics;
 import org.mesohub.proto.v1.StationCounts;
 import org.mesohub.proto.v1.StatisticsLayout;
 import org.mesohub.proto.v1.SuspectSpan;
-import org.mesohub.quality.check.Event;
-import org.mesohub.report.SuspectTimes;
+import org.mesohub.query.question.StationResults;
+import org.mesohub.query.question.StatisticsPage;
+import org.mesohub.weather.check.Event;
+import org.mesohub.weather.report.SuspectTimes;
 
 /** The results that clusters compute for each other, to and from their message. */
 public final class ResultsCodec {

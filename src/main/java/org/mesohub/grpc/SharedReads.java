@@ -3,7 +3,7 @@ package org.mesohub.grpc;
 import io.vertx.core.Future;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.placement.Member;
+import org.mesohub.storage.placement.Member;
 
 /** Spreads linearizable reads over the members. Callable from any thread; never blocks. */
 public interface SharedReads {

@@ -5,16 +5,16 @@ import java.util.List;
 import org.mesohub.api.ApiException;
 import org.mesohub.grpc.wire.ColumnCodec;
 import org.mesohub.observation.Decimal;
-import org.mesohub.overview.Checked;
-import org.mesohub.overview.OpenFindings;
-import org.mesohub.overview.OverviewRequest;
-import org.mesohub.overview.StationStatus;
-import org.mesohub.overview.Status;
-import org.mesohub.overview.Today;
-import org.mesohub.overview.Value;
+import org.mesohub.observation.station.Description;
 import org.mesohub.proto.v1.StationState;
-import org.mesohub.quality.check.Event;
-import org.mesohub.station.Description;
+import org.mesohub.weather.check.Event;
+import org.mesohub.weather.overview.Checked;
+import org.mesohub.weather.overview.OpenFindings;
+import org.mesohub.weather.overview.OverviewRequest;
+import org.mesohub.weather.overview.StationStatus;
+import org.mesohub.weather.overview.Status;
+import org.mesohub.weather.overview.Today;
+import org.mesohub.weather.overview.Value;
 
 /** A {@link StationStatus#detached detached} row of an overview, to and from its message. */
 final class StationStateCodec {

@@ -9,12 +9,12 @@ import org.mesohub.proto.v1.StatsHeader;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatsRow;
 import org.mesohub.proto.v1.StatsValue;
-import org.mesohub.query.Quality;
-import org.mesohub.statistics.Statistic;
-import org.mesohub.statistics.StatisticsOption;
-import org.mesohub.statistics.StatisticsOptions;
-import org.mesohub.statistics.StatisticsRow;
-import org.mesohub.statistics.index.IndexColumn;
+import org.mesohub.storage.scan.Quality;
+import org.mesohub.weather.statistics.Statistic;
+import org.mesohub.weather.statistics.StatisticsOption;
+import org.mesohub.weather.statistics.StatisticsOptions;
+import org.mesohub.weather.statistics.StatisticsRow;
+import org.mesohub.weather.statistics.index.IndexColumn;
 
 /** Statistics to and from {@code mesohub.v1} messages. */
 public final class StatisticsCodec {

@@ -7,7 +7,7 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.NoticeCodec;
-import org.mesohub.notice.Notice;
+import org.mesohub.observation.notice.Notice;
 
 /** Decodes the status message ({@code grpc-message}) of a call, for clients. */
 public final class StatusText {

@@ -3,14 +3,14 @@ package org.mesohub.grpc;
 import java.util.List;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Disclosure;
+import org.mesohub.observation.station.Dismissal;
+import org.mesohub.observation.station.Maintenance;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationEdit.ChangeCase;
 import org.mesohub.proto.v1.StationHistory;
-import org.mesohub.quality.check.Check;
-import org.mesohub.station.Change;
-import org.mesohub.station.Disclosure;
-import org.mesohub.station.Dismissal;
-import org.mesohub.station.Maintenance;
+import org.mesohub.weather.check.Check;
 
 /** Converts the fields of an edit for maintenance and dismissals to and from their stored notes. */
 public final class TypedNotes {

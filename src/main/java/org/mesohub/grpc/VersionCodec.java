@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.mesohub.Internal;
-import org.mesohub.catalog.EditCodec;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -20,11 +19,12 @@ import org.mesohub.proto.v1.RowDeletion;
 import org.mesohub.proto.v1.Station;
 import org.mesohub.proto.v1.VersionContext;
 import org.mesohub.proto.v1.VersionRequest;
-import org.mesohub.query.QueryEdits;
-import org.mesohub.query.Selection;
-import org.mesohub.query.VersionRead;
-import org.mesohub.segment.Retraction;
-import org.mesohub.segment.Tombstone;
+import org.mesohub.storage.catalog.EditCodec;
+import org.mesohub.storage.scan.QueryEdits;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.VersionRead;
+import org.mesohub.storage.segment.Retraction;
+import org.mesohub.storage.segment.Tombstone;
 
 /** Version reads and deletions on the wire between clusters. Reading fails as INVALID. */
 public final class VersionCodec {

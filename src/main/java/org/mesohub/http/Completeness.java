@@ -6,10 +6,10 @@ import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.http.body.ResponseMetadata;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.Noticed;
-import org.mesohub.notice.ReadCode;
-import org.mesohub.read.Notices;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.Noticed;
+import org.mesohub.observation.notice.ReadCode;
+import org.mesohub.query.context.Notices;
 
 /**
  * The {@link Notices} of one HTTP response: it refuses missing clusters unless the client accepts

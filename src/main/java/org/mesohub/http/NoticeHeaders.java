@@ -8,9 +8,9 @@ import org.mesohub.Internal;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.http.body.ResponseMetadata;
-import org.mesohub.notice.Audience;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.Severity;
+import org.mesohub.observation.notice.Audience;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.Severity;
 
 /** Writes notices and failures as the values of headers, which proxies limit in length. */
 @Internal

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.mesohub.Internal;
 import org.mesohub.Resources;
-import org.mesohub.statistics.StatisticsOption;
-import org.mesohub.web.table.OutputFormat;
+import org.mesohub.http.wire.table.OutputFormat;
+import org.mesohub.weather.statistics.StatisticsOption;
 
 /** The OpenAPI description: {@code openapi.json} with its placeholders expanded. */
 @Internal

@@ -9,8 +9,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.admission.SendBudget;
-import org.mesohub.admission.SendBudget.Charge;
+import org.mesohub.api.admission.SendBudget;
+import org.mesohub.api.admission.SendBudget.Charge;
 
 /**
  * The send buffer of one response. It counts unsent bytes, because an HTTP/2 stream counts only

@@ -9,9 +9,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
+import org.mesohub.http.wire.erddap.DapText;
 import org.mesohub.observation.TimeExpression;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.web.erddap.DapText;
+import org.mesohub.storage.scan.InvalidQueryException;
 
 /** Decides whether a client accepts a response that may lack rows of other clusters. */
 public final class PartialPolicy {

@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.concurrent.Futures;
+import org.mesohub.support.concurrent.Futures;
 
 /**
  * The readiness check: a probe whose result is cached for a second and shared by concurrent

@@ -2,7 +2,7 @@ package org.mesohub.http;
 
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
-import org.mesohub.web.erddap.RowsUrl;
+import org.mesohub.http.wire.erddap.RowsUrl;
 
 /** Directs a request for rows at {@code /observations}, which only stores files, to their URL. */
 public final class RowsHint {

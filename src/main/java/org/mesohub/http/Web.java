@@ -8,17 +8,17 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.access.NetworkDescriptions;
-import org.mesohub.analysis.Owners;
 import org.mesohub.api.Caller;
 import org.mesohub.api.ClusterApi;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Refusal;
 import org.mesohub.api.Right;
-import org.mesohub.cache.ResultCache;
-import org.mesohub.heap.HeapPlan;
+import org.mesohub.api.access.NetworkDescriptions;
 import org.mesohub.proto.v1.SiteSetting;
+import org.mesohub.query.cache.ResultCache;
+import org.mesohub.query.question.Owners;
+import org.mesohub.support.heap.HeapPlan;
 
 /**
  * The services that HTTP routes share. Create one with {@link #builder}: new components get no

@@ -3,14 +3,14 @@ package org.mesohub.http;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicLong;
 import org.mesohub.Internal;
-import org.mesohub.admission.SendBudget;
-import org.mesohub.admission.Shares;
-import org.mesohub.admission.Turns;
+import org.mesohub.api.admission.SendBudget;
+import org.mesohub.api.admission.Shares;
+import org.mesohub.api.admission.Turns;
 import org.mesohub.http.body.DayVersions;
 import org.mesohub.http.body.RowMemory;
 import org.mesohub.http.body.SpoolWorkspace;
 import org.mesohub.http.spool.Spool;
-import org.mesohub.statistics.Workspace;
+import org.mesohub.weather.statistics.Workspace;
 
 /** Limits the memory, disk space and streams of HTTP clients. One per node; thread-safe. */
 public final class WebGuard {

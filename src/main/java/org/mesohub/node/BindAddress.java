@@ -7,10 +7,10 @@ import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
 import java.net.UnknownHostException;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.bus.ClusteredBus.Bind;
-import org.mesohub.host.HostNames;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
+import org.mesohub.cluster.bus.ClusteredBus.Bind;
+import org.mesohub.node.host.HostNames;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,9 +6,9 @@ import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.bus.BusEndpoint;
-import org.mesohub.bus.Lifelines;
-import org.mesohub.cluster.PeerCalls;
+import org.mesohub.cluster.bus.BusEndpoint;
+import org.mesohub.cluster.bus.Lifelines;
+import org.mesohub.cluster.raft.PeerCalls;
 
 /** Sends the calls between members other than Raft's own messages over the event bus. */
 public record BusCalls(BusEndpoint endpoint, Lifelines lifelines) implements PeerCalls {

@@ -10,19 +10,19 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.apache.ratis.conf.Parameters;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.bus.BusEndpoint;
-import org.mesohub.bus.BusWatchdog;
-import org.mesohub.bus.ClusteredBus;
-import org.mesohub.bus.EventBusRpcType;
-import org.mesohub.bus.Lifelines;
-import org.mesohub.cluster.RaftConfig;
-import org.mesohub.concurrent.NameResolution;
-import org.mesohub.config.HostPort;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
-import org.mesohub.placement.Membership;
-import org.mesohub.retrieval.Blocking;
-import org.mesohub.tls.PeerTls;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.cluster.bus.BusEndpoint;
+import org.mesohub.cluster.bus.BusWatchdog;
+import org.mesohub.cluster.bus.ClusteredBus;
+import org.mesohub.cluster.bus.EventBusRpcType;
+import org.mesohub.cluster.bus.Lifelines;
+import org.mesohub.cluster.raft.RaftConfig;
+import org.mesohub.query.local.Blocking;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
+import org.mesohub.storage.placement.Membership;
+import org.mesohub.support.concurrent.NameResolution;
+import org.mesohub.support.tls.PeerTls;
 
 /**
  * The event bus that carries Raft messages. It runs on its own Vert.x instance, so that its

@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.api.routing.Sharing;
+import org.mesohub.api.settings.Names;
 import org.mesohub.format.ReaderOptions;
-import org.mesohub.heap.HeapPlan;
-import org.mesohub.ingest.IngestLimits;
-import org.mesohub.ingest.NetworkRules;
-import org.mesohub.query.TileSettings;
-import org.mesohub.routing.Sharing;
-import org.mesohub.settings.Names;
-import org.mesohub.upkeep.Upkeep;
+import org.mesohub.input.ingest.IngestLimits;
+import org.mesohub.input.ingest.NetworkRules;
+import org.mesohub.node.upkeep.Upkeep;
+import org.mesohub.storage.scan.TileSettings;
+import org.mesohub.support.heap.HeapPlan;
 
 /** Converts the node's configuration to the settings of its components. */
 final class ComponentSettings {

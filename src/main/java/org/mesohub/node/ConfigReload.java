@@ -1,11 +1,11 @@
 package org.mesohub.node;
 
 import java.util.Map;
-import org.mesohub.access.Audit;
-import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigSource;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.config.Reconfiguration;
+import org.mesohub.api.access.Audit;
+import org.mesohub.api.config.ConfigException;
+import org.mesohub.api.config.ConfigSource;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.api.config.Reconfiguration;
 import org.mesohub.node.log.AuditFile;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

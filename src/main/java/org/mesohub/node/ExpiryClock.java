@@ -5,8 +5,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.catalog.CatalogueState;
-import org.mesohub.catalog.Retention.Mark;
+import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.catalog.Retention.Mark;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -9,7 +9,7 @@ import java.util.Objects;
 import java.util.regex.Pattern;
 import javax.management.JMException;
 import javax.management.ObjectName;
-import org.mesohub.heap.HeapPlan;
+import org.mesohub.support.heap.HeapPlan;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -7,8 +7,8 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.MemoryUsage;
 import java.time.Duration;
 import java.util.stream.Stream;
-import org.mesohub.concurrent.Threads;
-import org.mesohub.heap.HeapPlan;
+import org.mesohub.support.concurrent.Threads;
+import org.mesohub.support.heap.HeapPlan;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -12,12 +12,12 @@ import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.spi.FilterReply;
 import java.util.List;
 import java.util.Locale;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.node.log.AuditFile;
 import org.mesohub.node.log.JulBridge;
 import org.mesohub.node.log.StandardError;
 import org.mesohub.node.log.StderrAppender;
-import org.mesohub.store.StoreException;
+import org.mesohub.storage.store.StoreException;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -139,7 +139,7 @@ public final class Logging extends ContextAwareBase implements Configurator {
     @Override
     public FilterReply decide(ILoggingEvent event) {
       if (!event.getLevel().equals(Level.WARN)
-          || event.getLoggerName().startsWith("org.mesohub.store")) {
+          || event.getLoggerName().startsWith("org.mesohub.storage.store")) {
         return FilterReply.NEUTRAL;
       }
       String text =

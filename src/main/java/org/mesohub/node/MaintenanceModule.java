@@ -3,20 +3,20 @@ package org.mesohub.node;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.backup.LocalBackups;
-import org.mesohub.backup.LocalRepairs;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.heap.HeapPlan;
-import org.mesohub.ingest.Ingest;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.cluster.replication.Scrub;
+import org.mesohub.input.ingest.Ingest;
 import org.mesohub.node.Shutdown.Step;
-import org.mesohub.replication.Scrub;
-import org.mesohub.service.ObjectModule;
-import org.mesohub.store.ChunkStore;
-import org.mesohub.upkeep.ClusterView;
-import org.mesohub.upkeep.Rests;
-import org.mesohub.upkeep.Upkeep;
-import org.mesohub.upkeep.damage.DamageMonitor;
-import org.mesohub.upkeep.damage.Repairer;
+import org.mesohub.node.backup.LocalBackups;
+import org.mesohub.node.backup.LocalRepairs;
+import org.mesohub.node.service.ObjectModule;
+import org.mesohub.node.upkeep.ClusterView;
+import org.mesohub.node.upkeep.Rests;
+import org.mesohub.node.upkeep.Upkeep;
+import org.mesohub.node.upkeep.damage.DamageMonitor;
+import org.mesohub.node.upkeep.damage.Repairer;
+import org.mesohub.storage.store.ChunkStore;
+import org.mesohub.support.heap.HeapPlan;
 
 /** The work that keeps the stored data compact and intact: upkeep, scrub, repairs and backups. */
 final class MaintenanceModule {

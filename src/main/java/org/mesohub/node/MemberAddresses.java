@@ -8,9 +8,9 @@ import java.net.ServerSocket;
 import java.util.List;
 import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
-import org.mesohub.config.ConfigSource;
-import org.mesohub.config.HostPort;
-import org.mesohub.placement.Member;
+import org.mesohub.api.config.ConfigSource;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.storage.placement.Member;
 
 /** Chooses the addresses of a new member on this machine. The methods block. */
 final class MemberAddresses {

@@ -6,17 +6,17 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
-import org.mesohub.catalog.CatalogueState;
-import org.mesohub.cluster.CatalogueLog;
-import org.mesohub.monitor.PinnedReads;
-import org.mesohub.monitor.StationMonitor;
-import org.mesohub.query.QueryEngine;
-import org.mesohub.query.Selection;
-import org.mesohub.retrieval.ApiErrors;
-import org.mesohub.retrieval.Pins;
-import org.mesohub.retrieval.StationDirectory;
-import org.mesohub.settings.ArchivedCopy;
-import org.mesohub.store.StoreException;
+import org.mesohub.api.settings.ArchivedCopy;
+import org.mesohub.cluster.raft.CatalogueLog;
+import org.mesohub.query.local.ApiErrors;
+import org.mesohub.query.local.Pins;
+import org.mesohub.query.local.StationDirectory;
+import org.mesohub.query.monitor.PinnedReads;
+import org.mesohub.query.monitor.StationMonitor;
+import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.scan.QueryEngine;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.store.StoreException;
 
 /** The read path as the station monitor uses it. */
 record MonitoredStore(

@@ -4,11 +4,11 @@ import com.google.protobuf.ByteString;
 import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.catalog.Registers;
-import org.mesohub.config.MqttSettings;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.mqtt.MqttSubscriber;
-import org.mesohub.mqtt.SessionStore;
+import org.mesohub.api.config.MqttSettings;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.input.mqtt.MqttSubscriber;
+import org.mesohub.input.mqtt.SessionStore;
+import org.mesohub.storage.catalog.Registers;
 
 /** Wires the MQTT subscriber, which is deployed with the first broker. */
 final class MqttModule {

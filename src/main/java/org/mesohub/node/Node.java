@@ -7,14 +7,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
-import org.mesohub.cluster.LogStop;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.cluster.raft.LogStop;
 import org.mesohub.node.Shutdown.Step;
 import org.mesohub.node.metrics.NodeRegistry;
+import org.mesohub.node.recovery.DiskFailure;
 import org.mesohub.node.warmup.ReadWarmup;
-import org.mesohub.recovery.DiskFailure;
-import org.mesohub.retrieval.Retrieval;
-import org.mesohub.store.MongoVerticle;
+import org.mesohub.query.local.Retrieval;
+import org.mesohub.storage.store.MongoVerticle;
 
 /**
  * A running node. It starts in dependency order, first {@link StoreAndLog}, then {@link

@@ -5,18 +5,18 @@ import io.vertx.core.VertxOptions;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cluster.CatalogueMachine;
-import org.mesohub.cluster.RosterFile;
-import org.mesohub.concurrent.NameResolution;
-import org.mesohub.concurrent.Startup;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.api.settings.Names;
+import org.mesohub.cluster.raft.CatalogueMachine;
+import org.mesohub.cluster.raft.RosterFile;
 import org.mesohub.format.profile.Profiles;
-import org.mesohub.host.NodeIdentity;
 import org.mesohub.node.Shutdown.Step;
+import org.mesohub.node.host.NodeIdentity;
 import org.mesohub.node.metrics.NodeRegistry;
-import org.mesohub.placement.Members;
-import org.mesohub.placement.Membership;
-import org.mesohub.settings.Names;
+import org.mesohub.storage.placement.Members;
+import org.mesohub.storage.placement.Membership;
+import org.mesohub.support.concurrent.NameResolution;
+import org.mesohub.support.concurrent.Startup;
 
 /**
  * What exists of a node before anything is opened, and is shared by all stages of its start.

@@ -5,8 +5,8 @@ import io.vertx.core.Vertx;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.mesohub.api.NodeApi;
-import org.mesohub.cluster.CatalogueLog;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.cluster.raft.CatalogueLog;
 import org.mesohub.format.Answers;
 import org.mesohub.format.profile.Profiles;
 

@@ -9,18 +9,18 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.access.AddressLimiter;
-import org.mesohub.access.TrustedProxies;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.Right;
-import org.mesohub.bus.BusTls;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.access.AddressLimiter;
+import org.mesohub.api.access.TrustedProxies;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.cluster.bus.BusTls;
 import org.mesohub.grpc.Principals;
-import org.mesohub.host.CertificateExpiryMonitor;
-import org.mesohub.retrieval.Blocking;
-import org.mesohub.service.StoredTokens;
-import org.mesohub.tls.PeerTls;
-import org.mesohub.tls.PublicTls;
+import org.mesohub.node.host.CertificateExpiryMonitor;
+import org.mesohub.node.service.StoredTokens;
+import org.mesohub.query.local.Blocking;
+import org.mesohub.support.tls.PeerTls;
+import org.mesohub.support.tls.PublicTls;
 
 /** The tokens and certificates of a running node, which a reload replaces. */
 final class NodeSecurity {

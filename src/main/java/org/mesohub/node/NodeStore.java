@@ -8,18 +8,18 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cluster.LogStop;
-import org.mesohub.cluster.RaftConfig;
-import org.mesohub.cluster.RatisLog;
-import org.mesohub.concurrent.Startup;
-import org.mesohub.concurrent.Threads;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.host.DiskSpaceMonitor;
-import org.mesohub.recovery.offline.StoreLocation;
-import org.mesohub.store.DatabaseSpace;
-import org.mesohub.store.EmbeddedMongo;
-import org.mesohub.store.MongoOptions;
-import org.mesohub.store.MongoVerticle;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.cluster.raft.LogStop;
+import org.mesohub.cluster.raft.RaftConfig;
+import org.mesohub.cluster.raft.RatisLog;
+import org.mesohub.node.host.DiskSpaceMonitor;
+import org.mesohub.node.recovery.offline.StoreLocation;
+import org.mesohub.storage.store.DatabaseSpace;
+import org.mesohub.storage.store.EmbeddedMongo;
+import org.mesohub.storage.store.MongoOptions;
+import org.mesohub.storage.store.MongoVerticle;
+import org.mesohub.support.concurrent.Startup;
+import org.mesohub.support.concurrent.Threads;
 
 /**
  * This node's MongoDB, external or embedded, and the verticle that accesses it.

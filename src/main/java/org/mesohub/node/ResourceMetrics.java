@@ -4,13 +4,13 @@ import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
 import java.util.Collection;
 import java.util.function.Supplier;
-import org.mesohub.admission.RelayTurns;
+import org.mesohub.api.admission.RelayTurns;
 import org.mesohub.grpc.PortGuard;
 import org.mesohub.http.WebGuard;
-import org.mesohub.ingest.Leases;
-import org.mesohub.objects.LocalObjects;
-import org.mesohub.retrieval.Pins;
-import org.mesohub.retrieval.Retrieval;
+import org.mesohub.input.ingest.Leases;
+import org.mesohub.input.objects.LocalObjects;
+import org.mesohub.query.local.Pins;
+import org.mesohub.query.local.Retrieval;
 
 /**
  * Exports what work in progress holds. Each gauge returns to 0 when that work has ended, which the

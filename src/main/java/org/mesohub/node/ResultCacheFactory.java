@@ -4,13 +4,13 @@ import io.vertx.core.Vertx;
 import java.util.List;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cache.HeapParts;
-import org.mesohub.cache.LayeredParts;
-import org.mesohub.cache.MemcachedParts;
-import org.mesohub.cache.PartStore;
-import org.mesohub.cache.ResultCache;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.heap.HeapPlan;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.query.cache.HeapParts;
+import org.mesohub.query.cache.LayeredParts;
+import org.mesohub.query.cache.MemcachedParts;
+import org.mesohub.query.cache.PartStore;
+import org.mesohub.query.cache.ResultCache;
+import org.mesohub.support.heap.HeapPlan;
 
 /** Creates the configured result cache. */
 final class ResultCacheFactory {

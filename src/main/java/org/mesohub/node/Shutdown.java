@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
-import org.mesohub.retrieval.Blocking;
+import org.mesohub.query.local.Blocking;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -4,11 +4,11 @@ import com.github.luben.zstd.util.Native;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import org.mesohub.disk.NativeLibraries;
-import org.mesohub.host.BallastFile;
-import org.mesohub.placement.Room;
-import org.mesohub.recovery.FolderAccess;
-import org.mesohub.store.DiskSpace;
+import org.mesohub.node.host.BallastFile;
+import org.mesohub.node.recovery.FolderAccess;
+import org.mesohub.storage.placement.Room;
+import org.mesohub.storage.store.DiskSpace;
+import org.mesohub.support.disk.NativeLibraries;
 
 /** Separates a full disk and missing permissions from damage when a node starts. Blocks. */
 public final class StartupChecks {

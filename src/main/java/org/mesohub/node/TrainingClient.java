@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import org.mesohub.api.Right;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;

@@ -16,12 +16,12 @@ import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.HostPort;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
-import org.mesohub.retrieval.Blocking;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.query.local.Blocking;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 
 /**
  * A training run for an AppCDS archive ({@code -XX:ArchiveClassesAtExit}). A three-node cluster in

@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.zip.ZipFile;
-import org.mesohub.segment.ChunkId;
+import org.mesohub.storage.segment.ChunkId;
 
 /** The version of the running program. */
 public final class Version {

@@ -11,8 +11,6 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.mesohub.api.Right;
-import org.mesohub.cache.HeapParts;
-import org.mesohub.cache.ResultCache;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.GrpcOptions;
 import org.mesohub.grpc.GrpcServerVerticle;
@@ -24,6 +22,8 @@ import org.mesohub.http.HttpVerticle;
 import org.mesohub.http.Readiness;
 import org.mesohub.http.Web;
 import org.mesohub.node.warmup.ReadWarmup;
+import org.mesohub.query.cache.HeapParts;
+import org.mesohub.query.cache.ResultCache;
 
 /**
  * Opens the loopback port of the read warm-up. It runs the code of the public port on the same

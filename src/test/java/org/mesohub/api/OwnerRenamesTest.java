@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
-import org.mesohub.station.NetworkDescription;
+import org.mesohub.observation.station.NetworkDescription;
 
 class OwnerRenamesTest {
   private static final Map<String, String> FOLLOWED = Map.of("rio@lab", "inmet@lab");

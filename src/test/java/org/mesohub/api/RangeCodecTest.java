@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.grpc.wire.RequestCodec;
-import org.mesohub.notice.Severity;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.Severity;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.Selection;
 

@@ -8,7 +8,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.QueryResponse;
-import org.mesohub.query.AnswerBatch;
+import org.mesohub.storage.scan.AnswerBatch;
 
 /** Rows to answer with. */
 final class BatchRows {

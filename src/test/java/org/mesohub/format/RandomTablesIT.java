@@ -20,17 +20,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.format.ParquetFile.Field;
 import org.mesohub.format.ParquetFile.Type;
+import org.mesohub.http.wire.table.ArrowWriter;
+import org.mesohub.http.wire.table.Cells;
+import org.mesohub.http.wire.table.ParquetWriter;
+import org.mesohub.http.wire.table.Rows;
+import org.mesohub.http.wire.table.TableColumn;
+import org.mesohub.http.wire.table.TableColumn.Source;
+import org.mesohub.http.wire.table.TableWriter;
 import org.mesohub.node.ClientPrograms;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
-import org.mesohub.web.table.ArrowWriter;
-import org.mesohub.web.table.Cells;
-import org.mesohub.web.table.ParquetWriter;
-import org.mesohub.web.table.Rows;
-import org.mesohub.web.table.TableColumn;
-import org.mesohub.web.table.TableColumn.Source;
-import org.mesohub.web.table.TableWriter;
 
 /** pyarrow, polars and DuckDB read random tables. The name of a file has its seed. */
 @Tag("long")

@@ -12,10 +12,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.station.Change;
-import org.mesohub.station.Description;
-import org.mesohub.station.Edit;
-import org.mesohub.station.RecordHistory;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Description;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.RecordHistory;
 
 class Wis2boxWriterTest {
   private static final String KEY = "0-840-0-A,2024-05-01T12:00:00Z,";

@@ -20,7 +20,7 @@ import org.mesohub.proto.v1.Cells;
 import org.mesohub.proto.v1.ColumnBatch;
 import org.mesohub.proto.v1.PutRequest;
 import org.mesohub.proto.v1.Station;
-import org.mesohub.query.AnswerBatch;
+import org.mesohub.storage.scan.AnswerBatch;
 
 class BatchCodecTest {
   private static final Column DECIMAL = Column.decimal("air_temperature", 0, "K");

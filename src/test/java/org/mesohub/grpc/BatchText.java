@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.query.AnswerBatch;
+import org.mesohub.storage.scan.AnswerBatch;
 
 /**
  * Batches as text, one line a row, independent of dictionaries and array lengths: the oracle of

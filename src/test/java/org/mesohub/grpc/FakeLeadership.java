@@ -5,7 +5,7 @@ import io.vertx.core.Promise;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.placement.Member;
+import org.mesohub.storage.placement.Member;
 
 /** Says who leads as it was told. Thread-safe. */
 public final class FakeLeadership implements Leadership {

@@ -5,17 +5,17 @@ import io.vertx.core.Vertx;
 import io.vertx.grpc.server.Service;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.admission.RelayTurns;
-import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ClusterApi;
-import org.mesohub.cache.ResultCache;
-import org.mesohub.heap.HeapPlan;
+import org.mesohub.api.admission.RelayTurns;
+import org.mesohub.api.admission.SendBudget;
 import org.mesohub.http.HttpVerticle;
 import org.mesohub.http.Readiness;
 import org.mesohub.http.Web;
 import org.mesohub.http.WebGuard;
-import org.mesohub.placement.Member;
-import org.mesohub.tls.PeerTls;
+import org.mesohub.query.cache.ResultCache;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.support.heap.HeapPlan;
+import org.mesohub.support.tls.PeerTls;
 
 /** The internal port of a node on loopback. Ends with its Vert.x, or before. */
 public record InternalPort(Vertx vertx, String deployment, Member member, PortGuard guard) {

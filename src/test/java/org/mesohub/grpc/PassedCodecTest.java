@@ -6,9 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.routing.Sharing;
 import org.mesohub.proto.v1.ClosedNetwork;
 import org.mesohub.proto.v1.PassedRows;
-import org.mesohub.routing.Sharing;
 
 class PassedCodecTest {
   private static Sharing sharing(String network, String... clusters) {

@@ -10,15 +10,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.routing.Sharing;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Stamp;
 import org.mesohub.proto.v1.PassedRows;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationHistory;
-import org.mesohub.routing.Sharing;
-import org.mesohub.station.Change;
-import org.mesohub.station.Edit;
-import org.mesohub.station.Stamp;
 
 class PeerEditCodecTest {
   private static final StationKey STATION = new StationKey("n", "S");

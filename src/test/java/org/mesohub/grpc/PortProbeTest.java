@@ -17,12 +17,12 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.FreePorts;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
 import org.mesohub.proto.internal.v1.ProbeResponse;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
-import org.mesohub.tls.PeerTls;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
+import org.mesohub.support.tls.PeerTls;
 
 @Tag("long")
 class PortProbeTest {

@@ -27,15 +27,15 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Eventually;
 import org.mesohub.VertxTimers;
-import org.mesohub.admission.RelayTurns;
-import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ClusterApi;
-import org.mesohub.cache.ResultCache;
-import org.mesohub.heap.HeapPlan;
+import org.mesohub.api.admission.RelayTurns;
+import org.mesohub.api.admission.SendBudget;
 import org.mesohub.http.HttpVerticle;
 import org.mesohub.http.Readiness;
 import org.mesohub.http.Web;
 import org.mesohub.http.WebGuard;
+import org.mesohub.query.cache.ResultCache;
+import org.mesohub.support.heap.HeapPlan;
 
 /** A public port on loopback over a {@link FakeNode}, and a client to it. */
 public final class PublicPort implements AutoCloseable {

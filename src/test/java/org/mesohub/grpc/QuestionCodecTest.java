@@ -7,7 +7,6 @@ import com.google.protobuf.TextFormat;
 import java.util.List;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import org.mesohub.analysis.Question;
 import org.mesohub.proto.v1.CheckRequest;
 import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.OverviewRequest;
@@ -15,6 +14,7 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.ReportRequest;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.WorkbookRequest;
+import org.mesohub.query.question.Question;
 
 /** Each request, with every field of its question set, is written as it was read. */
 class QuestionCodecTest {

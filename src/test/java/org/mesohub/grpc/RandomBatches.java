@@ -11,8 +11,8 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.segment.Origin;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.segment.Origin;
 
 /** Batches of every kind out of a seed. */
 public final class RandomBatches {

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
 import org.mesohub.api.Refusal;
-import org.mesohub.query.InvalidQueryException;
+import org.mesohub.storage.scan.InvalidQueryException;
 
 class StatusesTest {
   @Test

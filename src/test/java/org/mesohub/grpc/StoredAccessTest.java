@@ -10,13 +10,13 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.mesohub.access.TrustedProxies;
 import org.mesohub.api.Right;
+import org.mesohub.api.access.TrustedProxies;
+import org.mesohub.api.settings.StoredAccess;
 import org.mesohub.grpc.call.ProxyHeaders;
-import org.mesohub.hash.Sha256;
 import org.mesohub.proto.internal.v1.TokenSetting;
 import org.mesohub.proto.v1.TokenInfo;
-import org.mesohub.settings.StoredAccess;
+import org.mesohub.support.hash.Sha256;
 
 /** How the replicated log changes what {@link Principals} admits. */
 class StoredAccessTest {

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
-import org.mesohub.admission.SendBudget;
+import org.mesohub.api.admission.SendBudget;
 
 class OutflowTest {
   private static final Buffer BLOCK = Buffer.buffer(new byte[1 << 20]);

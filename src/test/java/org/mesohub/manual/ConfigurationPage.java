@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.mesohub.config.SharedKeys;
+import org.mesohub.api.config.SharedKeys;
 
 /**
  * The keys of conf/node.yaml with their comments. Fails unless they are the keys and defaults of

@@ -11,13 +11,13 @@ import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.config.Reconfiguration;
+import org.mesohub.api.config.ConfigException;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.api.config.Reconfiguration;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
 import org.mesohub.surface.ConfigSurface;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
 import org.yaml.snakeyaml.Yaml;
 
 /** Finds out by trial what the parser and a reload do with a configuration key. */

@@ -2,8 +2,8 @@ package org.mesohub.manual;
 
 import java.util.List;
 import java.util.stream.Stream;
-import org.mesohub.heap.HeapPlan;
-import org.mesohub.heap.HeapPlan.Kind;
+import org.mesohub.support.heap.HeapPlan;
+import org.mesohub.support.heap.HeapPlan.Kind;
 
 /** The shares of the heap. */
 final class HeapPage {

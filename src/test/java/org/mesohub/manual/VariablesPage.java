@@ -21,8 +21,8 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Wording;
-import org.mesohub.query.derived.Derived;
-import org.mesohub.query.filter.CommonNames;
+import org.mesohub.storage.scan.derived.Derived;
+import org.mesohub.storage.scan.filter.CommonNames;
 
 /** The dictionary, the other names of variables, derived variables and units. */
 final class VariablesPage {

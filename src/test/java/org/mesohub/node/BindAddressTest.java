@@ -7,10 +7,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mesohub.bus.ClusteredBus.Bind;
-import org.mesohub.host.HostNames;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
+import org.mesohub.cluster.bus.ClusteredBus.Bind;
+import org.mesohub.node.host.HostNames;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 
 class BindAddressTest {
   /** Resolves to 127.0.1.1 like a Debian machine's name, and needs no hosts file. */

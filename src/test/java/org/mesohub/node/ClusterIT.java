@@ -28,18 +28,18 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
-import org.mesohub.host.SystemClock;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
+import org.mesohub.node.host.SystemClock;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StatusResponse;
-import org.mesohub.segment.ChunkId;
-import org.mesohub.store.ChunkStore;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
+import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.store.ChunkStore;
 
 /** Three whole nodes in this process: one store, whichever node is asked. */
 @Tag("smoke")

@@ -15,9 +15,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.ConfigException;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.node.access.Client;
 
 /** Stored keys of consoles, at a node that starts without the section {@code senders}. */

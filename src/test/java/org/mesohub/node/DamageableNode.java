@@ -17,16 +17,16 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.UnaryOperator;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.host.SystemClock;
+import org.mesohub.node.host.SystemClock;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.Selection;
-import org.mesohub.segment.ChunkId;
-import org.mesohub.store.ChunkStore;
-import org.mesohub.store.ChunkStore.Blob;
+import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.store.ChunkStore;
+import org.mesohub.storage.store.ChunkStore.Blob;
 
 /** A node whose chunks a test can remove and corrupt, and its command line. */
 public final class DamageableNode implements AutoCloseable {

@@ -13,10 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.disk.Platform;
-import org.mesohub.recovery.DiskFailure;
-import org.mesohub.recovery.offline.Recovery;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.node.recovery.DiskFailure;
+import org.mesohub.node.recovery.offline.Recovery;
+import org.mesohub.support.disk.Platform;
 
 /** After a failed sync, a data folder stays closed until the machine is rebooted. */
 @EnabledOnOs(OS.LINUX)

@@ -18,10 +18,10 @@ import org.mesohub.http.body.Content;
 import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.PreparedReads;
-import org.mesohub.query.Query;
-import org.mesohub.query.Selection;
-import org.mesohub.read.ReadContext;
-import org.mesohub.web.Params;
+import org.mesohub.http.wire.Params;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
 
 /** A route that throws after it has pinned a snapshot responds, and passes the leak check. */
 class FailedBodyIT {

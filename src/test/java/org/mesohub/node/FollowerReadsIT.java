@@ -23,17 +23,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.api.Right;
-import org.mesohub.bus.BusFaults;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.cluster.bus.BusFaults;
 import org.mesohub.node.access.Client;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
-import org.mesohub.query.ReadProfile;
-import org.mesohub.tls.LocalTls;
-import org.mesohub.tls.PeerTls;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
+import org.mesohub.storage.scan.ReadProfile;
+import org.mesohub.support.tls.LocalTls;
+import org.mesohub.support.tls.PeerTls;
 
 /**
  * Three nodes with {@code cluster.followerReads}. The steps share one cluster, which starts slowly.

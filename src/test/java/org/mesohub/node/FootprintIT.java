@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.ChildJvm;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.NodeConfig;
 
 @Tag("long")
 class FootprintIT {

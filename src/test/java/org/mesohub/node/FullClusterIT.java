@@ -18,15 +18,15 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.config.History;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.host.FolderSize;
+import org.mesohub.api.config.History;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.node.NodeFixture.Refused;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
+import org.mesohub.node.host.FolderSize;
 import org.mesohub.proto.v1.DeleteRequest;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 
 /** Three nodes that may take little of their disks. */
 class FullClusterIT {

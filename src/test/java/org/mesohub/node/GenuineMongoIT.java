@@ -13,15 +13,15 @@ import java.util.Random;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.host.FolderSize;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
+import org.mesohub.node.host.FolderSize;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
-import org.mesohub.store.Mongod;
+import org.mesohub.storage.store.Mongod;
 
 /** Nodes that keep their data in a genuine MongoDB server. */
 @Tag("long")

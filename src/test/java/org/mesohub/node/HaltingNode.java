@@ -7,10 +7,10 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cluster.ReplicatedLog;
-import org.mesohub.host.SystemClock;
-import org.mesohub.segment.ChunkId;
-import org.mesohub.store.ChunkStore;
+import org.mesohub.cluster.raft.ReplicatedLog;
+import org.mesohub.node.host.SystemClock;
+import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.store.ChunkStore;
 
 /**
  * A node that is gone at a moment of its own choosing, as after kill -9. Arguments: data folder,

@@ -35,17 +35,17 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
+import org.mesohub.api.config.ConfigException;
+import org.mesohub.api.config.ConfigSource;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
-import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigSource;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.placement.Member;
+import org.mesohub.node.recovery.offline.Recovery;
 import org.mesohub.proto.internal.v1.SharedConfiguration;
-import org.mesohub.recovery.offline.Recovery;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
-import org.mesohub.tls.Validity;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
+import org.mesohub.support.tls.Validity;
 
 /** Members by invitation, with their supervisors, in this process. */
 @Tag("long")

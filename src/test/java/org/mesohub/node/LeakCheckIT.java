@@ -24,8 +24,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.proto.v1.FollowRequest;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
-import org.mesohub.query.Query;
-import org.mesohub.query.Selection;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
 
 class LeakCheckIT {
   private static final Duration BRIEFLY = Duration.ofMillis(30);

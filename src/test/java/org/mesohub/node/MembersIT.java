@@ -21,11 +21,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
-import org.mesohub.cluster.LogBootstrap;
+import org.mesohub.cluster.raft.LogBootstrap;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.AddNodeRequest;
 import org.mesohub.proto.v1.ClusterServiceGrpcClient;
 import org.mesohub.proto.v1.ClusterStatusRequest;
@@ -35,6 +33,8 @@ import org.mesohub.proto.v1.NodeAddresses;
 import org.mesohub.proto.v1.NodeChange;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.RemoveNodeRequest;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 
 /** Nodes come and go while clients put: nothing acknowledged is lost, and whoever stays has it. */
 @Tag("long")

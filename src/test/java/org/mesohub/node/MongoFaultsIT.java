@@ -18,14 +18,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.config.ConfigFile;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
-import org.mesohub.store.MongoOptions;
-import org.mesohub.store.MongoTopology;
-import org.mesohub.store.Mongod;
+import org.mesohub.storage.store.MongoOptions;
+import org.mesohub.storage.store.MongoTopology;
+import org.mesohub.storage.store.Mongod;
 
 /** A node under continuous puts and reads while its real MongoDB restarts, fails over or grows. */
 @Tag("slow")

@@ -15,14 +15,14 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.MqttSettings;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.MqttSettings;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
 
 /** Whole nodes that subscribe to mosquitto. */
 @Tag("long")

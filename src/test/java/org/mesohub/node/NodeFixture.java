@@ -38,21 +38,19 @@ import java.util.function.Supplier;
 import org.mesohub.Eventually;
 import org.mesohub.FreePorts;
 import org.mesohub.RatisPolling;
-import org.mesohub.cluster.RaftConfig;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.History;
-import org.mesohub.config.HostPort;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.History;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.cluster.raft.RaftConfig;
 import org.mesohub.grpc.AnswerMessage;
 import org.mesohub.grpc.BatchCodec;
-import org.mesohub.host.SystemClock;
+import org.mesohub.node.host.SystemClock;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.CompactRequest;
 import org.mesohub.proto.v1.CompactResponse;
 import org.mesohub.proto.v1.DeleteRequest;
@@ -67,7 +65,9 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.StatusRequest;
 import org.mesohub.proto.v1.StatusResponse;
-import org.mesohub.retrieval.Blocking;
+import org.mesohub.query.local.Blocking;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 
 /**
  * A whole node in this process, without background work of its own, and a client of it. Stopping or

@@ -10,14 +10,14 @@ import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.cluster.CatalogueMachine;
-import org.mesohub.cluster.LogStop;
-import org.mesohub.cluster.LogWitness;
-import org.mesohub.cluster.RaftConfig;
-import org.mesohub.cluster.RaftVerticle;
-import org.mesohub.concurrent.Startup;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.host.SystemClock;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.cluster.raft.CatalogueMachine;
+import org.mesohub.cluster.raft.LogStop;
+import org.mesohub.cluster.raft.LogWitness;
+import org.mesohub.cluster.raft.RaftConfig;
+import org.mesohub.cluster.raft.RaftVerticle;
+import org.mesohub.node.host.SystemClock;
+import org.mesohub.support.concurrent.Startup;
 
 class NodeStoreIT {
   @TempDir Path folder;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
 import org.junit.jupiter.api.Test;
-import org.mesohub.cluster.LogStop.Kind;
+import org.mesohub.cluster.raft.LogStop.Kind;
 
 class NodeStoreTest {
   private static Kind after(Throwable cause) {

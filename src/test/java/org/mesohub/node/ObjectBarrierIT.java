@@ -13,9 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 import org.mesohub.api.NodeApi;
-import org.mesohub.cluster.LogException;
-import org.mesohub.cluster.ReplicatedLog;
-import org.mesohub.host.SystemClock;
+import org.mesohub.cluster.raft.LogException;
+import org.mesohub.cluster.raft.ReplicatedLog;
+import org.mesohub.node.host.SystemClock;
 
 /** Reads of objects confirm the leadership, whoever asks and however the call arrived. */
 class ObjectBarrierIT {

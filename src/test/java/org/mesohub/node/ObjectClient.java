@@ -15,8 +15,8 @@ import org.mesohub.proto.v1.PutObjectCommit;
 import org.mesohub.proto.v1.PutObjectHeader;
 import org.mesohub.proto.v1.PutObjectRequest;
 import org.mesohub.proto.v1.PutObjectResponse;
-import org.mesohub.segment.ChunkId;
-import org.mesohub.segment.TreeHash;
+import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.segment.TreeHash;
 
 /** Objects through the port of a node in tests. */
 public record ObjectClient(NodeFixture node) {

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.api.Caller;
 import org.mesohub.api.NodeApi;
 import org.mesohub.node.federation.Organisations;
-import org.mesohub.query.Quality;
-import org.mesohub.query.Selection;
-import org.mesohub.read.Notices;
-import org.mesohub.read.ReadContext;
+import org.mesohub.query.context.Notices;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.Quality;
+import org.mesohub.storage.scan.Selection;
 
 /** The reads of a request see one state, whatever is committed between them. */
 class OneSnapshotIT {

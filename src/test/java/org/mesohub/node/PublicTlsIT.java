@@ -24,11 +24,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
 
 /** Clusters that talk over TLS and know each other by certificates, driven by the command line. */
 class PublicTlsIT {

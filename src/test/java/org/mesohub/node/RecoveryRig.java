@@ -17,17 +17,17 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.mesohub.api.config.ConfigException;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
-import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.NodeConfig;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
+import org.mesohub.node.recovery.CommitMark;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.recovery.CommitMark;
-import org.mesohub.retrieval.Blocking;
-import org.mesohub.segment.ChunkId;
+import org.mesohub.query.local.Blocking;
+import org.mesohub.storage.segment.ChunkId;
 
 /** Data, folders and commands for the tests of recovery. */
 public final class RecoveryRig {

@@ -18,11 +18,10 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.cache.Memcached;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
-import org.mesohub.config.HostPort;
-import org.mesohub.config.NodeConfig;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
 import org.mesohub.proto.contract.CommunicationServiceGrpcClient;
@@ -36,6 +35,7 @@ import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Selection;
+import org.mesohub.query.cache.Memcached;
 
 /**
  * The same few questions again and again, while their rows change and memcached does not do well.

@@ -16,8 +16,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.ChildJvm;
 import org.mesohub.FreePorts;
-import org.mesohub.cache.Memcached;
-import org.mesohub.store.Mongod;
+import org.mesohub.query.cache.Memcached;
+import org.mesohub.storage.store.Mongod;
 
 /** What an operator sees of a node whose MongoDB or memcached hangs or is killed. */
 @Tag("slow")

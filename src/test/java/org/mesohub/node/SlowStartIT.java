@@ -12,10 +12,10 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.cluster.LogException;
-import org.mesohub.cluster.ReplicatedLog;
-import org.mesohub.host.SystemClock;
-import org.mesohub.store.ChunkStore;
+import org.mesohub.cluster.raft.LogException;
+import org.mesohub.cluster.raft.ReplicatedLog;
+import org.mesohub.node.host.SystemClock;
+import org.mesohub.storage.store.ChunkStore;
 
 /** A starting node waits for local work that outlasts the deadlines of a serving one. */
 class SlowStartIT {

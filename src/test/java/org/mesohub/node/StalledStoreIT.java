@@ -9,11 +9,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.config.ConfigFile;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
 import org.mesohub.proto.v1.PutObjectRequest;
 import org.mesohub.proto.v1.PutObjectResponse;
-import org.mesohub.store.EmbeddedMongo;
+import org.mesohub.storage.store.EmbeddedMongo;
 
 /** A node whose store takes nothing for a while. */
 @Tag("long")

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.NodeConfig;
 
 /** What an operator is told when a node does not start. */
 class StartFailuresIT {

@@ -11,6 +11,8 @@ import java.util.stream.IntStream;
 import org.mesohub.api.StationEdits;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Edit;
 import org.mesohub.proto.v1.CommitInfo;
 import org.mesohub.proto.v1.CommitsRequest;
 import org.mesohub.proto.v1.EditRequest;
@@ -29,8 +31,6 @@ import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StationPeriod;
 import org.mesohub.proto.v1.StationServiceGrpcClient;
 import org.mesohub.proto.v1.StationsRequest;
-import org.mesohub.station.Change;
-import org.mesohub.station.Edit;
 
 /** The calls that concern station records. Requests are in the text format of protobuf. */
 public record StationCalls(NodeFixture node, String token) {

@@ -12,14 +12,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.cluster.RatisLog;
-import org.mesohub.cluster.ReplicatedLog;
-import org.mesohub.host.SystemClock;
+import org.mesohub.cluster.raft.RatisLog;
+import org.mesohub.cluster.raft.ReplicatedLog;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
+import org.mesohub.node.host.SystemClock;
 import org.mesohub.proto.v1.QueryRequest;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 
 /** A node whose own log takes no part any more, while the others serve. */
 class StoppedLogIT {

@@ -22,18 +22,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
-import org.mesohub.cluster.RatisLog;
-import org.mesohub.cluster.ReplicatedLog;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.coordination.ClusterMonitor;
-import org.mesohub.host.SystemClock;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.cluster.raft.RatisLog;
+import org.mesohub.cluster.raft.ReplicatedLog;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
+import org.mesohub.node.coordination.ClusterMonitor;
+import org.mesohub.node.host.SystemClock;
 import org.mesohub.proto.v1.ClusterServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.TransferLeadershipRequest;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 
 class SupervisorIT {
   private static final long MIDNIGHT = 1_521_158_400_000_000L;

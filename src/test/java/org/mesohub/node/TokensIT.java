@@ -23,20 +23,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
-import org.mesohub.backup.folder.Generations;
-import org.mesohub.catalog.Registers;
-import org.mesohub.catalog.Snapshots;
-import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.HostPort;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.ConfigException;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.api.routing.AccessRules;
+import org.mesohub.api.settings.Partner;
 import org.mesohub.node.access.Client;
+import org.mesohub.node.backup.folder.Generations;
 import org.mesohub.node.federation.Organisations;
-import org.mesohub.placement.Member;
-import org.mesohub.routing.AccessRules;
-import org.mesohub.settings.Partner;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
+import org.mesohub.storage.catalog.Registers;
+import org.mesohub.storage.catalog.Snapshots;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
 
 /** Stored tokens and the credentials of peers, through the command line. */
 @Tag("long")

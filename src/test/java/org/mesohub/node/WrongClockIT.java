@@ -14,8 +14,8 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.host.SystemClock;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.node.host.SystemClock;
 import org.mesohub.observation.Day;
 
 /** A node whose clock is set back or ahead. */

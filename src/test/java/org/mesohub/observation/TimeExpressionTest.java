@@ -7,10 +7,10 @@ import java.time.ZoneId;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
-import org.mesohub.config.Units;
-import org.mesohub.station.Description;
-import org.mesohub.statistics.time.Every;
-import org.mesohub.statistics.time.ZoneChoice;
+import org.mesohub.api.config.Units;
+import org.mesohub.observation.station.Description;
+import org.mesohub.weather.statistics.time.Every;
+import org.mesohub.weather.statistics.time.ZoneChoice;
 
 class TimeExpressionTest {
   @ParameterizedTest

@@ -7,7 +7,7 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.mesohub.query.aggregate.Sums;
+import org.mesohub.storage.scan.aggregate.Sums;
 
 class TraceTest {
   private static final Column RAIN = Column.decimal(PlainNames.PRECIPITATION, 3_600, "mm");

@@ -4,8 +4,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigFile;
+import org.mesohub.api.config.ConfigException;
+import org.mesohub.api.config.ConfigFile;
 
 /**
  * The configuration keys, as the reader lists them when it rejects an unknown key. {@code []}

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.mesohub.api.ApiException;
-import org.mesohub.query.Condition;
+import org.mesohub.storage.scan.Condition;
 
 /** The conditions of the 2018 contract. */
 class ParamsJsonFuzz {

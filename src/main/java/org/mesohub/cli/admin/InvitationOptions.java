@@ -4,10 +4,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.config.Units;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.config.Units;
 import org.mesohub.proto.v1.IssuedSecret;
 import picocli.CommandLine.Option;
 

@@ -2,6 +2,7 @@ package org.mesohub.cli.admin;
 
 import java.util.List;
 import java.util.Locale;
+import org.mesohub.api.settings.Partner;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.TextTable;
 import org.mesohub.proto.v1.ClusterBehind;
@@ -9,7 +10,6 @@ import org.mesohub.proto.v1.OverflowStatus;
 import org.mesohub.proto.v1.PassStatus;
 import org.mesohub.proto.v1.PeerStatus;
 import org.mesohub.proto.v1.PeersResponse;
-import org.mesohub.settings.Partner;
 
 /**
  * Formats a node's view of its peers as human-readable text: the topology, then query statistics,

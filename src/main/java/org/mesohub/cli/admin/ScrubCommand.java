@@ -2,6 +2,7 @@ package org.mesohub.cli.admin;
 
 import java.util.ArrayList;
 import java.util.List;
+import org.mesohub.api.config.HostPort;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
@@ -11,7 +12,6 @@ import org.mesohub.cli.terminal.DamageText;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.ProgressMeter;
-import org.mesohub.config.HostPort;
 import org.mesohub.proto.v1.ClusterStatusResponse;
 import org.mesohub.proto.v1.MemberStatus;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;

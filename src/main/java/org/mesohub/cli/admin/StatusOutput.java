@@ -3,7 +3,7 @@ package org.mesohub.cli.admin;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.option.Formats;
 import org.mesohub.cli.option.OutputOption;
-import org.mesohub.web.table.OutputFormat;
+import org.mesohub.http.wire.table.OutputFormat;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -11,11 +11,10 @@ import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import org.mesohub.backup.folder.BackupLabel;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.placement.Throttle;
+import org.mesohub.node.backup.folder.BackupLabel;
 import org.mesohub.proto.v1.BackupBegin;
 import org.mesohub.proto.v1.BackupHeader;
 import org.mesohub.proto.v1.BackupIds;
@@ -23,7 +22,8 @@ import org.mesohub.proto.v1.BackupRequest;
 import org.mesohub.proto.v1.BackupResponse;
 import org.mesohub.proto.v1.BackupServiceGrpcClient;
 import org.mesohub.proto.v1.BackupWant;
-import org.mesohub.segment.ChunkId;
+import org.mesohub.storage.placement.Throttle;
+import org.mesohub.storage.segment.ChunkId;
 
 /**
  * The client side of a backup call: {@link #header}, {@link #catalogue}, {@link #chunks}, any

@@ -12,7 +12,7 @@ import org.mesohub.proto.v1.BackupServiceGrpcClient;
 import org.mesohub.proto.v1.RestoreChunks;
 import org.mesohub.proto.v1.RestoreRequest;
 import org.mesohub.proto.v1.RestoreResponse;
-import org.mesohub.segment.ChunkId;
+import org.mesohub.storage.segment.ChunkId;
 
 /**
  * The client side of a restore: the catalogue, then chunks, then {@link #finish}. Used by one

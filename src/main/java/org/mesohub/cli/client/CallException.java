@@ -7,8 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.grpc.StatusText;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.Noticed;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.Noticed;
 
 /** A failed call, classified by what the failure means for the caller. */
 public final class CallException extends RuntimeException implements Noticed {

@@ -7,8 +7,8 @@ import io.netty.handler.codec.http2.DefaultHttp2FrameWriter;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.concurrent.Threads;
-import org.mesohub.config.HostPort;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.support.concurrent.Threads;
 
 /**
  * Initializes the network libraries on another thread while the command line is parsed. Each takes

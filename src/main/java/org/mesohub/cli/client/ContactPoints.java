@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.config.HostPort;
+import org.mesohub.api.config.HostPort;
 import org.mesohub.proto.v1.ClusterStatusResponse;
 
 /**

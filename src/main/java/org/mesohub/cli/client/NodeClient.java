@@ -37,15 +37,15 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.config.HostPort;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.config.HostPort;
 import org.mesohub.grpc.StatusText;
 import org.mesohub.http.PartialPolicy;
 import org.mesohub.proto.v1.ClusterServiceGrpcClient;
 import org.mesohub.proto.v1.ClusterStatusRequest;
 import org.mesohub.proto.v1.ClusterStatusResponse;
-import org.mesohub.tls.ClusterTrust;
-import org.mesohub.tls.TlsDiagnosis;
+import org.mesohub.support.tls.ClusterTrust;
+import org.mesohub.support.tls.TlsDiagnosis;
 
 /**
  * A connection to one node, or to one of several nodes of a cluster: addresses, credentials,

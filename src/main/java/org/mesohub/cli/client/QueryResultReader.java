@@ -13,7 +13,7 @@ import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryHeader;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
-import org.mesohub.query.AnswerBatch;
+import org.mesohub.storage.scan.AnswerBatch;
 
 /**
  * Reads a query result: its header, then batches. The event loop receives messages and parses their

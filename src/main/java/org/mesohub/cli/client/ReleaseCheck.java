@@ -11,7 +11,7 @@ import io.vertx.grpc.reflection.v1.ServerReflectionRequest;
 import io.vertx.grpc.reflection.v1.ServerReflectionResponse;
 import io.vertx.grpc.reflection.v1.ServiceResponse;
 import java.util.List;
-import org.mesohub.config.HostPort;
+import org.mesohub.api.config.HostPort;
 
 /**
  * Refuses a node older than 0.5.0, which would ignore fields of requests and so read or change

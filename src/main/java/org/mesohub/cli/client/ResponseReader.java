@@ -9,7 +9,7 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.grpc.StatusText;
-import org.mesohub.query.ReadProfile;
+import org.mesohub.storage.scan.ReadProfile;
 
 /**
  * A blocking reader of a server stream. The event loop buffers at most {@link #READ_AHEAD} unread

@@ -3,7 +3,7 @@ package org.mesohub.cli.client;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.concurrent.Backoff;
+import org.mesohub.support.concurrent.Backoff;
 
 /**
  * Retries a call that carries an idempotency key until its outcome is known, with a limit on

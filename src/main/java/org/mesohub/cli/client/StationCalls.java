@@ -3,9 +3,10 @@ package org.mesohub.cli.client;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.grpc.AnnouncementCodec;
+import org.mesohub.observation.rules.Overlaps;
+import org.mesohub.observation.station.NetworkDescription;
 import org.mesohub.proto.v1.CheckRequest;
 import org.mesohub.proto.v1.CheckResponse;
 import org.mesohub.proto.v1.CheckServiceGrpcClient;
@@ -18,8 +19,7 @@ import org.mesohub.proto.v1.ShowRequest;
 import org.mesohub.proto.v1.ShowResponse;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationServiceGrpcClient;
-import org.mesohub.quality.Overlaps;
-import org.mesohub.station.NetworkDescription;
+import org.mesohub.storage.catalog.EditCodec;
 
 /**
  * Blocking calls of {@code mesohub.v1.StationService}. They throw {@link CallException}, or {@link

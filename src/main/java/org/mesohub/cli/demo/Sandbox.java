@@ -7,8 +7,8 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.disk.Platform;
 import org.mesohub.node.TrainingRun;
+import org.mesohub.support.disk.Platform;
 
 /**
  * A temporary folder and child processes that do not outlive this process. Each has a shell that

@@ -18,21 +18,21 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
+import org.mesohub.cli.export.dataset.Citation;
+import org.mesohub.cli.export.dataset.Manifest;
 import org.mesohub.cli.terminal.Csv;
-import org.mesohub.export.Citation;
-import org.mesohub.export.Manifest;
-import org.mesohub.hash.Sha256;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.station.Licences;
+import org.mesohub.observation.station.NetworkDescription;
 import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
-import org.mesohub.station.Licences;
-import org.mesohub.station.NetworkDescription;
+import org.mesohub.support.hash.Sha256;
 
 /**
  * The files that make an export a Frictionless data package. They depend only on the options, the

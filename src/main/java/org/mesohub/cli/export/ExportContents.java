@@ -9,7 +9,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.IntStream;
-import org.mesohub.export.ExportException;
+import org.mesohub.cli.export.dataset.ExportException;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -17,8 +17,8 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.LicensedNetworks;
 import org.mesohub.proto.v1.QueryEnd;
-import org.mesohub.query.AnswerSources;
-import org.mesohub.query.AnswerSources.Source;
+import org.mesohub.storage.scan.AnswerSources;
+import org.mesohub.storage.scan.AnswerSources.Source;
 
 /** The stations, columns, sources and licences of the exported rows. Rows may be added again. */
 final class ExportContents {

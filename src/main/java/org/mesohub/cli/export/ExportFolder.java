@@ -30,13 +30,13 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.cli.export.dataset.Manifest;
+import org.mesohub.cli.export.dataset.Manifest.Partition;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.disk.DurableFile;
-import org.mesohub.disk.FolderListing;
-import org.mesohub.export.Manifest;
-import org.mesohub.export.Manifest.Partition;
-import org.mesohub.hash.Sha256;
+import org.mesohub.support.disk.DurableFile;
+import org.mesohub.support.disk.FolderListing;
+import org.mesohub.support.hash.Sha256;
 
 /**
  * The locked folder of a data set. New files are staged under hidden names and then published

@@ -20,21 +20,21 @@ import java.util.TreeSet;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.export.ExportException;
-import org.mesohub.export.ExportSchema;
-import org.mesohub.export.InexactColumnsException;
-import org.mesohub.export.Manifest;
-import org.mesohub.export.Manifest.Partition;
-import org.mesohub.export.MonthSorter;
-import org.mesohub.export.Snapshot;
+import org.mesohub.cli.export.dataset.ExportException;
+import org.mesohub.cli.export.dataset.ExportSchema;
+import org.mesohub.cli.export.dataset.InexactColumnsException;
+import org.mesohub.cli.export.dataset.Manifest;
+import org.mesohub.cli.export.dataset.Manifest.Partition;
+import org.mesohub.cli.export.dataset.MonthSorter;
+import org.mesohub.cli.export.dataset.Snapshot;
 import org.mesohub.format.ParquetFile;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.QueryEnd;
-import org.mesohub.query.Quality;
-import org.mesohub.query.Unadjustable;
+import org.mesohub.storage.scan.Quality;
+import org.mesohub.storage.scan.Unadjustable;
 
 /**
  * One run of an export. A month is read if its basis has changed, and its file is replaced if the

@@ -7,19 +7,18 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import org.mesohub.api.RangeCodec;
-import org.mesohub.catalog.Restorations;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.client.ResponseReader;
-import org.mesohub.export.ExportException;
-import org.mesohub.export.MonthSorter;
-import org.mesohub.export.Snapshot;
+import org.mesohub.cli.export.dataset.ExportException;
+import org.mesohub.cli.export.dataset.MonthSorter;
+import org.mesohub.cli.export.dataset.Snapshot;
 import org.mesohub.grpc.FederationCodec;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.DayInfo;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DaysResponse;
@@ -29,7 +28,8 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StationsRequest;
-import org.mesohub.query.AnswerBatch;
+import org.mesohub.storage.catalog.Restorations;
+import org.mesohub.storage.scan.AnswerBatch;
 
 /** Reads the selected rows of one cluster, range by range, as of one commit. */
 final class ExportSource {

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
-import org.mesohub.export.ExportException;
+import org.mesohub.cli.export.dataset.ExportException;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -14,8 +14,8 @@ import org.mesohub.observation.Sensitivity;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.HistoryColumns;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.HistoryColumns;
 
 /**
  * Finds values that were marked as indoor or private after a commit. That commit has them under

@@ -10,8 +10,8 @@ import java.util.LinkedHashMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.mesohub.export.Manifest;
-import org.mesohub.export.Manifest.Partition;
+import org.mesohub.cli.export.dataset.Manifest;
+import org.mesohub.cli.export.dataset.Manifest.Partition;
 
 /** The manifest as JSON. */
 final class ManifestJson {

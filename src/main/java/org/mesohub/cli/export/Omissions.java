@@ -10,7 +10,7 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.observation.Column;
-import org.mesohub.station.RecordHistory;
+import org.mesohub.observation.station.RecordHistory;
 
 /** What the owner has, and a package leaves out. */
 final class Omissions {

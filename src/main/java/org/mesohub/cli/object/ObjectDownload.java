@@ -16,8 +16,8 @@ import org.mesohub.proto.v1.GetObjectResponse;
 import org.mesohub.proto.v1.ObjectInfo;
 import org.mesohub.proto.v1.ObjectServiceGrpcClient;
 import org.mesohub.proto.v1.Scope;
-import org.mesohub.segment.ChunkId;
-import org.mesohub.segment.TreeHash;
+import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.segment.TreeHash;
 
 /**
  * Downloads an object into a stream. If the node is lost, it resumes at the next byte, from another

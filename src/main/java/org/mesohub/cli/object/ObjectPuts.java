@@ -19,7 +19,7 @@ import org.mesohub.proto.v1.PutObjectHeader;
 import org.mesohub.proto.v1.PutObjectResponse;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.StatObjectRequest;
-import org.mesohub.segment.ChunkId;
+import org.mesohub.storage.segment.ChunkId;
 
 /** Uploads files as objects, sequentially, since each upload saturates the link. */
 public final class ObjectPuts {

@@ -10,10 +10,10 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.feed.Globs;
+import org.mesohub.input.feed.Globs;
 import org.mesohub.proto.v1.PutObjectHeader;
-import org.mesohub.segment.ChunkId;
-import org.mesohub.segment.TreeHash;
+import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.segment.TreeHash;
 
 /**
  * A file to upload as an object, with its header.

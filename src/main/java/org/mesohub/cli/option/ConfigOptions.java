@@ -3,10 +3,10 @@ package org.mesohub.cli.option;
 import java.nio.file.Path;
 import java.util.HashMap;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.config.ConfigException;
+import org.mesohub.api.config.ConfigSource;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigSource;
-import org.mesohub.config.NodeConfig;
 import picocli.CommandLine.Option;
 
 /** The options that locate the configuration and the data folder of a node. */

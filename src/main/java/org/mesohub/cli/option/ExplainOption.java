@@ -2,7 +2,7 @@ package org.mesohub.cli.option;
 
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
-import org.mesohub.query.ReadProfile;
+import org.mesohub.storage.scan.ReadProfile;
 import picocli.CommandLine.Option;
 
 /** The option that shows how the node ran a read. */

@@ -1,17 +1,17 @@
 package org.mesohub.cli.option;
 
-import static org.mesohub.web.table.OutputFormat.csv;
-import static org.mesohub.web.table.OutputFormat.html;
-import static org.mesohub.web.table.OutputFormat.json;
-import static org.mesohub.web.table.OutputFormat.parquet;
-import static org.mesohub.web.table.OutputFormat.table;
-import static org.mesohub.web.table.OutputFormat.xlsx;
+import static org.mesohub.http.wire.table.OutputFormat.csv;
+import static org.mesohub.http.wire.table.OutputFormat.html;
+import static org.mesohub.http.wire.table.OutputFormat.json;
+import static org.mesohub.http.wire.table.OutputFormat.parquet;
+import static org.mesohub.http.wire.table.OutputFormat.table;
+import static org.mesohub.http.wire.table.OutputFormat.xlsx;
 
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.mesohub.web.table.OutputFormat;
-import org.mesohub.web.table.OutputFormat.Trait;
+import org.mesohub.http.wire.table.OutputFormat;
+import org.mesohub.http.wire.table.OutputFormat.Trait;
 
 /** The output formats of each kind of result. */
 @SuppressWarnings("ImmutableEnumChecker") // the lists are unmodifiable

@@ -6,9 +6,9 @@ import java.util.Set;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.NoticeText;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.Severity;
-import org.mesohub.query.Conditions;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.Severity;
+import org.mesohub.storage.scan.Conditions;
 
 /** Prints the notices of one command on standard error, each once. */
 public final class NoticeLines {

@@ -12,8 +12,8 @@ import org.mesohub.cli.terminal.ListOutput;
 import org.mesohub.cli.terminal.OutputFile;
 import org.mesohub.cli.terminal.TerminalWidth;
 import org.mesohub.format.FormulaGuard;
-import org.mesohub.web.table.OutputFormat;
-import org.mesohub.web.table.OutputFormat.Trait;
+import org.mesohub.http.wire.table.OutputFormat;
+import org.mesohub.http.wire.table.OutputFormat.Trait;
 import picocli.CommandLine.Mixin;
 
 /**

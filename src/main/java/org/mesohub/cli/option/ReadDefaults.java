@@ -1,6 +1,6 @@
 package org.mesohub.cli.option;
 
-import org.mesohub.statistics.index.IndexRequest;
+import org.mesohub.weather.statistics.index.IndexRequest;
 
 /**
  * What the shared options of a read of rows mean for each command.

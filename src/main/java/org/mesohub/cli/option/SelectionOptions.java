@@ -7,8 +7,8 @@ import org.mesohub.api.RangeCodec;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.Selection;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.statistics.RequestZone;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.weather.statistics.RequestZone;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -1,7 +1,7 @@
 package org.mesohub.cli.option;
 
+import org.mesohub.api.config.Units;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.config.Units;
 import picocli.CommandLine.Option;
 
 /** The option that bounds the staleness of a read; mixed into commands that read. */

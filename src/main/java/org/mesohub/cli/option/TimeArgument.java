@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.statistics.RequestZone;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.weather.statistics.RequestZone;
 
 /** Parses the times and zones of options. Every method throws {@link CliException}. */
 public final class TimeArgument {

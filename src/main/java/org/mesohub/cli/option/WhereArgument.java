@@ -11,17 +11,17 @@ import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.NoticeText;
-import org.mesohub.notice.Noticed;
-import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.notice.Noticed;
+import org.mesohub.observation.notice.ReadCode;
 import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.query.Conditions;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.query.Query;
-import org.mesohub.query.UnitChoice;
-import org.mesohub.query.WhereParser;
-import org.mesohub.query.derived.Derived;
+import org.mesohub.storage.scan.Conditions;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.UnitChoice;
+import org.mesohub.storage.scan.WhereParser;
+import org.mesohub.storage.scan.derived.Derived;
 
 /**
  * Conditions as typed: {@code TMPF>80}, {@code air_temperature <= 0 Cel}, {@code DRCT in (90,180)}.
@@ -69,13 +69,13 @@ public final class WhereArgument {
   public static List<String> check(Console console, NodeClient client, QueryRequest query) {
     QueryRequest.Builder probe = query.toBuilder().clearCountOnly().clearVariables();
     probe.getSelectionBuilder().clearWhere();
-    var where = new ArrayList<org.mesohub.query.Condition>();
+    var where = new ArrayList<org.mesohub.storage.scan.Condition>();
     var tested = new LinkedHashSet<String>();
     for (Condition message : query.getSelection().getWhereList()) {
       var condition =
-          new org.mesohub.query.Condition(
+          new org.mesohub.storage.scan.Condition(
               message.getVariable(),
-              org.mesohub.query.Condition.Op.valueOf(message.getOp().name()),
+              org.mesohub.storage.scan.Condition.Op.valueOf(message.getOp().name()),
               message.getValuesList(),
               message.getUnit());
       where.add(condition);

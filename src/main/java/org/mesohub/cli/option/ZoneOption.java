@@ -17,8 +17,8 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerOutcome;
 import org.mesohub.proto.v1.StationsRequest;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.statistics.RequestZone;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.weather.statistics.RequestZone;
 import picocli.CommandLine.Mixin;
 
 /** The option {@code --zone}. Its methods throw {@link CliException}. */

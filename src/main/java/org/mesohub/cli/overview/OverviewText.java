@@ -10,15 +10,15 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.TextTable;
+import org.mesohub.http.wire.overview.OverviewWriter;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.Wording;
-import org.mesohub.overview.Overview;
-import org.mesohub.overview.Overview.Heading;
-import org.mesohub.query.VariableNames;
-import org.mesohub.web.overview.OverviewWriter;
+import org.mesohub.storage.scan.VariableNames;
+import org.mesohub.weather.overview.Overview;
+import org.mesohub.weather.overview.Overview.Heading;
 
 /** An overview for people: labels, durations, few digits, and findings below the table. */
 final class OverviewText {

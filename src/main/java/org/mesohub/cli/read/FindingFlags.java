@@ -7,16 +7,16 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Change.Grade;
+import org.mesohub.observation.station.Edit;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.EditResponse;
-import org.mesohub.quality.check.Finding;
-import org.mesohub.station.Change;
-import org.mesohub.station.Change.Grade;
-import org.mesohub.station.Edit;
+import org.mesohub.storage.catalog.EditCodec;
+import org.mesohub.weather.check.Finding;
 
 /** Stores the findings of {@code check} as flags, and reports on standard error. */
 record FindingFlags(Console console, NodeClient client, Grade grade, boolean dryRun) {

@@ -9,11 +9,11 @@ import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.option.ExplainOption;
 import org.mesohub.cli.option.ReadDefaults;
 import org.mesohub.format.RowStyle;
+import org.mesohub.http.wire.table.OutputFormat;
 import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -14,10 +14,10 @@ import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.OutputFile;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
+import org.mesohub.http.wire.table.OutputFormat;
+import org.mesohub.http.wire.table.OutputFormat.Trait;
 import org.mesohub.observation.Wording;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.web.table.OutputFormat;
-import org.mesohub.web.table.OutputFormat.Trait;
+import org.mesohub.storage.scan.InvalidQueryException;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

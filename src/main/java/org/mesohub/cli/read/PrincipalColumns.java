@@ -13,7 +13,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.proto.v1.CommitsRequest;
-import org.mesohub.query.AnswerBatch;
+import org.mesohub.storage.scan.AnswerBatch;
 
 /** Adds to a history who wrote each version and, if it has deletions, who removed it. */
 final class PrincipalColumns {

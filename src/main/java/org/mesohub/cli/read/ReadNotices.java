@@ -1,7 +1,6 @@
 package org.mesohub.cli.read;
 
 import java.time.ZoneId;
-import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
@@ -9,12 +8,13 @@ import org.mesohub.cli.client.StationCalls;
 import org.mesohub.cli.option.NoticeLines;
 import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.format.ControlCodes;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Edit;
 import org.mesohub.proto.v1.ListEditsRequest;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StationEdit;
-import org.mesohub.station.Change;
-import org.mesohub.station.Edit;
+import org.mesohub.storage.catalog.EditCodec;
 
 /**
  * Prints the notices of a finished read on standard error, for every command that reads rows.

@@ -13,12 +13,12 @@ import org.mesohub.cli.option.StaleOption;
 import org.mesohub.cli.option.WhereArgument;
 import org.mesohub.cli.option.ZoneOption;
 import org.mesohub.cli.terminal.CliException;
+import org.mesohub.http.wire.table.OutputFormat;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StationsRequest;
-import org.mesohub.web.table.OutputFormat;
 import picocli.CommandLine.Mixin;
 
 /**

@@ -3,12 +3,12 @@ package org.mesohub.cli.read;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.terminal.ListOutput;
+import org.mesohub.http.wire.table.OutputFormat;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.Reject;
 import org.mesohub.proto.v1.RejectsRequest;
 import org.mesohub.proto.v1.RejectsResponse;
-import org.mesohub.web.table.OutputFormat;
 
 /** Lists rejected rows. */
 final class RejectsListing {

@@ -8,21 +8,21 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import org.mesohub.analysis.ResultSummary;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.ReadCode;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.ReadCode;
+import org.mesohub.observation.rules.Target;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.quality.Target;
-import org.mesohub.query.Unadjustable;
-import org.mesohub.query.VariableNames;
+import org.mesohub.query.question.ResultSummary;
+import org.mesohub.storage.scan.Unadjustable;
+import org.mesohub.storage.scan.VariableNames;
 
 /**
  * The stations and variables that have contributed to a result, as far as its request names any.

@@ -17,9 +17,9 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Provenance;
-import org.mesohub.query.HistoryColumns;
-import org.mesohub.query.Quality;
-import org.mesohub.query.derived.Derivation;
+import org.mesohub.storage.scan.HistoryColumns;
+import org.mesohub.storage.scan.Quality;
+import org.mesohub.storage.scan.derived.Derivation;
 
 /**
  * Writes rows as a human-readable table, omitting empty columns. A long or slow result is split

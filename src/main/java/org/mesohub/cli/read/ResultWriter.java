@@ -26,6 +26,9 @@ import org.mesohub.format.MesoWestWriter;
 import org.mesohub.format.NdjsonWriter;
 import org.mesohub.format.RowStyle;
 import org.mesohub.format.Wis2boxWriter;
+import org.mesohub.http.wire.table.GenericWriter;
+import org.mesohub.http.wire.table.OutputFormat;
+import org.mesohub.http.wire.table.OutputFormat.Trait;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
@@ -33,15 +36,12 @@ import org.mesohub.observation.Provenance;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.Channels;
-import org.mesohub.query.HistoryColumns;
-import org.mesohub.query.Quality;
-import org.mesohub.station.RecordHistory;
-import org.mesohub.web.table.GenericWriter;
-import org.mesohub.web.table.OutputFormat;
-import org.mesohub.web.table.OutputFormat.Trait;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Channels;
+import org.mesohub.storage.scan.HistoryColumns;
+import org.mesohub.storage.scan.Quality;
 
 /**
  * Writes a query result in an output format. Decoding and formatting run on the calling thread

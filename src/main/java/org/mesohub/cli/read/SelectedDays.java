@@ -12,8 +12,8 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.proto.v1.DayInfo;
 import org.mesohub.proto.v1.DaysResponse;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.Query;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Query;
 
 /**
  * Counts the rows of some stations by UTC day, from their keys: the catalogue counts whole days.

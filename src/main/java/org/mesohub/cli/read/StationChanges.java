@@ -3,13 +3,13 @@ package org.mesohub.cli.read;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.terminal.Numbers;
+import org.mesohub.observation.station.Description;
+import org.mesohub.observation.station.Description.Field;
+import org.mesohub.observation.station.Period;
+import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.proto.v1.StationInfo;
-import org.mesohub.station.Description;
-import org.mesohub.station.Description.Field;
-import org.mesohub.station.Period;
-import org.mesohub.station.RecordHistory;
+import org.mesohub.storage.catalog.EditCodec;
 
 /** Names the stations whose history one line of a listing does not show. */
 final class StationChanges {

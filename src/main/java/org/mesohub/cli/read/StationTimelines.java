@@ -6,15 +6,15 @@ import java.util.function.Function;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.grpc.ListCodec;
+import org.mesohub.http.wire.table.OutputFormat;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
-import org.mesohub.query.StationTimeline;
-import org.mesohub.station.RecordHistory;
-import org.mesohub.web.table.OutputFormat;
+import org.mesohub.storage.scan.StationTimeline;
 
 /** Looks up the positions, identifiers and sensors that an output format adds to rows. */
 final class StationTimelines {

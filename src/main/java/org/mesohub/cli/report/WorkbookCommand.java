@@ -17,7 +17,7 @@ import org.mesohub.cli.option.ZoneOption;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.proto.v1.ReportServiceGrpcClient;
 import org.mesohub.proto.v1.WorkbookRequest;
-import org.mesohub.statistics.index.IndexRequest;
+import org.mesohub.weather.statistics.index.IndexRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

@@ -11,8 +11,8 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.observation.StationKey;
-import org.mesohub.station.Change;
-import org.mesohub.station.Change.Operation;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Change.Operation;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

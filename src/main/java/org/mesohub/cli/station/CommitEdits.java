@@ -4,7 +4,6 @@ import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
@@ -12,6 +11,7 @@ import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.proto.v1.CommitInfo;
 import org.mesohub.proto.v1.ListEditsRequest;
 import org.mesohub.proto.v1.StationEdit;
+import org.mesohub.storage.catalog.EditCodec;
 
 /** Describes the commits of {@code station}, {@code flag} and {@code adjust}. */
 public final class CommitEdits {

@@ -14,10 +14,10 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
-import org.mesohub.quality.RulePeriod;
-import org.mesohub.query.GaugeRules;
-import org.mesohub.station.Change;
-import org.mesohub.station.Edit;
+import org.mesohub.observation.rules.RulePeriod;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.storage.scan.GaugeRules;
 
 /** Names the dates of a daily table that a rule covers, and warns if they are not those given. */
 final class CoveredDates {

@@ -21,16 +21,16 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.rules.InapplicableRuleException;
+import org.mesohub.observation.rules.RulePeriod;
+import org.mesohub.observation.rules.Rules;
+import org.mesohub.observation.rules.Target;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Ledger;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.quality.InapplicableRuleException;
-import org.mesohub.quality.RulePeriod;
-import org.mesohub.quality.Rules;
-import org.mesohub.quality.Target;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.station.Change;
-import org.mesohub.station.Edit;
-import org.mesohub.station.Ledger;
-import org.mesohub.statistics.index.IndexRequest;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.weather.statistics.index.IndexRequest;
 
 /** Counts the stored values that a rule covers, and finds one that an adjustment changes. */
 final class CoveredValues {

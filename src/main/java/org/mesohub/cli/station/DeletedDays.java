@@ -23,10 +23,10 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.rules.Target;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
-import org.mesohub.quality.Target;
-import org.mesohub.query.AnswerBatch;
+import org.mesohub.storage.scan.AnswerBatch;
 
 /**
  * Compares the rows of a deletion with the days that its dates name. A row goes as a whole,

@@ -4,7 +4,6 @@ import java.time.ZoneId;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.StationCalls;
@@ -13,12 +12,13 @@ import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.format.ControlCodes;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Endings;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.EditResponse;
 import org.mesohub.proto.v1.ListEditsRequest;
-import org.mesohub.station.Change;
-import org.mesohub.station.Edit;
-import org.mesohub.station.Endings;
+import org.mesohub.storage.catalog.EditCodec;
 
 /** Commits the edits of one command, and reports them with the way to undo them. */
 record EditRun(

@@ -12,9 +12,9 @@ import java.util.StringJoiner;
 import java.util.TreeMap;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Wording;
-import org.mesohub.station.Change;
-import org.mesohub.station.Description.Field;
-import org.mesohub.station.Edit;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Description.Field;
+import org.mesohub.observation.station.Edit;
 
 /**
  * Describes edits, with their times in one zone.

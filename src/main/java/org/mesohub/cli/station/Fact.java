@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.station.Description.Field;
-import org.mesohub.station.Period;
-import org.mesohub.station.RecordHistory;
+import org.mesohub.observation.station.Description.Field;
+import org.mesohub.observation.station.Period;
+import org.mesohub.observation.station.RecordHistory;
 
 /**
  * A value of a station's records, with the whole period in which it holds.

@@ -13,12 +13,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.station.Change;
-import org.mesohub.station.Description;
-import org.mesohub.station.Description.Field;
-import org.mesohub.station.Identifiers;
-import org.mesohub.station.Period;
-import org.mesohub.station.RecordHistory;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Description;
+import org.mesohub.observation.station.Description.Field;
+import org.mesohub.observation.station.Identifiers;
+import org.mesohub.observation.station.Period;
+import org.mesohub.observation.station.RecordHistory;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

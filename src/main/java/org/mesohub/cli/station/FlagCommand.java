@@ -6,7 +6,7 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.observation.StationKey;
-import org.mesohub.station.Change;
+import org.mesohub.observation.station.Change;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 

@@ -5,8 +5,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.station.Change;
-import org.mesohub.station.GaugeKind;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.GaugeKind;
 import picocli.CommandLine.Option;
 
 /** What {@code sensors gauge} declares. */

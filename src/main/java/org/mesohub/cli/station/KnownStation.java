@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.ResponseReader;
 import org.mesohub.cli.client.StationCalls;
@@ -14,6 +13,8 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.grpc.ListCodec;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerOutcome;
 import org.mesohub.proto.v1.Scope;
@@ -21,13 +22,12 @@ import org.mesohub.proto.v1.ShowRequest;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.query.StationPositions;
-import org.mesohub.query.StationTimeline;
-import org.mesohub.station.Edit;
-import org.mesohub.station.RecordHistory;
-import org.mesohub.statistics.StationZones;
-import org.mesohub.statistics.index.IndexRequest;
+import org.mesohub.storage.catalog.EditCodec;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.storage.scan.StationPositions;
+import org.mesohub.storage.scan.StationTimeline;
+import org.mesohub.weather.statistics.StationZones;
+import org.mesohub.weather.statistics.index.IndexRequest;
 
 /**
  * The records of a station, and what its rows say.

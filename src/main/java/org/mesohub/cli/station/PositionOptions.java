@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.Units;
-import org.mesohub.station.Description.Field;
+import org.mesohub.observation.station.Description.Field;
 import picocli.CommandLine.Option;
 
 /** The fields that depend on a station's site. */

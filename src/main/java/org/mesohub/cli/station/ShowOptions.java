@@ -14,13 +14,13 @@ import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Edit;
 import org.mesohub.proto.v1.ListEditsRequest;
 import org.mesohub.proto.v1.PeerOutcome;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StationInfo;
-import org.mesohub.station.Change;
-import org.mesohub.station.Edit;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 

@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
-import org.mesohub.station.Edit;
+import org.mesohub.observation.station.Edit;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 

@@ -8,8 +8,8 @@ import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.grpc.StatisticsCodec;
 import org.mesohub.proto.v1.StatsRequest;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.statistics.index.IndexRequest;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.weather.statistics.index.IndexRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 

@@ -16,13 +16,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.mesohub.cli.terminal.TextTable;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.http.wire.table.Cells;
+import org.mesohub.http.wire.table.Rows;
+import org.mesohub.http.wire.table.TableColumn;
+import org.mesohub.http.wire.table.TableWriter;
 import org.mesohub.observation.Wording;
-import org.mesohub.query.VariableNames;
-import org.mesohub.statistics.index.IndexColumn;
-import org.mesohub.web.table.Cells;
-import org.mesohub.web.table.Rows;
-import org.mesohub.web.table.TableColumn;
-import org.mesohub.web.table.TableWriter;
+import org.mesohub.storage.scan.VariableNames;
+import org.mesohub.weather.statistics.index.IndexColumn;
 
 /** Statistics for people: labels, local times, few digits, and no column that says nothing. */
 final class TerminalTable implements TableWriter {

@@ -1,6 +1,6 @@
 package org.mesohub.cli.terminal;
 
-import org.mesohub.config.ConfigException;
+import org.mesohub.api.config.ConfigException;
 
 /** Ends a command with a message for people and an exit code. */
 public final class CliException extends RuntimeException {

@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.format.RowStyle;
+import org.mesohub.http.wire.table.OutputFormat;
+import org.mesohub.http.wire.table.OutputFormat.Trait;
+import org.mesohub.http.wire.table.TypedTable;
 import org.mesohub.observation.Timestamps;
-import org.mesohub.web.table.OutputFormat;
-import org.mesohub.web.table.OutputFormat.Trait;
-import org.mesohub.web.table.TypedTable;
 
 /** Renders a list in any output format. JSON has an object for each row; an empty cell is null. */
 public final class ListOutput {

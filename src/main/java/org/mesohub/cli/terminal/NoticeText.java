@@ -3,11 +3,11 @@ package org.mesohub.cli.terminal;
 import java.util.LinkedHashMap;
 import java.util.List;
 import org.mesohub.cli.Console;
-import org.mesohub.notice.Argument;
-import org.mesohub.notice.Audience;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Wording;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.Audience;
+import org.mesohub.observation.notice.Notice;
 
 /**
  * Words notices for standard error. On a terminal, the statement names columns by their labels and

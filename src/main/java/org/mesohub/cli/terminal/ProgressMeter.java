@@ -4,8 +4,8 @@ import java.io.PrintStream;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.DoubleFunction;
 import org.mesohub.cli.Console;
-import org.mesohub.concurrent.Threads;
 import org.mesohub.format.ControlCodes;
+import org.mesohub.support.concurrent.Threads;
 
 /** Repaints a progress line on standard error while work runs; silent without a terminal. */
 public final class ProgressMeter implements AutoCloseable {

@@ -40,7 +40,7 @@ import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StoredId;
-import org.mesohub.statistics.index.IndexRequest;
+import org.mesohub.weather.statistics.index.IndexRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;

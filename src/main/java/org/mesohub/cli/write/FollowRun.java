@@ -16,12 +16,12 @@ import org.mesohub.cli.option.ConnectionOptions;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.StopSignal;
-import org.mesohub.feed.Receipts;
-import org.mesohub.feed.WatchedFolder;
-import org.mesohub.feed.follow.CheckpointFolder;
-import org.mesohub.feed.follow.FollowedPaths;
-import org.mesohub.feed.follow.Follower;
-import org.mesohub.segment.ChunkId;
+import org.mesohub.input.feed.Receipts;
+import org.mesohub.input.feed.WatchedFolder;
+import org.mesohub.input.feed.follow.CheckpointFolder;
+import org.mesohub.input.feed.follow.FollowedPaths;
+import org.mesohub.input.feed.follow.Follower;
+import org.mesohub.storage.segment.ChunkId;
 
 /**
  * One run of {@code watch --follow}.

@@ -9,7 +9,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.query.Suggestions;
+import org.mesohub.storage.scan.Suggestions;
 
 /**
  * Warns about unknown variables and units in a column mapping, which are accepted but may be

@@ -3,7 +3,7 @@ package org.mesohub.cli.write;
 import io.vertx.core.Future;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
-import org.mesohub.feed.Receipts;
+import org.mesohub.input.feed.Receipts;
 import org.mesohub.proto.v1.ColumnBatch;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PutHeader;

@@ -11,7 +11,7 @@ import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.NoticeText;
 import org.mesohub.grpc.MessageJson;
-import org.mesohub.notice.Notice;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.Preview;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.Reject;

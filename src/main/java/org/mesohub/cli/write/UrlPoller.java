@@ -19,12 +19,12 @@ import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.cli.terminal.StopSignal;
-import org.mesohub.feed.Receipts;
-import org.mesohub.feed.fetch.FetchException;
-import org.mesohub.feed.fetch.Fetcher;
-import org.mesohub.feed.fetch.Validators;
-import org.mesohub.feed.fetch.WebAddress;
+import org.mesohub.input.feed.Receipts;
+import org.mesohub.input.feed.fetch.Fetcher;
+import org.mesohub.input.feed.fetch.Validators;
 import org.mesohub.proto.v1.PutHeader;
+import org.mesohub.support.net.FetchException;
+import org.mesohub.support.net.WebAddress;
 
 /**
  * Puts URLs again and again, each on its own thread, until the process is stopped or the node

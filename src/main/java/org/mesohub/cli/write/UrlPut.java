@@ -7,15 +7,15 @@ import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.Retries;
-import org.mesohub.concurrent.Backoff;
-import org.mesohub.feed.fetch.Download;
-import org.mesohub.feed.fetch.FetchException;
-import org.mesohub.feed.fetch.Fetcher;
-import org.mesohub.feed.fetch.Validators;
-import org.mesohub.feed.fetch.WebAddress;
+import org.mesohub.input.feed.fetch.Download;
+import org.mesohub.input.feed.fetch.Fetcher;
+import org.mesohub.input.feed.fetch.Validators;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.PutToken;
+import org.mesohub.support.concurrent.Backoff;
+import org.mesohub.support.net.FetchException;
+import org.mesohub.support.net.WebAddress;
 
 /**
  * Streams a URL into one put. Every attempt downloads again, and has its own idempotency token

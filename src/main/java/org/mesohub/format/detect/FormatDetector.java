@@ -22,8 +22,8 @@ import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.layout.TableLayouts;
 import org.mesohub.format.text.CsvFields;
 import org.mesohub.format.text.LineSplitter;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Chooses the reader of a text by its first lines. Whatever has no reader of its own is a table.

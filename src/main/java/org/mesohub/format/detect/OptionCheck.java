@@ -16,9 +16,9 @@ import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.StationRecord;
 import org.mesohub.format.read.ForwardingSink;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Fails an input that had rows and no use for one of the sender's options, so that no option is

@@ -10,11 +10,11 @@ import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.UnitNames;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.PutCode;
 
 /** Warns of a file's own column whose name and unit suggest a variable that its rows lack. */
 @Internal

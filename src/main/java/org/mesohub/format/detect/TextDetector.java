@@ -10,7 +10,7 @@ import org.mesohub.format.profile.Profile;
 import org.mesohub.format.records.IsdRecordReader;
 import org.mesohub.format.table.layout.TableLayouts;
 import org.mesohub.format.text.LineSplitter;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * The reader of any text: buffers its beginning, removes what differs between systems (byte order

@@ -171,7 +171,7 @@ public final class Mesonet {
     long step = interval(station) * MINUTE;
     long today = floor(endMicros, Day.MICROS);
     return switch (kind) {
-        // The last report is just older than the two intervals and five minutes that are tolerated.
+      // The last report is just older than the two intervals and five minutes that are tolerated.
       case LATE -> floor(endMicros - 2 * step - 5 * MINUTE - 1, step) + step;
       case SILENT -> floor(endMicros - 2 * Day.MICROS, step) + step;
       case STUCK -> today - 3 * Day.MICROS;

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.Resources;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.table.mapping.Glob;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.PutCode;
 
 /** The profiles that a reader may use, in the order in which they are tried. Immutable. */
 public final class Profiles {

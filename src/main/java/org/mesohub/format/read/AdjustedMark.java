@@ -2,7 +2,7 @@ package org.mesohub.format.read;
 
 import java.util.Map;
 import org.mesohub.format.FormatException;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Refuses a download that marks values as adjusted: as observations, they would be adjusted again.

@@ -11,10 +11,10 @@ import org.mesohub.format.Reject;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.StationRecord;
 import org.mesohub.format.TableSensors;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.WholeReports;
+import org.mesohub.observation.notice.Notice;
 
 /** The base of sink decorators: forwards every call. */
 public abstract class ForwardingSink implements RowSink {

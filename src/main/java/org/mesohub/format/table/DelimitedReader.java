@@ -14,7 +14,7 @@ import org.mesohub.format.text.LineCutter;
 import org.mesohub.format.text.LineDecoder;
 import org.mesohub.format.text.LineRules;
 import org.mesohub.format.text.LineSplitter;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * The reader of all delimited tables. It detects the separator from the first lines, samples the

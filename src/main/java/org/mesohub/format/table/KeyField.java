@@ -8,8 +8,8 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.text.CsvFields;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * The station or network of each row: from columns, or else a constant. Ids cannot contain blanks,

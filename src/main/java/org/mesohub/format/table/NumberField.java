@@ -14,9 +14,6 @@ import org.mesohub.format.table.evidence.ColumnReading;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.text.CsvFields;
 import org.mesohub.format.text.FieldText;
-import org.mesohub.notice.Argument;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
@@ -25,6 +22,9 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * A column of numbers. An empty cell is absent. Declared codes, words such as NaN, and impossible

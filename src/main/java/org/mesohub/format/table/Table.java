@@ -17,7 +17,7 @@ import org.mesohub.format.read.LongValues;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.heading.UnitNames;
-import org.mesohub.notice.Notice;
+import org.mesohub.observation.notice.Notice;
 
 /** A sample seen under one heading: the names and units of its columns, and its first rows. */
 public final class Table {

@@ -16,9 +16,9 @@ import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.RejectReporter;
 import org.mesohub.format.table.time.DateOrder;
 import org.mesohub.format.text.LineDecoder;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
 
 /** The state of one input that all its tables share. */
 public final class TableContext {

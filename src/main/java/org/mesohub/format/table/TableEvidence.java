@@ -26,13 +26,13 @@ import org.mesohub.format.table.evidence.Replacements;
 import org.mesohub.format.table.evidence.Steps;
 import org.mesohub.format.table.evidence.ValueCheck;
 import org.mesohub.format.table.evidence.ValueSample;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Gathers evidence from all rows of a table, and judges their reading at its end. A contradiction

@@ -13,9 +13,9 @@ import org.mesohub.format.read.LocalTimeResolver;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.ZoneNames;
 import org.mesohub.format.text.FieldText;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Converts a table's timestamps to instants: by their own offset, else by the zone that the header

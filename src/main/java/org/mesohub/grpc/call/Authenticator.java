@@ -4,11 +4,11 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.http.HttpServerRequest;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.access.RefusalLog;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 import org.mesohub.api.Refusal;
 import org.mesohub.api.Right;
+import org.mesohub.api.access.RefusalLog;
 import org.mesohub.grpc.Principal;
 
 /** Authenticates and authorizes the callers of a port. Thread-safe. */

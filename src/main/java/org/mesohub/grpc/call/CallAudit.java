@@ -13,11 +13,11 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.access.Audit;
-import org.mesohub.access.RefusalLog;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Refusal;
 import org.mesohub.api.Right;
+import org.mesohub.api.access.Audit;
+import org.mesohub.api.access.RefusalLog;
 import org.mesohub.proto.v1.ScrubRequest;
 
 /**

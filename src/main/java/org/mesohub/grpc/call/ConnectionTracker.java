@@ -16,7 +16,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.admission.Shares;
+import org.mesohub.api.admission.Shares;
 import org.mesohub.grpc.PortLimits;
 import org.mesohub.http.StallWatch;
 import org.slf4j.Logger;

@@ -9,12 +9,12 @@ import io.vertx.grpc.common.GrpcStatus;
 import io.vertx.grpc.server.StatusException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.admission.SendBudget;
 import org.mesohub.grpc.PortGuard;
 import org.mesohub.grpc.wire.GrpcDeframer;
 import org.mesohub.grpc.wire.Messages;
-import org.mesohub.heap.HeapPool;
+import org.mesohub.support.heap.HeapPool;
 
 /**
  * Wraps a call's HTTP request so that it delivers only complete gRPC messages. This accounts for

@@ -1,10 +1,10 @@
 package org.mesohub.grpc.call;
 
-import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.admission.Shares;
 import org.mesohub.grpc.wire.Messages;
-import org.mesohub.heap.HeapPlan;
-import org.mesohub.heap.HeapPool;
+import org.mesohub.support.heap.HeapPlan;
+import org.mesohub.support.heap.HeapPool;
 
 /**
  * Charges the complete messages of one call to its caller, until the call ends. A stream is read

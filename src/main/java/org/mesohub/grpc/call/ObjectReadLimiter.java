@@ -3,10 +3,10 @@ package org.mesohub.grpc.call;
 import io.vertx.core.Future;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.mesohub.admission.RelayTurns;
-import org.mesohub.admission.Turns;
 import org.mesohub.api.Caller;
-import org.mesohub.concurrent.Futures;
+import org.mesohub.api.admission.RelayTurns;
+import org.mesohub.api.admission.Turns;
+import org.mesohub.support.concurrent.Futures;
 
 /**
  * Limits concurrent downloads of local and remote objects, with fair queueing by caller. Each

@@ -8,9 +8,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cache.Page;
-import org.mesohub.cache.Pages;
-import org.mesohub.concurrent.Futures;
+import org.mesohub.query.cache.Page;
+import org.mesohub.query.cache.Pages;
+import org.mesohub.support.concurrent.Futures;
 
 /**
  * Writes a response stream with back-pressure: requests further messages only when the client has

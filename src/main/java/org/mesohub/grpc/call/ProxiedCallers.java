@@ -6,10 +6,10 @@ import io.vertx.core.MultiMap;
 import java.net.URLDecoder;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.access.RefusalLog;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 import org.mesohub.api.Right;
+import org.mesohub.api.access.RefusalLog;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.Principals;
 

@@ -6,11 +6,11 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.Reach;
-import org.mesohub.cache.Form;
-import org.mesohub.cache.Pages;
-import org.mesohub.cache.ResultCache;
 import org.mesohub.http.PartialPolicy;
 import org.mesohub.proto.v1.Scope;
+import org.mesohub.query.cache.Form;
+import org.mesohub.query.cache.Pages;
+import org.mesohub.query.cache.ResultCache;
 
 /** Applies a call's read options: its scope, its deadline and {@code cache-control: no-cache}. */
 public final class ReadCalls {
@@ -25,9 +25,9 @@ public final class ReadCalls {
   public static Reach reach(Call call, Scope scope) {
     return new Reach(
         switch (scope) {
-          case SCOPE_UNSPECIFIED, SCOPE_AUTO -> org.mesohub.routing.Scope.AUTO;
-          case SCOPE_LOCAL -> org.mesohub.routing.Scope.LOCAL;
-          case SCOPE_ALL -> org.mesohub.routing.Scope.ALL;
+          case SCOPE_UNSPECIFIED, SCOPE_AUTO -> org.mesohub.api.routing.Scope.AUTO;
+          case SCOPE_LOCAL -> org.mesohub.api.routing.Scope.LOCAL;
+          case SCOPE_ALL -> org.mesohub.api.routing.Scope.ALL;
           case UNRECOGNIZED ->
               throw invalid("scope: expected one of SCOPE_LOCAL, SCOPE_AUTO and SCOPE_ALL");
         },

@@ -11,12 +11,12 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.Listed;
 import org.mesohub.api.NodeApi;
-import org.mesohub.catalog.DayEntry;
+import org.mesohub.api.routing.NetworkAccess;
 import org.mesohub.grpc.Principal;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.Selection;
-import org.mesohub.routing.NetworkAccess;
+import org.mesohub.storage.catalog.DayEntry;
+import org.mesohub.storage.scan.Selection;
 
 /**
  * Decides what legacy (2018) callers may read and whose queries are forwarded. That protocol has no

@@ -15,8 +15,6 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.Reach;
-import org.mesohub.cache.Form;
-import org.mesohub.cache.ResultCache;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.ContractCsvWriter;
@@ -36,12 +34,14 @@ import org.mesohub.proto.contract.Request;
 import org.mesohub.proto.contract.Response;
 import org.mesohub.proto.contract.StatusCode;
 import org.mesohub.proto.v1.Scope;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.Channels;
-import org.mesohub.query.Query;
-import org.mesohub.query.Selection;
-import org.mesohub.read.Notices;
-import org.mesohub.read.ReadContext;
+import org.mesohub.query.cache.Form;
+import org.mesohub.query.cache.ResultCache;
+import org.mesohub.query.context.Notices;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Channels;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
 
 /**
  * Serves {@code getHandler} of the legacy (2018) protocol.
@@ -138,7 +138,7 @@ record LegacyGet(
         ReadContext.of(node, federation, caller, Duration.ZERO, Notices.acceptingFailures());
     ReadContext reaching =
         route == Route.FEDERATED
-            ? reader.reaching(new Reach(org.mesohub.routing.Scope.AUTO, caller.deadlineNanos()))
+            ? reader.reaching(new Reach(org.mesohub.api.routing.Scope.AUTO, caller.deadlineNanos()))
             : reader;
     var encoding =
         new Form.Kind(

@@ -11,7 +11,6 @@ import org.mesohub.api.ObjectApi;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
-import org.mesohub.concurrent.Futures;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
 import org.mesohub.grpc.wire.MessageBytes;
@@ -20,6 +19,7 @@ import org.mesohub.proto.contract.PutRequest;
 import org.mesohub.proto.contract.Request;
 import org.mesohub.proto.contract.Response;
 import org.mesohub.proto.contract.StatusCode;
+import org.mesohub.support.concurrent.Futures;
 
 /**
  * Serves one {@code putHandler} call of the legacy (2018) protocol. One stream is one put, of rows

@@ -3,8 +3,6 @@ package org.mesohub.grpc.legacy;
 import io.vertx.core.Future;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cache.Page;
-import org.mesohub.cache.Pages;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.service.QueryResponseStream;
@@ -12,6 +10,8 @@ import org.mesohub.grpc.wire.Messages;
 import org.mesohub.proto.contract.Response;
 import org.mesohub.proto.contract.StatusCode;
 import org.mesohub.proto.v1.QueryResponse;
+import org.mesohub.query.cache.Page;
+import org.mesohub.query.cache.Pages;
 
 /**
  * A response stream of the legacy (2018) protocol. The last page holds the peers' outcomes, which

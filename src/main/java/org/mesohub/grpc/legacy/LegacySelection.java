@@ -15,9 +15,9 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.contract.QueryParams;
-import org.mesohub.query.Condition;
-import org.mesohub.query.Condition.Op;
-import org.mesohub.query.Selection;
+import org.mesohub.storage.scan.Condition;
+import org.mesohub.storage.scan.Condition.Op;
+import org.mesohub.storage.scan.Selection;
 
 /** Converts the query parameters of the legacy (2018) protocol to a {@code Selection}. */
 final class LegacySelection {

@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Right;
-import org.mesohub.cache.ResultCache;
 import org.mesohub.grpc.ContractDays;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ObjectReadLimiter;
@@ -19,6 +18,7 @@ import org.mesohub.proto.contract.ReplicationRequest;
 import org.mesohub.proto.contract.Request;
 import org.mesohub.proto.contract.Response;
 import org.mesohub.proto.contract.StatusCode;
+import org.mesohub.query.cache.ResultCache;
 
 /** Implements {@code grpcComm.CommunicationService}, the legacy (2018) protocol. */
 public record LegacyService(NodeApi node) {

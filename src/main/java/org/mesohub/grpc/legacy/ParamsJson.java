@@ -16,7 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import org.mesohub.query.Condition.Op;
+import org.mesohub.storage.scan.Condition.Op;
 
 /**
  * Reads the conditions of the 2018 contract: {@code [{"lhs":"TMPF","op":"gt","rhs":"0"}, ...]}.

@@ -11,6 +11,8 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Copied;
 import org.mesohub.api.FederationApi.Reachable;
 import org.mesohub.api.FederationApi.Told;
+import org.mesohub.api.routing.About;
+import org.mesohub.api.routing.Digest;
 import org.mesohub.grpc.AnnouncementCodec;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.call.Call;
@@ -20,8 +22,6 @@ import org.mesohub.proto.v1.DigestPiece;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.DigestsRequest;
 import org.mesohub.proto.v1.KnownDigest;
-import org.mesohub.routing.About;
-import org.mesohub.routing.Digest;
 
 /**
  * Serves a digest subscription: streams what this cluster holds and which clusters it reaches, at

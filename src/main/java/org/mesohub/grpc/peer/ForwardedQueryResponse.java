@@ -8,7 +8,6 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PeerOutcome;
-import org.mesohub.cache.Page;
 import org.mesohub.grpc.AnswerMessage;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.FederationCodec;
@@ -18,7 +17,8 @@ import org.mesohub.grpc.service.ObservationReads;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.proto.v1.PeerOutcomes;
 import org.mesohub.proto.v1.QueryResponse;
-import org.mesohub.query.AnswerBatch;
+import org.mesohub.query.cache.Page;
+import org.mesohub.storage.scan.AnswerBatch;
 
 /**
  * Writes the response to a query forwarded by another cluster. Failures of clusters behind this one

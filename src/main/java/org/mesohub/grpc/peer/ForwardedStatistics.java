@@ -5,19 +5,19 @@ import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.MergedStatistics;
 import org.mesohub.api.SplitRead;
 import org.mesohub.api.StatisticsPart;
-import org.mesohub.cache.Page;
 import org.mesohub.grpc.PeerStatisticsCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.wire.ResponseCodec;
+import org.mesohub.observation.station.Disclosures;
 import org.mesohub.proto.v1.PeerStatistics;
 import org.mesohub.proto.v1.QueryResponse;
-import org.mesohub.query.QueryEdits;
-import org.mesohub.station.Disclosures;
-import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.query.cache.Page;
+import org.mesohub.query.question.MergedStatistics;
+import org.mesohub.storage.scan.QueryEdits;
+import org.mesohub.weather.statistics.StatisticsRow;
 
 /**
  * Writes the statistics that another cluster has requested, with heartbeats until they are ready.

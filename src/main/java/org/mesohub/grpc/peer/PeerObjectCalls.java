@@ -6,6 +6,7 @@ import java.util.function.Supplier;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.FoundObject;
 import org.mesohub.api.ObjectApi;
+import org.mesohub.api.routing.Digest;
 import org.mesohub.grpc.ObjectCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.ObjectReadLimiter;
@@ -13,7 +14,6 @@ import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.service.ObjectResponses;
 import org.mesohub.proto.v1.RelayedObject;
 import org.mesohub.proto.v1.RelayedObjects;
-import org.mesohub.routing.Digest;
 
 /** Serves other clusters' requests for objects and object lists. */
 record PeerObjectCalls(FederationApi federation, ObjectReadLimiter limiter) {

@@ -16,6 +16,13 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Given;
 import org.mesohub.api.FederationApi.GivenPart;
 import org.mesohub.api.FederationApi.PulledCopy;
+import org.mesohub.api.routing.AccessRules;
+import org.mesohub.api.routing.Choice;
+import org.mesohub.api.routing.DaysPart;
+import org.mesohub.api.routing.Grant;
+import org.mesohub.api.routing.PassCursor;
+import org.mesohub.api.routing.PassCursor.ChoiceId;
+import org.mesohub.api.routing.Sharing;
 import org.mesohub.grpc.PassedCodec;
 import org.mesohub.grpc.PeerEditCodec;
 import org.mesohub.grpc.VersionCodec;
@@ -24,18 +31,11 @@ import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.station.Disclosures;
 import org.mesohub.proto.v1.GiveRequest;
 import org.mesohub.proto.v1.GivenRows;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.routing.AccessRules;
-import org.mesohub.routing.Choice;
-import org.mesohub.routing.DaysPart;
-import org.mesohub.routing.Grant;
-import org.mesohub.routing.PassCursor;
-import org.mesohub.routing.PassCursor.ChoiceId;
-import org.mesohub.routing.Sharing;
-import org.mesohub.segment.Tombstone;
-import org.mesohub.station.Disclosures;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.segment.Tombstone;
 
 /**
  * Serves {@code Give} of {@code mesohub.v1.FederationService}: streams the rows that another

@@ -13,13 +13,13 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.LinkEnd;
+import org.mesohub.api.routing.Traffic;
 import org.mesohub.grpc.LinkKeepalive;
 import org.mesohub.grpc.TunnelSocket;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
 import org.mesohub.proto.v1.LinkHello;
 import org.mesohub.proto.v1.LinkMessage;
-import org.mesohub.routing.Traffic;
 
 /**
  * Serves a call that carries one connection, and represents its dialling end as a {@code LinkEnd}.

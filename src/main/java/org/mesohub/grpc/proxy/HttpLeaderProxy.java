@@ -24,7 +24,7 @@ import org.mesohub.http.HttpVerticle;
 import org.mesohub.http.PartialPolicy;
 import org.mesohub.http.PublicUrl;
 import org.mesohub.http.Responses;
-import org.mesohub.placement.Member;
+import org.mesohub.storage.placement.Member;
 
 /**
  * Proxies plain HTTP data requests to the leader, whose state is current, while this node does not

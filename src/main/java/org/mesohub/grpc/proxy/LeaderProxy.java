@@ -25,7 +25,7 @@ import org.mesohub.grpc.call.PeekedRequest;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.http.StallWatch;
-import org.mesohub.placement.Member;
+import org.mesohub.storage.placement.Member;
 
 /**
  * Proxies leader-only calls to the leader while this node does not lead, as byte streams in both

@@ -25,10 +25,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.admission.SendBudget;
-import org.mesohub.admission.SendBudget.Charge;
-import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.admission.SendBudget;
+import org.mesohub.api.admission.SendBudget.Charge;
+import org.mesohub.api.admission.Shares;
 import org.mesohub.grpc.Leadership;
 import org.mesohub.grpc.PortGuard;
 import org.mesohub.grpc.RelayOptions;
@@ -37,8 +37,8 @@ import org.mesohub.grpc.call.ConnectionTracker;
 import org.mesohub.grpc.call.KeepAlive;
 import org.mesohub.grpc.call.LeaderMethod;
 import org.mesohub.http.Outflow;
-import org.mesohub.placement.Member;
-import org.mesohub.tls.PeerTls;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.support.tls.PeerTls;
 
 /**
  * The proxy's HTTP/2 client for the internal ports of other nodes. It opens one connection per node

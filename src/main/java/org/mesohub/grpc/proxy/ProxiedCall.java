@@ -29,7 +29,7 @@ import org.mesohub.grpc.call.StatusMessage;
 import org.mesohub.grpc.wire.GrpcTimeout;
 import org.mesohub.http.Outflow;
 import org.mesohub.http.StallWatch;
-import org.mesohub.placement.Member;
+import org.mesohub.storage.placement.Member;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

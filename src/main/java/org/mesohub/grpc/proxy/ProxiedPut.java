@@ -25,10 +25,10 @@ import org.mesohub.grpc.wire.ColumnCodec;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.placement.Member;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutRequest;
-import org.mesohub.segment.MeaningsCodec;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.segment.MeaningsCodec;
 
 /**
  * Sends small puts that did not arrive as calls to the leader's internal port, for a principal whom

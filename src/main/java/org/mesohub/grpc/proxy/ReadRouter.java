@@ -12,7 +12,7 @@ import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.SharedReads;
 import org.mesohub.grpc.call.BarrierMark;
 import org.mesohub.grpc.call.ProxyHeaders;
-import org.mesohub.placement.Member;
+import org.mesohub.storage.placement.Member;
 
 /**
  * Routes the reads that any member may answer. Call it on the request's event loop.

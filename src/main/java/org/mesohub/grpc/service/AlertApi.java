@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.access.NetworkView;
 import org.mesohub.api.Alerts;
 import org.mesohub.api.Alerts.DestinationState;
 import org.mesohub.api.Alerts.RuleState;
@@ -19,13 +18,14 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.Right;
-import org.mesohub.config.AlertSettings;
+import org.mesohub.api.access.NetworkView;
+import org.mesohub.api.config.AlertSettings;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
-import org.mesohub.notice.Audience;
-import org.mesohub.notice.ChangeCode;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.notice.Audience;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.AlertDefinition;
 import org.mesohub.proto.v1.AlertDestination;
 import org.mesohub.proto.v1.AlertReplay;
@@ -38,7 +38,7 @@ import org.mesohub.proto.v1.RemoveAlertRequest;
 import org.mesohub.proto.v1.SettingChange;
 import org.mesohub.proto.v1.TestAlertsRequest;
 import org.mesohub.proto.v1.TestAlertsResponse;
-import org.mesohub.retrieval.ApiErrors;
+import org.mesohub.query.local.ApiErrors;
 
 /**
  * Serves {@code mesohub.v1.AlertService}. A caller who is limited to some networks sees the rules

@@ -8,6 +8,7 @@ import org.mesohub.Internal;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.Right;
+import org.mesohub.api.settings.RememberedAnswers;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.proto.v1.AnswerServiceGrpcService;
@@ -16,8 +17,7 @@ import org.mesohub.proto.v1.ListAnswersRequest;
 import org.mesohub.proto.v1.ListAnswersResponse;
 import org.mesohub.proto.v1.SetAnswersRequest;
 import org.mesohub.proto.v1.SettingChange;
-import org.mesohub.retrieval.ApiErrors;
-import org.mesohub.settings.RememberedAnswers;
+import org.mesohub.query.local.ApiErrors;
 
 /** Serves {@code mesohub.v1.AnswerService}. */
 @Internal

@@ -21,7 +21,7 @@ import org.mesohub.proto.v1.RepairRequest;
 import org.mesohub.proto.v1.RepairResponse;
 import org.mesohub.proto.v1.RestoreResponse;
 import org.mesohub.proto.v1.StatusResponse;
-import org.mesohub.segment.ChunkId;
+import org.mesohub.storage.segment.ChunkId;
 
 /** Serves {@code mesohub.v1.BackupService}. */
 public final class BackupApi {

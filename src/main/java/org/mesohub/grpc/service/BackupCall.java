@@ -26,7 +26,7 @@ import org.mesohub.proto.v1.BackupIds;
 import org.mesohub.proto.v1.BackupRequest;
 import org.mesohub.proto.v1.BackupResponse;
 import org.mesohub.proto.v1.BackupWant;
-import org.mesohub.segment.ChunkId;
+import org.mesohub.storage.segment.ChunkId;
 
 /**
  * Serves one {@code Backup} call: streams header, catalogue and chunk ids at the client's pace,

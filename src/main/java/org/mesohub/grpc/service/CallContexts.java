@@ -4,24 +4,24 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.access.NetworkDescriptions;
-import org.mesohub.analysis.Answerer;
-import org.mesohub.analysis.Owners;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Reach;
+import org.mesohub.api.access.NetworkDescriptions;
+import org.mesohub.api.routing.Ticket;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.ProxyHeaders;
 import org.mesohub.grpc.call.ReadCalls;
 import org.mesohub.http.WebGuard;
+import org.mesohub.observation.station.Edit;
 import org.mesohub.proto.v1.Scope;
-import org.mesohub.read.Notices;
-import org.mesohub.read.ReadContext;
-import org.mesohub.routing.Ticket;
-import org.mesohub.station.Edit;
+import org.mesohub.query.context.Notices;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.query.question.Answerer;
+import org.mesohub.query.question.Owners;
 
 /**
  * Opens the {@link ReadContext} of a call, which ends with it. A failed peer marks a response, and
@@ -96,7 +96,7 @@ public record CallContexts(
                 caller,
                 Duration.ZERO,
                 Notices.acceptingFailures())
-            .reaching(new Reach(org.mesohub.routing.Scope.LOCAL, deadline, call::cleanup));
+            .reaching(new Reach(org.mesohub.api.routing.Scope.LOCAL, deadline, call::cleanup));
     call.cleanup(context.hold());
     return answerer(context, behind);
   }

@@ -3,8 +3,6 @@ package org.mesohub.grpc.service;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.grpc.server.Service;
 import java.util.concurrent.CompletableFuture;
-import org.mesohub.analysis.CheckQuery;
-import org.mesohub.analysis.Question;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.CheckCodec;
 import org.mesohub.grpc.QuestionCodec;
@@ -13,12 +11,14 @@ import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
-import org.mesohub.notice.Notice;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.CheckRequest;
 import org.mesohub.proto.v1.CheckResponse;
 import org.mesohub.proto.v1.CheckServiceGrpcService;
-import org.mesohub.read.Notices;
-import org.mesohub.read.ReadContext;
+import org.mesohub.query.context.Notices;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.query.question.CheckQuery;
+import org.mesohub.query.question.Question;
 
 /** Serves {@code mesohub.v1.CheckService}. */
 public record CheckApi(CallContexts contexts) {

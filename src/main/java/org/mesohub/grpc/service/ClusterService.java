@@ -12,7 +12,6 @@ import org.mesohub.api.ClusterApi.Reign;
 import org.mesohub.api.Right;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.call.ServiceContext;
-import org.mesohub.placement.Member;
 import org.mesohub.proto.v1.AddNodeRequest;
 import org.mesohub.proto.v1.ClusterServiceGrpcService;
 import org.mesohub.proto.v1.ClusterStatusRequest;
@@ -23,6 +22,7 @@ import org.mesohub.proto.v1.NodeChange;
 import org.mesohub.proto.v1.RemoveNodeRequest;
 import org.mesohub.proto.v1.TransferLeadershipRequest;
 import org.mesohub.proto.v1.TransferLeadershipResponse;
+import org.mesohub.storage.placement.Member;
 
 /** Serves {@code mesohub.v1.ClusterService}. */
 public final class ClusterService {

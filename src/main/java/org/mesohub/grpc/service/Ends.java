@@ -5,8 +5,8 @@ import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.proto.v1.QueryEnd;
-import org.mesohub.query.AnswerSources;
-import org.mesohub.read.Notices;
+import org.mesohub.query.context.Notices;
+import org.mesohub.storage.scan.AnswerSources;
 
 /** Makes the last message of a read. */
 final class Ends {

@@ -11,22 +11,22 @@ import java.time.ZoneId;
 import java.util.HashSet;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.Answerer;
-import org.mesohub.analysis.Question;
-import org.mesohub.analysis.ResultSummary;
 import org.mesohub.api.NoticeCodec;
-import org.mesohub.cache.Page;
-import org.mesohub.cache.Pages;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.wire.MessageBytes;
 import org.mesohub.grpc.wire.Messages;
 import org.mesohub.grpc.wire.RequestCodec;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.TimeExpression;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.Explain;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.StatsResponse;
+import org.mesohub.query.cache.Page;
+import org.mesohub.query.cache.Pages;
+import org.mesohub.query.question.Answerer;
+import org.mesohub.query.question.Question;
+import org.mesohub.query.question.ResultSummary;
 
 /**
  * Serves the field {@code explain} of one request. Notices are added after the result cache,

@@ -7,11 +7,10 @@ import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.admission.Shares;
-import org.mesohub.analysis.StoredNames;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NewRounds;
 import org.mesohub.api.NewRounds.Round;
+import org.mesohub.api.admission.Shares;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
@@ -20,9 +19,10 @@ import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.http.WebGuard;
 import org.mesohub.proto.v1.FollowRequest;
 import org.mesohub.proto.v1.QueryResponse;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.Query;
-import org.mesohub.read.ReadContext;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.query.question.StoredNames;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Query;
 
 /**
  * Serves {@code Follow} of {@code mesohub.v1.ObservationService}: streams new rows until the client

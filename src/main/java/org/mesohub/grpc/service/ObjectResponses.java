@@ -19,7 +19,7 @@ import org.mesohub.proto.v1.ListObjectsRequest;
 import org.mesohub.proto.v1.ListObjectsResponse;
 import org.mesohub.proto.v1.ObjectInfo;
 import org.mesohub.proto.v1.PutObjectHeader;
-import org.mesohub.segment.ChunkId;
+import org.mesohub.storage.segment.ChunkId;
 
 /** Converts the messages of object calls to and from protobuf, and writes their responses. */
 public final class ObjectResponses {

@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.Right;
-import org.mesohub.cache.ResultCache;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.call.ServiceContext;
@@ -39,7 +38,8 @@ import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatusRequest;
 import org.mesohub.proto.v1.TokenInfo;
-import org.mesohub.query.Selection;
+import org.mesohub.query.cache.ResultCache;
+import org.mesohub.storage.scan.Selection;
 
 /** Serves {@code mesohub.v1.ObservationService}. */
 public final class ObservationApi {

@@ -15,12 +15,12 @@ import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ServiceContext;
-import org.mesohub.overview.Overview;
 import org.mesohub.proto.v1.OverviewHeader;
 import org.mesohub.proto.v1.OverviewResponse;
 import org.mesohub.proto.v1.OverviewServiceGrpcService;
-import org.mesohub.read.Notices;
-import org.mesohub.read.ReadContext;
+import org.mesohub.query.context.Notices;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.weather.overview.Overview;
 
 /** Serves {@code mesohub.v1.OverviewService}. */
 public final class OverviewApi {

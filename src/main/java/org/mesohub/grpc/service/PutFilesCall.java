@@ -13,7 +13,6 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutSession;
-import org.mesohub.concurrent.Futures;
 import org.mesohub.grpc.StatusText;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Inbound;
@@ -22,6 +21,7 @@ import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutRequest;
+import org.mesohub.support.concurrent.Futures;
 
 /**
  * One {@code PutFiles} call: a series of puts, whose outcomes are sent in order up to the first

@@ -9,7 +9,6 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
-import org.mesohub.cache.Form;
 import org.mesohub.format.BatchWriter;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
@@ -17,13 +16,14 @@ import org.mesohub.format.RowStyle;
 import org.mesohub.grpc.call.PeerFailures;
 import org.mesohub.grpc.wire.BatchEncoder;
 import org.mesohub.grpc.wire.ResponseCodec;
+import org.mesohub.http.wire.table.GenericWriter;
+import org.mesohub.http.wire.table.OutputFormat;
 import org.mesohub.observation.Provenance;
 import org.mesohub.proto.v1.QueryResponse;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.HistoryColumns;
-import org.mesohub.read.Notices;
-import org.mesohub.web.table.GenericWriter;
-import org.mesohub.web.table.OutputFormat;
+import org.mesohub.query.cache.Form;
+import org.mesohub.query.context.Notices;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.HistoryColumns;
 
 /** Encodes a result as {@code mesohub.v1.QueryResponse} messages: a header, batches, an end. */
 final class QueryResponseEncoder implements Form {

@@ -5,11 +5,11 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cache.Page;
-import org.mesohub.cache.Pages;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.wire.ResponseCodec;
 import org.mesohub.proto.v1.QueryResponse;
+import org.mesohub.query.cache.Page;
+import org.mesohub.query.cache.Pages;
 
 /**
  * Adapts a stream of {@code mesohub.v1.QueryResponse} messages to one call. They may be cached or

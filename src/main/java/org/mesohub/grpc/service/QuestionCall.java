@@ -7,24 +7,24 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import org.mesohub.analysis.Answerer;
-import org.mesohub.analysis.Gathering;
-import org.mesohub.analysis.Owners;
-import org.mesohub.analysis.Question;
-import org.mesohub.analysis.StationResults;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Packed;
 import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.routing.Ticket;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.GuestRules;
 import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.grpc.ResultsCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
+import org.mesohub.observation.station.Edit;
 import org.mesohub.proto.v1.RelayedQuestion;
 import org.mesohub.proto.v1.ResultPiece;
-import org.mesohub.routing.Ticket;
-import org.mesohub.station.Edit;
+import org.mesohub.query.question.Answerer;
+import org.mesohub.query.question.Gathering;
+import org.mesohub.query.question.Owners;
+import org.mesohub.query.question.Question;
+import org.mesohub.query.question.StationResults;
 
 /**
  * Serves {@code FederationService.Ask}: answers as for a token that is limited to the networks that

@@ -11,7 +11,7 @@ import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.StationsRequest;
-import org.mesohub.query.Selection;
+import org.mesohub.storage.scan.Selection;
 
 /** {@code Stations} with {@code skip_damaged}: the stations of intact chunks, then the failure. */
 final class ReadableStationsCall {

@@ -7,16 +7,9 @@ import io.vertx.grpc.server.Service;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.Answerer;
-import org.mesohub.analysis.Question;
-import org.mesohub.analysis.ReportAnswer;
-import org.mesohub.analysis.WorkbookQuery;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.Right;
-import org.mesohub.cache.Page;
-import org.mesohub.cache.Pages;
-import org.mesohub.cache.ResultCache;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.grpc.ReportCodec;
@@ -27,9 +20,16 @@ import org.mesohub.proto.v1.ReportResponse;
 import org.mesohub.proto.v1.ReportServiceGrpcService;
 import org.mesohub.proto.v1.WorkbookRequest;
 import org.mesohub.proto.v1.WorkbookResponse;
-import org.mesohub.read.Notices;
-import org.mesohub.read.ReadContext;
-import org.mesohub.report.Report;
+import org.mesohub.query.cache.Page;
+import org.mesohub.query.cache.Pages;
+import org.mesohub.query.cache.ResultCache;
+import org.mesohub.query.context.Notices;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.query.question.Answerer;
+import org.mesohub.query.question.Question;
+import org.mesohub.query.question.ReportAnswer;
+import org.mesohub.query.question.WorkbookQuery;
+import org.mesohub.weather.report.Report;
 
 /** Serves {@code mesohub.v1.ReportService}. */
 public record ReportApi(CallContexts contexts, ResultCache results) {

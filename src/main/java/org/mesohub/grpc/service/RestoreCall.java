@@ -13,8 +13,8 @@ import org.mesohub.grpc.wire.MessageBytes;
 import org.mesohub.proto.v1.BackupChunk;
 import org.mesohub.proto.v1.RestoreChunks;
 import org.mesohub.proto.v1.RestoreRequest;
-import org.mesohub.segment.ChunkId;
-import org.mesohub.store.ChunkStore.Blob;
+import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.store.ChunkStore.Blob;
 
 /** One {@code Restore}: header, catalogue, chunks, each processed before the next is read. */
 final class RestoreCall {

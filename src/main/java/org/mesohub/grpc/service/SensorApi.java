@@ -20,8 +20,8 @@ import org.mesohub.proto.v1.ListSensorsResponse;
 import org.mesohub.proto.v1.SensorServiceGrpcService;
 import org.mesohub.proto.v1.SetSensorsRequest;
 import org.mesohub.proto.v1.SetSensorsResponse;
-import org.mesohub.retrieval.ApiErrors;
-import org.mesohub.retrieval.IdleThreads;
+import org.mesohub.query.local.ApiErrors;
+import org.mesohub.query.local.IdleThreads;
 
 /** Serves {@code mesohub.v1.SensorService}. */
 @Internal

@@ -5,21 +5,21 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.Answerer;
-import org.mesohub.analysis.Question;
-import org.mesohub.analysis.StatisticsAnswer;
 import org.mesohub.api.PreparedRead;
-import org.mesohub.cache.Page;
-import org.mesohub.cache.Pages;
-import org.mesohub.cache.ResultCache;
 import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.Outbound;
 import org.mesohub.grpc.call.ReadCalls;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.proto.v1.StatsRequest;
-import org.mesohub.query.Query;
-import org.mesohub.read.ReadContext;
+import org.mesohub.query.cache.Page;
+import org.mesohub.query.cache.Pages;
+import org.mesohub.query.cache.ResultCache;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.query.question.Answerer;
+import org.mesohub.query.question.Question;
+import org.mesohub.query.question.StatisticsAnswer;
+import org.mesohub.storage.scan.Query;
 
 /** Serves {@code Stats}. */
 record StatsCall(CallContexts contexts, ResultCache results) {

@@ -10,18 +10,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.StatisticsResult;
-import org.mesohub.cache.Page;
-import org.mesohub.cache.Pages;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.grpc.StatisticsCodec;
 import org.mesohub.grpc.call.PeerFailures;
-import org.mesohub.notice.Notice;
+import org.mesohub.http.wire.statistics.StatisticsTable;
+import org.mesohub.http.wire.table.ArrowWriter;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.StatsResponse;
-import org.mesohub.read.Notices;
-import org.mesohub.statistics.StatisticsRow;
-import org.mesohub.web.statistics.StatisticsTable;
-import org.mesohub.web.table.ArrowWriter;
+import org.mesohub.query.cache.Page;
+import org.mesohub.query.cache.Pages;
+import org.mesohub.query.context.Notices;
+import org.mesohub.query.question.StatisticsResult;
+import org.mesohub.weather.statistics.StatisticsRow;
 
 /**
  * The messages of a {@code Stats} response, one to a page. An empty page comes first, by which a

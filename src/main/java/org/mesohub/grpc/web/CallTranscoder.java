@@ -20,10 +20,9 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Right;
-import org.mesohub.concurrent.WorkerPools;
+import org.mesohub.api.admission.SendBudget;
 import org.mesohub.grpc.PortGuard;
 import org.mesohub.grpc.call.LeaderMethod;
 import org.mesohub.grpc.call.PeekedRequest;
@@ -33,7 +32,8 @@ import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.http.Completeness;
 import org.mesohub.http.PartialPolicy;
 import org.mesohub.http.Responses;
-import org.mesohub.query.InvalidQueryException;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.support.concurrent.WorkerPools;
 
 /**
  * Transcodes gRPC-Web and JSON calls to native gRPC calls, so that authorization, limits and

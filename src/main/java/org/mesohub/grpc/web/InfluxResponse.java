@@ -9,8 +9,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.grpc.InfluxState;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.ClockReading;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.PutResponse;
 
 /**

@@ -15,7 +15,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Provenance;
 import org.mesohub.proto.v1.QueryResponse;
-import org.mesohub.query.HistoryColumns;
+import org.mesohub.storage.scan.HistoryColumns;
 
 /**
  * Converts a stream of {@code mesohub.v1.QueryResponse} to JSON lines: headers and ends in

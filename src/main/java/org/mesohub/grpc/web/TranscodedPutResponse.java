@@ -13,7 +13,7 @@ import org.mesohub.grpc.StatusText;
 import org.mesohub.grpc.call.Call;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.grpc.wire.GrpcDeframer;
-import org.mesohub.notice.Notice;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.PutResponse;
 
 /** Collects the response of a gRPC put, for a subclass to report over HTTP. */

@@ -21,10 +21,10 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.GivenColumns;
 import org.mesohub.api.PutOptions;
 import org.mesohub.grpc.wire.RequestCodec;
-import org.mesohub.hash.Sha256;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutToken;
+import org.mesohub.support.hash.Sha256;
 
 /**
  * The options of an upload, from its URL and its idempotency key.

@@ -10,7 +10,7 @@ import org.mesohub.api.NoticeCodec;
 import org.mesohub.grpc.GrpcMetrics;
 import org.mesohub.grpc.call.RawStatus;
 import org.mesohub.http.Responses;
-import org.mesohub.notice.Notice;
+import org.mesohub.observation.notice.Notice;
 
 /** Sends the one response of an upload, which may precede the end of its body. */
 final class UploadReply {

@@ -7,7 +7,7 @@ import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.access.TrustedProxies;
+import org.mesohub.api.access.TrustedProxies;
 
 /**
  * Presents an upload as a native gRPC put to the local service or the leader. Pausing it pauses the

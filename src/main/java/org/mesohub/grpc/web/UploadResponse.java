@@ -5,7 +5,7 @@ import io.vertx.core.http.HttpServerRequest;
 import io.vertx.grpc.common.GrpcStatus;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.grpc.MessageJson;
-import org.mesohub.notice.Notice;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.proto.v1.PutResponse;
 
 /** Transcodes the response of a gRPC put to the status and the JSON report of an upload. */

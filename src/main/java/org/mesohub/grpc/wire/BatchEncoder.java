@@ -12,9 +12,9 @@ import org.mesohub.proto.v1.Cells;
 import org.mesohub.proto.v1.ColumnBatch;
 import org.mesohub.proto.v1.Source;
 import org.mesohub.proto.v1.Station;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.RowSources;
-import org.mesohub.segment.Origin;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.RowSources;
+import org.mesohub.storage.segment.Origin;
 
 /** Writes result batches as {@code mesohub.v1.ColumnBatch}. Runs on worker threads. */
 public final class BatchEncoder {

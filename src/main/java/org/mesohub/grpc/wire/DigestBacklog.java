@@ -12,8 +12,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.routing.Digest;
 import org.mesohub.proto.v1.DigestPiece;
-import org.mesohub.routing.Digest;
 
 /**
  * Tracks which digests a subscribing cluster has been sent and which are pending. Digests go one at

@@ -8,7 +8,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import java.io.IOException;
 import java.util.function.LongConsumer;
 import org.mesohub.api.ApiException;
-import org.mesohub.heap.HeapPool;
+import org.mesohub.support.heap.HeapPool;
 
 /** The limits of messages, and parsing without copies. */
 public final class Messages {

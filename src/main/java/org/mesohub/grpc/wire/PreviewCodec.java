@@ -5,13 +5,13 @@ import org.mesohub.api.PutPreview;
 import org.mesohub.format.InputTable;
 import org.mesohub.format.Question;
 import org.mesohub.format.StationRecord;
-import org.mesohub.notice.Audience;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.notice.Audience;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.station.Description.Field;
 import org.mesohub.proto.v1.Preview;
-import org.mesohub.station.Description.Field;
 
 /** Converts the preview of a put to its message. */
 final class PreviewCodec {

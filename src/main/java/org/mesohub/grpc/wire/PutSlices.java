@@ -7,7 +7,7 @@ import org.mesohub.grpc.BatchCodec;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.segment.Batches;
+import org.mesohub.storage.segment.Batches;
 
 /**
  * The rows of one batch message of a put, decoded a slice at a time: a cell takes a byte or nothing

@@ -11,14 +11,12 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PutOutcome;
 import org.mesohub.api.PutPreview;
-import org.mesohub.cache.ResultCache;
-import org.mesohub.catalog.DayEntry;
-import org.mesohub.catalog.EditCodec;
 import org.mesohub.format.Question;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.TypedNotes;
 import org.mesohub.grpc.VersionCodec;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.station.StoredId;
 import org.mesohub.proto.v1.CacheStatus;
 import org.mesohub.proto.v1.CompactResponse;
 import org.mesohub.proto.v1.CopyHolder;
@@ -35,10 +33,12 @@ import org.mesohub.proto.v1.ScrubResponse;
 import org.mesohub.proto.v1.Station;
 import org.mesohub.proto.v1.StationInfo;
 import org.mesohub.proto.v1.StatusResponse;
-import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.AnswerSources;
-import org.mesohub.station.StoredId;
-import org.mesohub.store.RejectStore.Rejected;
+import org.mesohub.query.cache.ResultCache;
+import org.mesohub.storage.catalog.DayEntry;
+import org.mesohub.storage.catalog.EditCodec;
+import org.mesohub.storage.scan.AnswerHeader;
+import org.mesohub.storage.scan.AnswerSources;
+import org.mesohub.storage.store.RejectStore.Rejected;
 
 /** Converts domain results to {@code mesohub.v1} response messages. */
 public final class ResponseCodec {

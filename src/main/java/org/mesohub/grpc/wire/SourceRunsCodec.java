@@ -5,8 +5,8 @@ import static org.mesohub.api.ApiException.invalid;
 import java.util.Arrays;
 import java.util.List;
 import org.mesohub.proto.v1.SourceRuns;
-import org.mesohub.query.AnswerSources.Source;
-import org.mesohub.query.RowSources;
+import org.mesohub.storage.scan.AnswerSources.Source;
+import org.mesohub.storage.scan.RowSources;
 
 /** The sources of a batch's rows on the wire between clusters. */
 public final class SourceRunsCodec {

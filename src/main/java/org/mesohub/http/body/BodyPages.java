@@ -5,8 +5,8 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.cache.Page;
-import org.mesohub.cache.Pages;
+import org.mesohub.query.cache.Page;
+import org.mesohub.query.cache.Pages;
 
 /**
  * Adapts a response body to {@code Pages}, so that it can be coalesced and cached. The number of

@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.admission.SendBudget;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.Caller;
-import org.mesohub.concurrent.Futures;
+import org.mesohub.api.admission.SendBudget;
 import org.mesohub.http.Outflow;
 import org.mesohub.http.Responses;
 import org.mesohub.http.StallWatch;
+import org.mesohub.support.concurrent.Futures;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

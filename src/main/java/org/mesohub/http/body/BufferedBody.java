@@ -11,7 +11,7 @@ import org.mesohub.api.ApiException;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.observation.Column;
-import org.mesohub.query.AnswerBatch;
+import org.mesohub.storage.scan.AnswerBatch;
 
 /** A response body that is built in memory after all of its input has been read. */
 public final class BufferedBody implements BodySource {

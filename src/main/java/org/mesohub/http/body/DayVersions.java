@@ -5,12 +5,12 @@ import com.github.benmanes.caffeine.cache.Caffeine;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
-import org.mesohub.access.NetworkView;
 import org.mesohub.api.NodeApi;
-import org.mesohub.catalog.DayEntry;
+import org.mesohub.api.access.NetworkView;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.read.ReadContext;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.catalog.DayEntry;
 
 /**
  * Hashes the versions of the days in a range and their rules, for entity tags. Long ranges are

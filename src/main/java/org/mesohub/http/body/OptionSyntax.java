@@ -2,9 +2,9 @@ package org.mesohub.http.body;
 
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.web.Params;
-import org.mesohub.web.erddap.DapText;
+import org.mesohub.http.wire.Params;
+import org.mesohub.http.wire.erddap.DapText;
+import org.mesohub.storage.scan.InvalidQueryException;
 
 /**
  * How an interface spells its parameters and the options that all interfaces share. Every method

@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.Validator;
-import org.mesohub.concurrent.Futures;
-import org.mesohub.query.Query;
-import org.mesohub.read.ReadContext;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.support.concurrent.Futures;
 
 /**
  * The prepared reads behind one response body. Their snapshots are fixed before any row is read, so

@@ -8,7 +8,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.http.Completeness;
 import org.mesohub.http.NoticeHeaders;
-import org.mesohub.notice.Notice;
+import org.mesohub.observation.notice.Notice;
 
 /** A body that reports the notices of its request, including those that its own reads add. */
 final class ReportingBody extends ForwardingBody {

@@ -15,17 +15,17 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.admission.SendBudget;
 import org.mesohub.api.Caller;
 import org.mesohub.api.PreparedRead.AnswerName;
-import org.mesohub.cache.Pages;
-import org.mesohub.cache.ResultCache;
+import org.mesohub.api.admission.SendBudget;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.Responses;
 import org.mesohub.http.StallWatch;
 import org.mesohub.http.Web;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.ReadProfile;
+import org.mesohub.query.cache.Pages;
+import org.mesohub.query.cache.ResultCache;
+import org.mesohub.storage.scan.ReadProfile;
 
 /**
  * The ways to send the successful response of an {@link Exchange}. Each sets the headers with its

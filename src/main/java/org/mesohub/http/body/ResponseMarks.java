@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.http.Completeness;
 import org.mesohub.http.NoticeHeaders;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.Noticed;
-import org.mesohub.read.Notices;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.Noticed;
+import org.mesohub.query.context.Notices;
 
 /**
  * Sets the headers with a response's missing clusters and notices. A partial response, or one with

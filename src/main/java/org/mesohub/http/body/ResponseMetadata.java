@@ -12,11 +12,11 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PeerOutcome;
-import org.mesohub.notice.Audience;
-import org.mesohub.notice.Notice;
-import org.mesohub.query.AnswerSources;
-import org.mesohub.query.AnswerSources.Licensed;
-import org.mesohub.query.AnswerSources.Source;
+import org.mesohub.observation.notice.Audience;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.storage.scan.AnswerSources;
+import org.mesohub.storage.scan.AnswerSources.Licensed;
+import org.mesohub.storage.scan.AnswerSources.Source;
 
 /**
  * Formats the metadata of a response: the sources and licences of its rows, and which clusters are

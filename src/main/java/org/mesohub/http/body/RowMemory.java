@@ -1,12 +1,12 @@
 package org.mesohub.http.body;
 
-import org.mesohub.admission.Shares;
-import org.mesohub.admission.WorkingMemory;
 import org.mesohub.api.ApiException;
-import org.mesohub.heap.HeapPlan;
-import org.mesohub.heap.HeapPool;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.web.table.RowFunction;
+import org.mesohub.api.admission.Shares;
+import org.mesohub.api.admission.WorkingMemory;
+import org.mesohub.http.wire.table.RowFunction;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.support.heap.HeapPlan;
+import org.mesohub.support.heap.HeapPool;
 
 /**
  * The heap budget of responses that must buffer their rows, such as sorted ones, or are built in

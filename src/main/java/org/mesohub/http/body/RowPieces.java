@@ -8,8 +8,8 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.BatchConsumer;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.BatchConsumer;
 
 /**
  * Writes a result as a table that may have more columns than the result. A batch is small only for

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
-import org.mesohub.cache.Page;
-import org.mesohub.cache.Pages;
+import org.mesohub.query.cache.Page;
+import org.mesohub.query.cache.Pages;
 
 /**
  * A coalesced or cached response body, read from {@code BodyPages}. These may restart when the

@@ -9,8 +9,8 @@ import java.util.concurrent.CancellationException;
 import org.mesohub.api.ApiException;
 import org.mesohub.http.spool.Spool;
 import org.mesohub.http.spool.SpoolFile;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.web.table.SpillSpace;
+import org.mesohub.http.wire.table.SpillSpace;
+import org.mesohub.storage.scan.InvalidQueryException;
 
 /** The spill files of one response, in its caller's share of the spool. Thread-safe. */
 public final class SpoolSpace implements SpillSpace {

@@ -3,10 +3,10 @@ package org.mesohub.http.body;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.http.spool.Spool;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.statistics.Workspace;
-import org.mesohub.web.table.RowFunction;
-import org.mesohub.web.table.SpillSpace;
+import org.mesohub.http.wire.table.RowFunction;
+import org.mesohub.http.wire.table.SpillSpace;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.weather.statistics.Workspace;
 
 /** A workspace in a caller's share of the row memory and of the spool. */
 public final class SpoolWorkspace implements Workspace {

@@ -5,7 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.stream.Stream;
-import org.mesohub.hash.Sha256;
+import org.mesohub.support.hash.Sha256;
 
 /** Hashes texts with SHA-256 for use in cache keys. */
 public final class TextHash {

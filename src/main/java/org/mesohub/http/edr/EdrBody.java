@@ -19,8 +19,8 @@ import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.RowMemory;
-import org.mesohub.read.Notices;
-import org.mesohub.web.edr.EdrResult;
+import org.mesohub.http.wire.edr.EdrResult;
+import org.mesohub.query.context.Notices;
 
 /**
  * The body of a data query. It reads one group of stations, sends it, and then reads the next.

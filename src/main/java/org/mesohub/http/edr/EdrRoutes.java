@@ -1,6 +1,6 @@
 package org.mesohub.http.edr;
 
-import static org.mesohub.web.edr.EdrRequest.JSON;
+import static org.mesohub.http.wire.edr.EdrRequest.JSON;
 
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.vertx.core.Future;
@@ -31,24 +31,24 @@ import org.mesohub.http.body.TextHash;
 import org.mesohub.http.metadata.LegacyStations;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache.Known;
+import org.mesohub.http.wire.Params;
+import org.mesohub.http.wire.Site;
+import org.mesohub.http.wire.edr.EdrCollection;
+import org.mesohub.http.wire.edr.EdrDocuments;
+import org.mesohub.http.wire.edr.EdrPlan;
+import org.mesohub.http.wire.edr.EdrRequest;
+import org.mesohub.http.wire.edr.EdrRequest.Kind;
+import org.mesohub.http.wire.edr.EdrResult;
+import org.mesohub.http.wire.edr.ResponsePart;
+import org.mesohub.http.wire.erddap.Dataset;
+import org.mesohub.http.wire.table.TableColumns;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.query.Query;
-import org.mesohub.query.Selection;
-import org.mesohub.read.ReadContext;
-import org.mesohub.web.Params;
-import org.mesohub.web.Site;
-import org.mesohub.web.edr.EdrCollection;
-import org.mesohub.web.edr.EdrDocuments;
-import org.mesohub.web.edr.EdrPlan;
-import org.mesohub.web.edr.EdrRequest;
-import org.mesohub.web.edr.EdrRequest.Kind;
-import org.mesohub.web.edr.EdrResult;
-import org.mesohub.web.edr.ResponsePart;
-import org.mesohub.web.erddap.Dataset;
-import org.mesohub.web.table.TableColumns;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
 
 /** {@code /edr/...}: OGC API - Environmental Data Retrieval 1.1. */
 public record EdrRoutes(Web web, MetadataCaches caches) {

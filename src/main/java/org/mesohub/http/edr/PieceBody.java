@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
-import org.mesohub.web.edr.ResponsePart;
+import org.mesohub.http.wire.edr.ResponsePart;
 
 /** A body that is rendered on workers, a part at a time. */
 final class PieceBody implements BodySource {

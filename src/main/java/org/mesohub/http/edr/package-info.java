@@ -1,4 +1,4 @@
-/** The {@code /edr} routes; {@code web.edr} parses and renders for them. */
+/** The {@code /edr} routes; {@code http.wire.edr} parses and renders for them. */
 @NullMarked
 package org.mesohub.http.edr;
 

@@ -7,9 +7,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 import java.util.function.Function;
+import org.mesohub.http.wire.erddap.Categories;
+import org.mesohub.http.wire.erddap.Dataset;
 import org.mesohub.observation.Column;
-import org.mesohub.web.erddap.Categories;
-import org.mesohub.web.erddap.Dataset;
 
 /**
  * Looks up the values of ERDDAP category attributes, some of which come from a dataset's columns,

@@ -17,11 +17,11 @@ import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.RowMemory;
 import org.mesohub.http.body.RowPieces;
+import org.mesohub.http.wire.erddap.ErrorText;
+import org.mesohub.http.wire.erddap.TableAnswer;
 import org.mesohub.observation.Column;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.AnswerSources;
-import org.mesohub.web.erddap.ErrorText;
-import org.mesohub.web.erddap.TableAnswer;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.AnswerSources;
 
 /** The response body of a table. A result without rows gives an error response instead. */
 public final class TableBody implements BodySource {

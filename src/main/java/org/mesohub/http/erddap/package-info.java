@@ -1,4 +1,4 @@
-/** The routes of ERDDAP's tabledap; {@code web.erddap} parses and renders for them. */
+/** The routes of ERDDAP's tabledap; {@code http.wire.erddap} parses and renders for them. */
 @NullMarked
 package org.mesohub.http.erddap;
 

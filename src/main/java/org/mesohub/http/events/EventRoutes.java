@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
+import org.mesohub.api.admission.Shares;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
 import org.mesohub.http.HttpInterface.Endpoint;
@@ -17,15 +17,15 @@ import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.OptionSyntax;
 import org.mesohub.http.metadata.MetadataCaches;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.query.Query;
-import org.mesohub.query.Selection;
-import org.mesohub.web.erddap.DapText;
-import org.mesohub.web.erddap.Dataset;
-import org.mesohub.web.erddap.NewRows;
-import org.mesohub.web.erddap.Places;
-import org.mesohub.web.erddap.TableRequest;
-import org.mesohub.web.table.TableColumn;
+import org.mesohub.http.wire.erddap.DapText;
+import org.mesohub.http.wire.erddap.Dataset;
+import org.mesohub.http.wire.erddap.NewRows;
+import org.mesohub.http.wire.erddap.Places;
+import org.mesohub.http.wire.erddap.TableRequest;
+import org.mesohub.http.wire.table.TableColumn;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
 
 /** {@code /events?VARIABLES&CONSTRAINTS}: new observations as server-sent events. */
 public record EventRoutes(MetadataCaches caches) {

@@ -12,11 +12,11 @@ import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.RowPieces;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.Query;
-import org.mesohub.read.ReadContext;
-import org.mesohub.web.erddap.NewRows;
-import org.mesohub.web.erddap.Places;
+import org.mesohub.http.wire.erddap.NewRows;
+import org.mesohub.http.wire.erddap.Places;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Query;
 
 /** A response body that streams new rows as server-sent events until the client disconnects. */
 final class EventStreamBody implements BodySource {

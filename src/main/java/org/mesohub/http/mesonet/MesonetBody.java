@@ -23,16 +23,16 @@ import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.RowMemory;
-import org.mesohub.notice.Notice;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.AnswerSources;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.query.RowSources;
-import org.mesohub.read.Notices;
-import org.mesohub.web.mesonet.MesonetAnswer;
-import org.mesohub.web.mesonet.MesonetPlan.Step;
-import org.mesohub.web.mesonet.MesonetRequest;
-import org.mesohub.web.mesonet.StationFilter.Found;
+import org.mesohub.http.wire.mesonet.MesonetAnswer;
+import org.mesohub.http.wire.mesonet.MesonetPlan.Step;
+import org.mesohub.http.wire.mesonet.MesonetRequest;
+import org.mesohub.http.wire.mesonet.StationFilter.Found;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.query.context.Notices;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.AnswerSources;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.storage.scan.RowSources;
 
 /** The JSON response body of Mesonet observations, streamed from a sequence of queries. */
 final class MesonetBody implements BodySource {

@@ -5,8 +5,8 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.regex.Pattern;
 import org.mesohub.api.Refusal;
 import org.mesohub.http.body.ErrorFormat;
-import org.mesohub.web.mesonet.MesonetText;
-import org.mesohub.web.mesonet.Output;
+import org.mesohub.http.wire.mesonet.MesonetText;
+import org.mesohub.http.wire.mesonet.Output;
 
 /**
  * Error responses of {@code /v2}. MesoPy reports every HTTP error as "Could not connect" and shows

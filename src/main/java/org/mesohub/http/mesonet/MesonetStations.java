@@ -2,17 +2,17 @@ package org.mesohub.http.mesonet;
 
 import io.vertx.core.Future;
 import java.util.List;
+import org.mesohub.api.routing.Scope;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.metadata.LegacyStations;
 import org.mesohub.http.metadata.StationCache;
+import org.mesohub.http.wire.Site;
+import org.mesohub.http.wire.mesonet.MesonetRequest;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.Query;
-import org.mesohub.query.Selection;
-import org.mesohub.routing.Scope;
-import org.mesohub.web.Site;
-import org.mesohub.web.mesonet.MesonetRequest;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
 
 /**
  * Provides the station list that a request for observations selects from. A station that it lacked

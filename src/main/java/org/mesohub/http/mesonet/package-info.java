@@ -1,4 +1,4 @@
-/** The {@code /v2} routes of the Synoptic API; {@code web.mesonet} parses and renders. */
+/** The {@code /v2} routes of the Synoptic API; {@code http.wire.mesonet} parses and renders. */
 @NullMarked
 package org.mesohub.http.mesonet;
 

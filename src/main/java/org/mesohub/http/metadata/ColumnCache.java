@@ -8,18 +8,18 @@ import java.util.Set;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PreparedRead.AnswerName;
+import org.mesohub.api.routing.Scope;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.metadata.StationCache.Known;
+import org.mesohub.http.wire.erddap.Dataset;
+import org.mesohub.http.wire.table.TableColumns;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.Query;
-import org.mesohub.query.RuleMode;
-import org.mesohub.query.Selection;
-import org.mesohub.read.ReadContext;
-import org.mesohub.routing.Scope;
-import org.mesohub.web.erddap.Dataset;
-import org.mesohub.web.table.TableColumns;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.RuleMode;
+import org.mesohub.storage.scan.Selection;
 
 /** Caches the columns of a network over all its days, here and at other clusters. Thread-safe. */
 public final class ColumnCache {

@@ -7,9 +7,9 @@ import org.mesohub.api.ResultDrain;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.RowMemory;
-import org.mesohub.query.Query;
-import org.mesohub.web.Site;
-import org.mesohub.web.mesonet.ObservedSites;
+import org.mesohub.http.wire.Site;
+import org.mesohub.http.wire.mesonet.ObservedSites;
+import org.mesohub.storage.scan.Query;
 
 /** The stations of peers of the 2018 contract, which have rows but no station list. */
 public final class LegacyStations {

@@ -12,23 +12,23 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.mesohub.access.NetworkView;
 import org.mesohub.api.Caller;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.access.NetworkView;
 import org.mesohub.http.Completeness;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;
-import org.mesohub.notice.Noticed;
-import org.mesohub.notice.ReadCode;
+import org.mesohub.http.wire.erddap.Dataset;
+import org.mesohub.http.wire.erddap.Places;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.Selection;
-import org.mesohub.read.Notices;
-import org.mesohub.read.ReadContext;
-import org.mesohub.web.erddap.Dataset;
-import org.mesohub.web.erddap.Places;
+import org.mesohub.observation.notice.Noticed;
+import org.mesohub.observation.notice.ReadCode;
+import org.mesohub.query.context.Notices;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.Selection;
 
 /**
  * Station and column caches for each {@link NetworkView}. Each reads through a context that is

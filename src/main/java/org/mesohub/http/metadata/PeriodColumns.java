@@ -11,12 +11,12 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.mesohub.catalog.DayEntry;
-import org.mesohub.catalog.RunRef;
+import org.mesohub.http.wire.table.TableColumns;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.web.table.TableColumns;
+import org.mesohub.storage.catalog.DayEntry;
+import org.mesohub.storage.catalog.RunRef;
 
 /**
  * The columns of an archive by periods of days, so that a change plans only its own period again.

@@ -10,17 +10,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.ResultDrain;
+import org.mesohub.api.routing.Scope;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.TextHash;
 import org.mesohub.http.metadata.StationCache.Known;
+import org.mesohub.http.wire.Site;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.Query;
-import org.mesohub.query.Selection;
-import org.mesohub.routing.Scope;
-import org.mesohub.web.Site;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
 
 /**
  * Corrects a station list for the {@link Horizon}, so that each station's last time is that of its

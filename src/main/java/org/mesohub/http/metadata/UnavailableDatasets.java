@@ -10,8 +10,8 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.http.body.Exchange;
-import org.mesohub.read.PeerStations;
-import org.mesohub.web.erddap.Dataset;
+import org.mesohub.http.wire.erddap.Dataset;
+import org.mesohub.query.context.PeerStations;
 
 /** Marks the part of a catalogue that is held by clusters which have not responded. */
 final class UnavailableDatasets {

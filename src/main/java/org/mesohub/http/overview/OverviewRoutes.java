@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.Question;
 import org.mesohub.api.NoticeCodec;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.format.ByteBuilder;
@@ -20,10 +19,11 @@ import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.RowMemory;
-import org.mesohub.overview.Overview;
-import org.mesohub.overview.OverviewRequest;
-import org.mesohub.web.overview.OverviewParams;
-import org.mesohub.web.overview.OverviewWriter;
+import org.mesohub.http.wire.overview.OverviewParams;
+import org.mesohub.http.wire.overview.OverviewWriter;
+import org.mesohub.query.question.Question;
+import org.mesohub.weather.overview.Overview;
+import org.mesohub.weather.overview.OverviewRequest;
 
 /** Serves {@code /overview.FORMAT}. */
 public final class OverviewRoutes {

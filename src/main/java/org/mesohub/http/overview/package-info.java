@@ -1,4 +1,4 @@
-/** The {@code /overview} routes; {@code web.overview} parses and renders for them. */
+/** The {@code /overview} routes; {@code http.wire.overview} parses and renders for them. */
 @NullMarked
 package org.mesohub.http.overview;
 

@@ -10,7 +10,7 @@ import org.mesohub.api.Right;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.ResponseMetadata;
-import org.mesohub.web.Site;
+import org.mesohub.http.wire.Site;
 
 /** Tells the pages what their user may do, and with which networks. */
 record AccessPageData(Web web) {

@@ -7,11 +7,11 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
+import org.mesohub.http.wire.Params;
+import org.mesohub.http.wire.Site;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.station.Located;
-import org.mesohub.statistics.RequestZone;
-import org.mesohub.web.Params;
-import org.mesohub.web.Site;
+import org.mesohub.observation.station.Located;
+import org.mesohub.weather.statistics.RequestZone;
 
 /**
  * Finds the nearest stations that have one of some variables, and whose record overlaps a period:

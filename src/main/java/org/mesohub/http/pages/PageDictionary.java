@@ -5,13 +5,13 @@ import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import org.mesohub.notice.Codes;
 import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.UnitSymbols;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Wording;
+import org.mesohub.observation.notice.Codes;
 
 /** The content of {@code dictionary.js}, in the same order on every node. */
 final class PageDictionary {

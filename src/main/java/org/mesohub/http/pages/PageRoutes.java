@@ -8,9 +8,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import org.mesohub.access.NetworkDescriptions;
-import org.mesohub.analysis.Question;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.access.NetworkDescriptions;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.Completeness;
 import org.mesohub.http.HttpInterface;
@@ -28,17 +27,18 @@ import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.TextHash;
 import org.mesohub.http.metadata.MetadataCaches;
 import org.mesohub.http.metadata.StationCache;
+import org.mesohub.http.wire.Params;
+import org.mesohub.http.wire.Site;
+import org.mesohub.http.wire.pages.Field;
+import org.mesohub.http.wire.pages.FieldRequest;
+import org.mesohub.http.wire.pages.FieldVariables;
+import org.mesohub.http.wire.pages.SeriesRequest;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.DisplayUnits;
 import org.mesohub.observation.UnitSystem;
-import org.mesohub.query.Selection;
-import org.mesohub.query.derived.Derived;
-import org.mesohub.web.Params;
-import org.mesohub.web.Site;
-import org.mesohub.web.pages.Field;
-import org.mesohub.web.pages.FieldRequest;
-import org.mesohub.web.pages.FieldVariables;
-import org.mesohub.web.pages.SeriesRequest;
+import org.mesohub.query.question.Question;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.derived.Derived;
 
 /** Serves the data that the web UI requests: {@code /pages/...}. */
 public final class PageRoutes {

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.function.Supplier;
-import org.mesohub.analysis.Question;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.http.body.BodyEncoder;
@@ -13,10 +12,11 @@ import org.mesohub.http.body.Content;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.RowMemory;
-import org.mesohub.query.derived.Derived;
-import org.mesohub.web.pages.Corrections;
-import org.mesohub.web.pages.SeriesRequest;
-import org.mesohub.web.pages.SeriesTable;
+import org.mesohub.http.wire.pages.Corrections;
+import org.mesohub.http.wire.pages.SeriesRequest;
+import org.mesohub.http.wire.pages.SeriesTable;
+import org.mesohub.query.question.Question;
+import org.mesohub.storage.scan.derived.Derived;
 
 /**
  * The time series of one station over a time range, with its corrections.

@@ -7,17 +7,17 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.http.wire.Params;
+import org.mesohub.http.wire.Site;
+import org.mesohub.http.wire.erddap.Dataset;
+import org.mesohub.http.wire.pages.FieldVariables;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.StationTimeline;
-import org.mesohub.station.Period;
-import org.mesohub.station.SearchFold;
-import org.mesohub.station.SearchWords;
-import org.mesohub.statistics.index.BasePeriod;
-import org.mesohub.web.Params;
-import org.mesohub.web.Site;
-import org.mesohub.web.erddap.Dataset;
-import org.mesohub.web.pages.FieldVariables;
+import org.mesohub.observation.station.Period;
+import org.mesohub.observation.station.SearchFold;
+import org.mesohub.observation.station.SearchWords;
+import org.mesohub.storage.scan.StationTimeline;
+import org.mesohub.weather.statistics.index.BasePeriod;
 
 /**
  * Finds stations, with or without a position, by key, id, former id, other identifier or name:

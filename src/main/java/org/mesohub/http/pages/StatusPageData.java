@@ -18,23 +18,23 @@ import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.PeerState;
 import org.mesohub.api.NodeApi.NodeStatus;
 import org.mesohub.api.ResultDrain;
-import org.mesohub.cache.ResultCache;
-import org.mesohub.catalog.DayEntry;
 import org.mesohub.http.Web;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.ResponseMetadata;
+import org.mesohub.http.wire.Site;
+import org.mesohub.http.wire.pages.FieldRequest;
+import org.mesohub.http.wire.pages.Reporting;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Horizon;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.overview.Health;
-import org.mesohub.overview.State;
-import org.mesohub.query.Query;
-import org.mesohub.query.Selection;
-import org.mesohub.read.ReadContext;
-import org.mesohub.store.RejectStore.Rejected;
-import org.mesohub.web.Site;
-import org.mesohub.web.pages.FieldRequest;
-import org.mesohub.web.pages.Reporting;
+import org.mesohub.query.cache.ResultCache;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.catalog.DayEntry;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.store.RejectStore.Rejected;
+import org.mesohub.weather.overview.Health;
+import org.mesohub.weather.overview.State;
 
 /** Provides the data for the cluster status page. Thread-safe. */
 record StatusPageData(Web web) {

@@ -1,4 +1,4 @@
-/** The routes of the web pages and {@code /plot.png}; {@code web.pages} renders the data. */
+/** The routes of the web pages and {@code /plot.png}; {@code http.wire.pages} renders the data. */
 @NullMarked
 package org.mesohub.http.pages;
 

@@ -15,7 +15,7 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.admission.Shares;
+import org.mesohub.api.admission.Shares;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -11,7 +11,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.Map;
 import java.util.TreeMap;
-import org.mesohub.hash.Sha256;
+import org.mesohub.support.hash.Sha256;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -5,8 +5,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
 import java.util.function.Function;
-import org.mesohub.analysis.Question;
-import org.mesohub.analysis.ReportAnswer;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
@@ -18,13 +16,15 @@ import org.mesohub.http.body.Content;
 import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.PreparedReads;
-import org.mesohub.report.Report;
-import org.mesohub.report.ReportJson;
-import org.mesohub.report.ReportRequest;
-import org.mesohub.web.report.ReportHtml;
-import org.mesohub.web.report.ReportParams;
-import org.mesohub.web.report.ReportXlsx;
-import org.mesohub.web.table.XlsxWriter;
+import org.mesohub.http.wire.report.ReportHtml;
+import org.mesohub.http.wire.report.ReportParams;
+import org.mesohub.http.wire.report.ReportXlsx;
+import org.mesohub.http.wire.table.XlsxWriter;
+import org.mesohub.query.question.Question;
+import org.mesohub.query.question.ReportAnswer;
+import org.mesohub.weather.report.Report;
+import org.mesohub.weather.report.ReportJson;
+import org.mesohub.weather.report.ReportRequest;
 
 /** Serves {@code /report.html}, {@code /report.xlsx} and {@code /report.json}. */
 public final class ReportRoutes {

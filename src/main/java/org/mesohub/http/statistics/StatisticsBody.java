@@ -6,15 +6,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.analysis.StatisticsResult;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.ResponseMetadata;
-import org.mesohub.read.Notices;
-import org.mesohub.statistics.StatisticsRow;
-import org.mesohub.web.statistics.StatisticsTable;
-import org.mesohub.web.table.TableWriter;
+import org.mesohub.http.wire.statistics.StatisticsTable;
+import org.mesohub.http.wire.table.TableWriter;
+import org.mesohub.query.context.Notices;
+import org.mesohub.query.question.StatisticsResult;
+import org.mesohub.weather.statistics.StatisticsRow;
 
 /** A table of statistics as a response body. Without rows it has only its heading. */
 final class StatisticsBody implements BodySource {

@@ -2,8 +2,6 @@ package org.mesohub.http.statistics;
 
 import io.vertx.core.Future;
 import java.util.List;
-import org.mesohub.analysis.Question;
-import org.mesohub.analysis.StatisticsAnswer;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.HttpInterface.Audience;
@@ -12,11 +10,13 @@ import org.mesohub.http.body.Content;
 import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.PreparedReads;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.statistics.StatisticsOptions;
-import org.mesohub.web.statistics.StatisticsFormats;
-import org.mesohub.web.statistics.StatisticsParams;
-import org.mesohub.web.statistics.StatisticsTable;
+import org.mesohub.http.wire.statistics.StatisticsFormats;
+import org.mesohub.http.wire.statistics.StatisticsParams;
+import org.mesohub.http.wire.statistics.StatisticsTable;
+import org.mesohub.query.question.Question;
+import org.mesohub.query.question.StatisticsAnswer;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.weather.statistics.StatisticsOptions;
 
 /** Serves {@code /stats.FORMAT} and {@code /indices.FORMAT}. */
 public final class StatisticsRoutes {

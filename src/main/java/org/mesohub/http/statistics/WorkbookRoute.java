@@ -6,8 +6,6 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
-import org.mesohub.analysis.Question;
-import org.mesohub.analysis.WorkbookQuery;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.HttpInterface;
 import org.mesohub.http.body.BodyEncoder;
@@ -16,8 +14,10 @@ import org.mesohub.http.body.Content;
 import org.mesohub.http.body.ErrorFormat;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.PreparedReads;
-import org.mesohub.web.statistics.StatisticsParams;
-import org.mesohub.web.table.XlsxWriter;
+import org.mesohub.http.wire.statistics.StatisticsParams;
+import org.mesohub.http.wire.table.XlsxWriter;
+import org.mesohub.query.question.Question;
+import org.mesohub.query.question.WorkbookQuery;
 
 /** Serves {@code /workbook.xlsx}. It is not cached: findings depend on all neighbours. */
 @Internal

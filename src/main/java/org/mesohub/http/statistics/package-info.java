@@ -1,4 +1,4 @@
-/** The {@code /stats} routes; {@code web.statistics} parses and renders for them. */
+/** The {@code /stats} routes; {@code http.wire.statistics} parses and renders for them. */
 @NullMarked
 package org.mesohub.http.statistics;
 

@@ -9,7 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.access.Audit;
+import org.mesohub.api.access.Audit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

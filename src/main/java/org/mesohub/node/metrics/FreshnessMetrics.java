@@ -11,10 +11,10 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.mesohub.query.ChunkSource;
-import org.mesohub.query.NewestObservations;
-import org.mesohub.retrieval.IdleThreads;
-import org.mesohub.retrieval.Pins;
+import org.mesohub.query.local.IdleThreads;
+import org.mesohub.query.local.Pins;
+import org.mesohub.storage.scan.ChunkSource;
+import org.mesohub.storage.scan.NewestObservations;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -6,8 +6,8 @@ import io.micrometer.prometheusmetrics.PrometheusMeterRegistry;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.query.ChunkSource;
-import org.mesohub.retrieval.Pins;
+import org.mesohub.query.local.Pins;
+import org.mesohub.storage.scan.ChunkSource;
 
 /** The metrics of a node, as {@code /metrics} serves them. Thread-safe. */
 public final class NodeRegistry extends PrometheusMeterRegistry {

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import org.mesohub.concurrent.Threads;
+import org.mesohub.support.concurrent.Threads;
 
 /**
  * Detects that an allocation has found no heap, whoever catches the error.

@@ -12,7 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.concurrent.Threads;
+import org.mesohub.support.concurrent.Threads;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 

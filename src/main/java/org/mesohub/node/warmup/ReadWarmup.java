@@ -13,8 +13,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
-import org.mesohub.catalog.CatalogueState;
 import org.mesohub.observation.Day;
+import org.mesohub.storage.catalog.CatalogueState;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

@@ -15,13 +15,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.backup.folder.BackupCheck;
-import org.mesohub.backup.folder.BackupFolder;
-import org.mesohub.backup.folder.Generations;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
 import org.mesohub.node.RecoveryRig.Ran;
-import org.mesohub.segment.ChunkId;
+import org.mesohub.node.backup.folder.BackupCheck;
+import org.mesohub.node.backup.folder.BackupFolder;
+import org.mesohub.node.backup.folder.Generations;
+import org.mesohub.storage.segment.ChunkId;
 
 /** Generations through the commands, with real nodes. */
 class GenerationsIT {
@@ -85,7 +85,7 @@ class GenerationsIT {
 
   @Test
   void a_folder_of_the_first_release_becomes_generation_1() throws IOException {
-    unpack("/org/mesohub/migration/formats/f50ea64.zip");
+    unpack("/org/mesohub/node/migration/formats/f50ea64.zip");
     assertThat(listed()).containsExactly("1");
     run("backup", "--keep=2", "--replace").succeeded();
     assertFirstGenerationRestores();

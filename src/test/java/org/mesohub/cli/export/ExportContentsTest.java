@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.QueryEnd;
-import org.mesohub.query.AnswerSources;
+import org.mesohub.storage.scan.AnswerSources;
 
 class ExportContentsTest {
   private static final TimeRange MONTH = new TimeRange(0, 30 * Day.MICROS);

@@ -11,7 +11,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.cli.terminal.CliException;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.statistics.RequestZone;
+import org.mesohub.weather.statistics.RequestZone;
 
 class TimeArgumentTest {
   private static final long NOW = micros("2018-03-16T22:27:20Z");

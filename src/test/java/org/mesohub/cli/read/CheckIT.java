@@ -22,7 +22,6 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.SharedData;
-import org.mesohub.catalog.EditCodec;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.StationCalls;
@@ -32,14 +31,15 @@ import org.mesohub.node.NodeFixture;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Description;
+import org.mesohub.observation.station.Edit;
 import org.mesohub.proto.v1.CheckRequest;
 import org.mesohub.proto.v1.CheckServiceGrpcClient;
 import org.mesohub.proto.v1.EditRequest;
 import org.mesohub.proto.v1.StationServiceGrpcClient;
-import org.mesohub.quality.check.Reviews;
-import org.mesohub.station.Change;
-import org.mesohub.station.Description;
-import org.mesohub.station.Edit;
+import org.mesohub.storage.catalog.EditCodec;
+import org.mesohub.weather.check.Reviews;
 
 /** The command {@code check} against one node: ten days of eight stations in two networks. */
 class CheckIT {

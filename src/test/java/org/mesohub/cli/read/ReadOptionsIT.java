@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
+import org.mesohub.http.wire.table.OutputFormat;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.web.table.OutputFormat;
 
 /** The options and notices that the commands that read rows share, against one node. */
 class ReadOptionsIT {

@@ -14,16 +14,16 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.mesohub.grpc.PeerStatisticsCodec;
 import org.mesohub.grpc.StatisticsCodec;
 import org.mesohub.http.OpenApi;
+import org.mesohub.http.wire.Params;
+import org.mesohub.http.wire.statistics.StatisticsParams;
 import org.mesohub.proto.v1.StatsHeader;
 import org.mesohub.proto.v1.StatsRequest;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.statistics.StatisticsOption;
-import org.mesohub.statistics.StatisticsOptions;
-import org.mesohub.statistics.StatisticsRequest;
-import org.mesohub.statistics.index.IndexColumn;
-import org.mesohub.statistics.index.IndexRequest;
-import org.mesohub.web.Params;
-import org.mesohub.web.statistics.StatisticsParams;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.weather.statistics.StatisticsOption;
+import org.mesohub.weather.statistics.StatisticsOptions;
+import org.mesohub.weather.statistics.StatisticsRequest;
+import org.mesohub.weather.statistics.index.IndexColumn;
+import org.mesohub.weather.statistics.index.IndexRequest;
 import picocli.CommandLine;
 
 /** Walks the declared options through every interface. */

@@ -1,7 +1,7 @@
 package org.mesohub.cli.write;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.mesohub.feed.fetch.LocalServer.answer;
+import static org.mesohub.input.feed.fetch.LocalServer.answer;
 
 import io.vertx.grpc.common.GrpcStatus;
 import java.io.ByteArrayOutputStream;
@@ -29,7 +29,7 @@ import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.FakeNode;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.feed.fetch.LocalServer;
+import org.mesohub.input.feed.fetch.LocalServer;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutResponse;

@@ -28,9 +28,9 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.FakeNode;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.PutHeader;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 
 /** A put of many files, which share commits, compared with one put after the other. */
 class ManyFilesIT {

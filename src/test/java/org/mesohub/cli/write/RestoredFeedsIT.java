@@ -16,11 +16,11 @@ import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.feed.Receipts;
+import org.mesohub.input.feed.Receipts;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.QueryRequest;
 

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.format.generate.Weather.Reading;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
-import org.mesohub.overview.State;
+import org.mesohub.weather.overview.State;
 
 class MesonetTest {
   private static final long MINUTE = 60_000_000L;

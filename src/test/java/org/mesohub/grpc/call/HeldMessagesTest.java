@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
-import org.mesohub.admission.Shares;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.ApiException.Reason;
+import org.mesohub.api.admission.Shares;
 
 class HeldMessagesTest {
   private static final long MIB = 1 << 20;

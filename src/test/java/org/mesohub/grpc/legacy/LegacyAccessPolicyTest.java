@@ -15,7 +15,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.FederationApi;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.Selection;
+import org.mesohub.storage.scan.Selection;
 
 class LegacyAccessPolicyTest {
   private static final Selection ALL =

@@ -11,9 +11,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.api.ApiException;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.proto.contract.QueryParams;
-import org.mesohub.query.Condition;
-import org.mesohub.query.Condition.Op;
-import org.mesohub.query.Selection;
+import org.mesohub.storage.scan.Condition;
+import org.mesohub.storage.scan.Condition.Op;
+import org.mesohub.storage.scan.Selection;
 
 class LegacySelectionTest {
   private static Selection of(String json) {

@@ -35,9 +35,6 @@ import org.mesohub.grpc.PeerNode;
 import org.mesohub.grpc.PublicPort;
 import org.mesohub.grpc.RelayOptions;
 import org.mesohub.node.AddressTranslator;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
-import org.mesohub.placement.Membership;
 import org.mesohub.proto.internal.v1.ProbeResponse;
 import org.mesohub.proto.v1.AddNodeRequest;
 import org.mesohub.proto.v1.ClusterServiceGrpcClient;
@@ -51,10 +48,13 @@ import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.RemoveNodeRequest;
 import org.mesohub.proto.v1.TransferLeadershipRequest;
 import org.mesohub.proto.v1.TransferLeadershipResponse;
-import org.mesohub.store.RejectStore.Rejected;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
-import org.mesohub.tls.PeerTls;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
+import org.mesohub.storage.placement.Membership;
+import org.mesohub.storage.store.RejectStore.Rejected;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
+import org.mesohub.support.tls.PeerTls;
 
 /** What nodes of a cluster tell clients and each other about it. */
 class ClusterServiceIT {

@@ -21,7 +21,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PutOptions;
-import org.mesohub.catalog.DayEntry;
 import org.mesohub.grpc.AnswerMessage;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.grpc.BatchText;
@@ -50,8 +49,9 @@ import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.Source;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StatusRequest;
-import org.mesohub.query.Query;
-import org.mesohub.store.RejectStore.Rejected;
+import org.mesohub.storage.catalog.DayEntry;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.store.RejectStore.Rejected;
 
 public class ObservationApiIT {
   /** Passes only when a test fires the timers. */

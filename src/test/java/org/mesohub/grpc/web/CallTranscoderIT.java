@@ -41,8 +41,8 @@ import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DaysResponse;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.AnswerHeader;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.AnswerHeader;
 
 /** Calls over HTTP/1.1, by gRPC-Web and by JSON. */
 class CallTranscoderIT {

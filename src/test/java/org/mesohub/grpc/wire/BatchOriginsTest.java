@@ -8,8 +8,8 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.observation.BatchBuilder;
 import org.mesohub.observation.StationKey;
 import org.mesohub.proto.v1.ColumnBatch;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.segment.Origin;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.segment.Origin;
 
 class BatchOriginsTest {
   @Test

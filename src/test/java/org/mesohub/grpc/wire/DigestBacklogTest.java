@@ -14,14 +14,14 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.mesohub.Seeds;
 import org.mesohub.api.FederationApi;
+import org.mesohub.api.routing.Digest;
+import org.mesohub.api.routing.FilterKeeper;
 import org.mesohub.grpc.HeardDigests;
 import org.mesohub.grpc.wire.DigestBacklog.Subject;
 import org.mesohub.proto.v1.DigestPiece;
 import org.mesohub.proto.v1.DigestUpdate;
 import org.mesohub.proto.v1.KnownDigest;
 import org.mesohub.proto.v1.Reachable;
-import org.mesohub.routing.Digest;
-import org.mesohub.routing.FilterKeeper;
 
 /** What one side tells the other makes, by its own account: pieces in, digests out. */
 class DigestBacklogTest {

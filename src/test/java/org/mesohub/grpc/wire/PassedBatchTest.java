@@ -15,8 +15,8 @@ import org.mesohub.grpc.BatchText;
 import org.mesohub.grpc.RandomBatches;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.segment.Origin;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.segment.Origin;
 
 /** Batches that are handed on without being decoded, against those that are decoded. */
 class PassedBatchTest {

@@ -15,7 +15,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
-import org.mesohub.query.AnswerBatch;
+import org.mesohub.storage.scan.AnswerBatch;
 
 /** A batch that is small on the wire and large in memory. */
 class PutSlicesTest {

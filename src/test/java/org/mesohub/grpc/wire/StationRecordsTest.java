@@ -6,17 +6,17 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.NodeApi.ListedPlace;
 import org.mesohub.api.NodeApi.StationInfo;
-import org.mesohub.catalog.StationDescription;
-import org.mesohub.catalog.StationPages;
 import org.mesohub.format.StationRecord;
 import org.mesohub.grpc.ListCodec;
+import org.mesohub.http.wire.Site;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
-import org.mesohub.station.Description;
-import org.mesohub.station.Located;
-import org.mesohub.station.RecordHistory;
-import org.mesohub.web.Site;
+import org.mesohub.observation.station.Description;
+import org.mesohub.observation.station.Located;
+import org.mesohub.observation.station.RecordHistory;
+import org.mesohub.storage.catalog.StationDescription;
+import org.mesohub.storage.catalog.StationPages;
 
 /** The records that embed a {@link Description}, and their codecs. */
 class StationRecordsTest {

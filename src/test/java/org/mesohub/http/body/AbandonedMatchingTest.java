@@ -14,16 +14,16 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.FormulaGuard;
 import org.mesohub.http.erddap.TableBody;
+import org.mesohub.http.wire.erddap.Dataset;
+import org.mesohub.http.wire.erddap.FileType;
+import org.mesohub.http.wire.erddap.TableAnswer;
+import org.mesohub.http.wire.erddap.TableRequest;
+import org.mesohub.http.wire.table.TableColumns;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.AnswerSources;
-import org.mesohub.web.erddap.Dataset;
-import org.mesohub.web.erddap.FileType;
-import org.mesohub.web.erddap.TableAnswer;
-import org.mesohub.web.erddap.TableRequest;
-import org.mesohub.web.table.TableColumns;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.AnswerHeader;
+import org.mesohub.storage.scan.AnswerSources;
 
 class AbandonedMatchingTest {
   @Test

@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.mesohub.admission.SendBudget;
 import org.mesohub.api.Caller;
 import org.mesohub.api.NetworkScope;
+import org.mesohub.api.admission.SendBudget;
 
 /** Clients that read slowly, and such that go away. */
 class BodyPumpIT {

@@ -21,9 +21,9 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.AnswerSources;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.AnswerHeader;
+import org.mesohub.storage.scan.AnswerSources;
 
 /** What becomes of bodies that lack something, that nobody waits for, and that are packed late. */
 class BufferedBodyTest {

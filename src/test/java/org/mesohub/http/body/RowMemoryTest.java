@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.ApiException;
-import org.mesohub.query.InvalidQueryException;
+import org.mesohub.storage.scan.InvalidQueryException;
 
 class RowMemoryTest {
   private final RowMemory memory = new RowMemory(1_000 * 4 * 32);

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.mesohub.api.PreparedRead.AnswerName;
-import org.mesohub.cache.HeapParts;
-import org.mesohub.cache.ResultCache;
+import org.mesohub.query.cache.HeapParts;
+import org.mesohub.query.cache.ResultCache;
 
 /** Bodies that are shared and kept, cut differently every time that they are made. */
 @Tag("long")

@@ -9,8 +9,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.api.ApiException;
 import org.mesohub.http.spool.Spool;
-import org.mesohub.query.InvalidQueryException;
-import org.mesohub.web.table.SpillSpace;
+import org.mesohub.http.wire.table.SpillSpace;
+import org.mesohub.storage.scan.InvalidQueryException;
 
 class SpoolSpaceTest {
   @Test

@@ -33,12 +33,12 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.AnswerSources;
-import org.mesohub.query.Query;
-import org.mesohub.station.Description;
-import org.mesohub.station.RecordHistory;
+import org.mesohub.observation.station.Description;
+import org.mesohub.observation.station.RecordHistory;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.AnswerHeader;
+import org.mesohub.storage.scan.AnswerSources;
+import org.mesohub.storage.scan.Query;
 
 /** What a limit of the Mesonet API costs where of thousands of stations one of the last reports. */
 class FirstReportingIT {

@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.http.wire.mesonet.MesonetPlan.Step;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.query.Query;
-import org.mesohub.query.Selection;
-import org.mesohub.read.Notices;
-import org.mesohub.read.ReadContext;
-import org.mesohub.web.mesonet.MesonetPlan.Step;
+import org.mesohub.query.context.Notices;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
 
 class MesonetRoutesTest {
   private record Named() implements PreparedRead {

@@ -37,11 +37,11 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.query.AnswerHeader;
-import org.mesohub.query.AnswerSources;
-import org.mesohub.station.Description;
-import org.mesohub.station.RecordHistory;
+import org.mesohub.observation.station.Description;
+import org.mesohub.observation.station.RecordHistory;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.AnswerHeader;
+import org.mesohub.storage.scan.AnswerSources;
 
 /**
  * Answers that are made as a whole have a share of the heap, until their clients have read them.

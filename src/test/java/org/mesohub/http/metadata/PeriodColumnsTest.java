@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
-import org.mesohub.catalog.DayEntry;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.storage.catalog.DayEntry;
 import org.pcollections.TreePVector;
 
 class PeriodColumnsTest {

@@ -16,9 +16,9 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.hash.Sha256;
 import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.support.hash.Sha256;
 import org.yaml.snakeyaml.Yaml;
 
 /** Descriptions of networks in each interface, exports to cite, and wis2box's template. */

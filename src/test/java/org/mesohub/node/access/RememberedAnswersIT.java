@@ -11,10 +11,10 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.backup.folder.Generations;
-import org.mesohub.catalog.Snapshots;
+import org.mesohub.api.settings.RememberedAnswers;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.settings.RememberedAnswers;
+import org.mesohub.node.backup.folder.Generations;
+import org.mesohub.storage.catalog.Snapshots;
 
 /** Remembered answers and stored columns decide how later input is read. */
 class RememberedAnswersIT {

@@ -27,20 +27,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
-import org.mesohub.config.ConfigException;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.host.SystemClock;
+import org.mesohub.api.config.ConfigException;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.NodeProcess;
 import org.mesohub.node.StationCalls;
 import org.mesohub.node.access.Client;
+import org.mesohub.node.host.SystemClock;
 import org.mesohub.observation.Timestamps;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
 
 /** A repeated message would precede the next expected one, as a destination gets them in order. */
 @Timeout(400)

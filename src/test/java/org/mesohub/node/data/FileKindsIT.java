@@ -22,9 +22,9 @@ import org.mesohub.format.binary.container.Archives;
 import org.mesohub.format.binary.container.Exports;
 import org.mesohub.format.binary.workbook.XlsFile;
 import org.mesohub.format.source.bufr.Encoder;
+import org.mesohub.http.wire.erddap.FileType;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
-import org.mesohub.web.erddap.FileType;
 import org.sqlite.SQLiteConfig;
 
 /** Each kind of file goes through {@code put}, and {@code get} returns its temperature. */

@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
 import org.mesohub.node.access.Client;
-import org.mesohub.statistics.TrueRain;
+import org.mesohub.weather.statistics.TrueRain;
 
 /** Every interface has the same amounts and doubts. */
 class GaugesIT {

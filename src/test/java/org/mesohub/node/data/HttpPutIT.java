@@ -30,16 +30,16 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
-import org.mesohub.config.ConfigFile;
 import org.mesohub.node.ClientPrograms;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StatusResponse;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 
 /** Files sent by curl and Java's HTTP client to a follower of three whole nodes. */
 @Tag("smoke")

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.node.Node;
 import org.mesohub.node.NodeFixture;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
 import org.mesohub.node.RecoveryRig.Ran;
-import org.mesohub.segment.Conflicts;
+import org.mesohub.storage.segment.Conflicts;
 
 /** What becomes of rows whose station and time are stored, or earlier in their file. */
 class RepeatedKeysIT {

@@ -29,7 +29,7 @@ import org.mesohub.proto.v1.BoundingBox;
 import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
-import org.mesohub.query.WhereParser;
+import org.mesohub.storage.scan.WhereParser;
 
 /** What is selected from a whole node, against a reading of the file as text. */
 class SelectionIT {

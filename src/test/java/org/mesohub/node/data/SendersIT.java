@@ -22,9 +22,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.SharedData;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.HostPort;
-import org.mesohub.config.SenderSettings;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.config.SenderSettings;
 import org.mesohub.format.BadInputTest;
 import org.mesohub.node.CapturedLog;
 import org.mesohub.node.HttpProbe;
@@ -32,10 +32,10 @@ import org.mesohub.node.Logging;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.access.Client;
 import org.mesohub.observation.StationKey;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 
 /** Consoles and clients of InfluxDB at the members of a cluster, and at a node with tokens. */
 class SendersIT {

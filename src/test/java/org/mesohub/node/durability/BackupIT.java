@@ -43,7 +43,7 @@ import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.RestoreChunks;
 import org.mesohub.proto.v1.RestoreRequest;
 import org.mesohub.proto.v1.Selection;
-import org.mesohub.segment.ChunkId;
+import org.mesohub.storage.segment.ChunkId;
 
 /** Copies of whole nodes, by the command line and by hand. */
 @Tag("long")

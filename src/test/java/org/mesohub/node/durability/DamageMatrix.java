@@ -21,7 +21,7 @@ import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.mesohub.config.ConfigFile;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.node.LeakCheck;
 import org.mesohub.node.Node;
 import org.mesohub.node.NodeFixture;
@@ -29,7 +29,7 @@ import org.mesohub.node.NodeProcess;
 import org.mesohub.node.OracleWorld.Row;
 import org.mesohub.node.RecoveryRig;
 import org.mesohub.node.RecoveryRig.Ran;
-import org.mesohub.store.Mongod;
+import org.mesohub.storage.store.Mongod;
 
 /**
  * Damages one thing of a lone node, and checks that no row is lost silently: the node serves all of

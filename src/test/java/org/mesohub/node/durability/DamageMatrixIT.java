@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.durability.DamageMatrix.Case;
 import org.mesohub.node.durability.DamageMatrix.Outcome;
-import org.mesohub.store.Mongod;
+import org.mesohub.storage.store.Mongod;
 
 /**
  * Every file of a lone node × every kind of damage × either ending. {@code -Ddamage.seed} moves the

@@ -21,21 +21,21 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.mesohub.FreePorts;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.HostPort;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.config.NodeConfig.Chosen;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.api.config.NodeConfig.Chosen;
 import org.mesohub.node.DamageableNode;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.ObjectClient;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.BackupServiceGrpcClient;
 import org.mesohub.proto.v1.ListObjectsRequest;
 import org.mesohub.proto.v1.RepairCheck;
 import org.mesohub.proto.v1.RepairRequest;
-import org.mesohub.segment.ChunkId;
-import org.mesohub.store.Mongod;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
+import org.mesohub.storage.segment.ChunkId;
+import org.mesohub.storage.store.Mongod;
 
 /** Lost chunks are reported, affect only their own days, and can be refilled or dropped. */
 @Tag("long")

@@ -19,9 +19,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.RecoveryRig;
-import org.mesohub.recovery.CommitMark;
-import org.mesohub.recovery.SetAside;
-import org.mesohub.store.Mongod;
+import org.mesohub.node.recovery.CommitMark;
+import org.mesohub.node.recovery.SetAside;
+import org.mesohub.storage.store.Mongod;
 
 /** A lone node whose log is lost, short, damaged or another one, and its recovery. */
 class LostLogIT {

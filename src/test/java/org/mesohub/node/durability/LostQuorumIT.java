@@ -24,10 +24,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
-import org.mesohub.placement.Member;
+import org.mesohub.node.recovery.CommitMark;
+import org.mesohub.node.recovery.SetAside;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.recovery.CommitMark;
-import org.mesohub.recovery.SetAside;
+import org.mesohub.storage.placement.Member;
 
 /** Three members, of which a majority is lost, or one comes back from an old disk image. */
 @Tag("long")

@@ -15,15 +15,15 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.NodeProcess;
 import org.mesohub.node.ObjectClient;
 import org.mesohub.node.RecoveryRig;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
-import org.mesohub.recovery.FolderAccess;
-import org.mesohub.store.Mongod;
+import org.mesohub.node.recovery.FolderAccess;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
+import org.mesohub.storage.store.Mongod;
 
 /** A node whose {@code mongo} setting changes, with a real MongoDB. */
 @Tag("long")

@@ -24,11 +24,11 @@ import org.mesohub.ChildJvm;
 import org.mesohub.FreePorts;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
-import org.mesohub.host.SystemClock;
 import org.mesohub.node.AddressTranslator;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.NodeProcess;
 import org.mesohub.node.ObjectClient;
+import org.mesohub.node.host.SystemClock;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.ScrubRequest;
 

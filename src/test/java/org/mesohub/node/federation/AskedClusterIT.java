@@ -18,15 +18,13 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
-import org.mesohub.config.HostPort;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.config.TestPeers;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.api.config.TestPeers;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.ClusterServiceGrpcClient;
 import org.mesohub.proto.v1.ClusterStatusRequest;
 import org.mesohub.proto.v1.MemberStatus;
@@ -35,6 +33,8 @@ import org.mesohub.proto.v1.PeerOutcome;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Scope;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 
 /**
  * A cluster of three that another one asks, by two nodes of it only: the third is in a network that

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
+import org.mesohub.api.routing.Sharing;
 import org.mesohub.grpc.PeerEditCodec;
 import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
@@ -25,16 +26,15 @@ import org.mesohub.node.RecoveryRig;
 import org.mesohub.node.StationCalls;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Stamp;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.FederationServiceGrpcService;
 import org.mesohub.proto.v1.PassStatus;
 import org.mesohub.proto.v1.PassedRows;
 import org.mesohub.proto.v1.PeersRequest;
 import org.mesohub.proto.v1.ReturnEditsRequest;
-import org.mesohub.routing.Sharing;
-import org.mesohub.station.Change;
-import org.mesohub.station.Edit;
-import org.mesohub.station.Stamp;
 
 /** A restored cluster takes the edits that it made after its backup back from a peer's copy. */
 class EditReturnIT {

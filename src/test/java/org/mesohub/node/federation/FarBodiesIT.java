@@ -35,14 +35,14 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.FreePorts;
-import org.mesohub.config.HostPort;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.config.TestPeers;
-import org.mesohub.host.SystemClock;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.api.config.TestPeers;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.federation.ScriptedPeer.Row;
 import org.mesohub.node.federation.ScriptedPeer.Script;
+import org.mesohub.node.host.SystemClock;
 
 /** Bodies of HTTP with rows of another cluster, played by a script, that many want at once. */
 @Tag("long")

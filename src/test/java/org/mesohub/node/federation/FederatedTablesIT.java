@@ -15,11 +15,11 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.heap.HeapPlan;
-import org.mesohub.heap.HeapPool;
 import org.mesohub.node.Federation;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.support.heap.HeapPlan;
+import org.mesohub.support.heap.HeapPool;
 
 /** Tables at cluster a, read right after a put at its peer b, and after b has stopped. */
 class FederatedTablesIT {

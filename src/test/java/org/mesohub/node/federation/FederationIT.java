@@ -30,15 +30,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
-import org.mesohub.config.HostPort;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.config.TestPeers;
-import org.mesohub.host.SystemClock;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.api.config.TestPeers;
+import org.mesohub.api.routing.PeerView;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.node.OracleWorld.Key;
 import org.mesohub.node.OracleWorld.Row;
+import org.mesohub.node.host.SystemClock;
 import org.mesohub.proto.v1.AddPeerRequest;
 import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.DaysRequest;
@@ -59,7 +60,6 @@ import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.proto.v1.StationsResponse;
 import org.mesohub.proto.v1.Ticket;
-import org.mesohub.routing.PeerView;
 
 /** Clusters that ask each other, each a node in this process. */
 @Tag("smoke")

@@ -40,27 +40,27 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.settings.InvitationText;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.HostPort;
-import org.mesohub.forward.InviterClient;
-import org.mesohub.forward.peer.PeerClient;
-import org.mesohub.forward.peer.SingleResponseCalls;
+import org.mesohub.federation.InviterClient;
+import org.mesohub.federation.peer.PeerClient;
+import org.mesohub.federation.peer.SingleResponseCalls;
 import org.mesohub.node.AddressTranslator;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.federation.Organisations.Output;
-import org.mesohub.placement.Member;
 import org.mesohub.proto.internal.v1.PartnerLink;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.Invitation;
 import org.mesohub.proto.v1.InvitePeerRequest;
 import org.mesohub.proto.v1.RemovePeerRequest;
 import org.mesohub.proto.v1.SettingsServiceGrpcClient;
-import org.mesohub.settings.InvitationText;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
-import org.mesohub.tls.PinnedKey;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
+import org.mesohub.support.tls.PinnedKey;
 
 /** Invitations and links, through the command line. */
 @Tag("long")

@@ -16,16 +16,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
-import org.mesohub.config.HostPort;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.OracleWorld;
 import org.mesohub.node.OracleWorld.Row;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.OverflowStatus;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.Scope;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 
 /** A cluster that is full, and others that take what is put to it. */
 @Tag("long")

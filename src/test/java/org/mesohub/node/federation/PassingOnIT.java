@@ -15,9 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
-import org.mesohub.config.HostPort;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.config.NodeConfig.Chosen;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.api.config.NodeConfig.Chosen;
 import org.mesohub.grpc.AnswerMessage;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.node.NodeFixture;
@@ -32,8 +32,8 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Scope;
 import org.mesohub.proto.v1.Selection;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.segment.Origin;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.segment.Origin;
 
 /** Clusters that pass rows on to each other, each a node in this process. */
 @Tag("long")

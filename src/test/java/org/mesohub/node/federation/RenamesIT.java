@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.cli.terminal.ExitCode;
-import org.mesohub.config.ConfigFile;
 import org.mesohub.node.NodeFixture;
 
 /** Renames of networks and clusters, through the command line. */

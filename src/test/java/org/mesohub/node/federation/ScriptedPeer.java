@@ -18,6 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.mesohub.api.FederationApi;
+import org.mesohub.api.routing.FilterKeeper;
 import org.mesohub.grpc.BatchCodec;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -33,9 +34,8 @@ import org.mesohub.proto.v1.QueryHeader;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.Reachable;
 import org.mesohub.proto.v1.RelayedQuery;
-import org.mesohub.query.AnswerBatch;
-import org.mesohub.routing.FilterKeeper;
-import org.mesohub.segment.Origin;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.segment.Origin;
 
 /**
  * Another cluster, played by a script that writes bytes as it likes; counts what it is asked. It

@@ -24,8 +24,8 @@ import org.mesohub.node.federation.ScriptedPeer.Row;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.RelayedQuery;
-import org.mesohub.query.AnswerSources;
-import org.mesohub.statistics.StatisticsRow;
+import org.mesohub.storage.scan.AnswerSources;
+import org.mesohub.weather.statistics.StatisticsRow;
 
 /** Unless a peer's statistics are complete and valid, they are computed from its rows. */
 class ScriptedStatisticsIT {

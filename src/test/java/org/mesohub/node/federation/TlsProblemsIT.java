@@ -33,14 +33,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
-import org.mesohub.config.ConfigFile;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
-import org.mesohub.tls.ClusterTrusts;
-import org.mesohub.tls.PublicTls;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
+import org.mesohub.support.tls.ClusterTrusts;
+import org.mesohub.support.tls.PublicTls;
 import org.slf4j.LoggerFactory;
 
 /** Every TLS misconfiguration is named wherever a connection failure is reported. */
@@ -63,7 +63,7 @@ class TlsProblemsIT {
   private final Map<String, String> messageByPeer = new LinkedHashMap<>();
   private final List<String> peers = new ArrayList<>();
   private final ListAppender<ILoggingEvent> log = new ListAppender<>();
-  private final Logger logger = (Logger) LoggerFactory.getLogger("org.mesohub.forward");
+  private final Logger logger = (Logger) LoggerFactory.getLogger("org.mesohub.federation");
   private Path folder;
   private int caller;
 

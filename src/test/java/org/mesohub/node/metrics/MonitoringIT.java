@@ -26,14 +26,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.NodeConfig;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.NodeConfig;
 import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.placement.Member;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
 import org.mesohub.surface.MetricSurface;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
 
 /** The metrics, alert rules and dashboard on a three-node cluster with TLS and a peer. */
 @Tag("long")

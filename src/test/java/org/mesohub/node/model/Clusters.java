@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
-import org.mesohub.config.ConfigException;
+import org.mesohub.api.config.ConfigException;
 import org.mesohub.node.Federation;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;

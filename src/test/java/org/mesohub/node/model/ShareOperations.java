@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.config.ConfigException;
+import org.mesohub.api.config.ConfigException;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.model.oracle.Share;
 import org.mesohub.node.model.oracle.View;

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.ChildJvm;
 import org.mesohub.FreePorts;
-import org.mesohub.config.MemberFolder;
+import org.mesohub.api.config.MemberFolder;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
 

@@ -11,8 +11,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.function.LongSupplier;
 import org.mesohub.RatisPolling;
-import org.mesohub.config.ConfigFile;
-import org.mesohub.config.NodeConfig;
 import org.mesohub.node.Node;
 
 /**
@@ -31,7 +29,7 @@ final class NodeHost {
     try {
       for (String line = orders.readLine(); line != null; line = orders.readLine()) {
         String[] order = line.split(" ", 2);
-        Node node = start(ConfigFile.read(Path.of(order[1])), Instant.parse(order[0]));
+        Node node = start(Path.of(order[1]), Instant.parse(order[0]));
         replies.println(node.port());
         orders.readLine();
         node.close().await();
@@ -45,11 +43,15 @@ final class NodeHost {
     }
   }
 
-  /** The clock is not part of the public API, so it is set by reflection. */
-  private static Node start(NodeConfig config, Instant now) throws ReflectiveOperationException {
+  /** By reflection, because the releases have other packages, and their clock is not public. */
+  private static Node start(Path file, Instant now) throws ReflectiveOperationException {
+    Object config =
+        Class.forName("org.mesohub.config.ConfigFile")
+            .getMethod("read", Path.class)
+            .invoke(null, file);
     Class<?> environment = Class.forName("org.mesohub.node.NodeEnvironment");
     Method ofClock = environment.getDeclaredMethod("of", LongSupplier.class);
-    Method start = Node.class.getDeclaredMethod("start", NodeConfig.class, environment);
+    Method start = Node.class.getDeclaredMethod("start", config.getClass(), environment);
     ofClock.setAccessible(true);
     start.setAccessible(true);
     LongSupplier micros = () -> now.toEpochMilli() * 1_000;

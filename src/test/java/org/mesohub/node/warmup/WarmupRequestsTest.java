@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.mesohub.http.wire.statistics.StatisticsParams;
 import org.mesohub.observation.Column;
-import org.mesohub.statistics.Aggregation;
-import org.mesohub.statistics.HeapWorkspace;
-import org.mesohub.statistics.StatisticsRequest;
-import org.mesohub.web.statistics.StatisticsParams;
+import org.mesohub.weather.statistics.Aggregation;
+import org.mesohub.weather.statistics.HeapWorkspace;
+import org.mesohub.weather.statistics.StatisticsRequest;
 
 class WarmupRequestsTest {
   @Test

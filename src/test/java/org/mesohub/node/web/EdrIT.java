@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.FreePorts;
 import org.mesohub.SharedData;
-import org.mesohub.config.ConfigFile;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.node.ClientPrograms;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;

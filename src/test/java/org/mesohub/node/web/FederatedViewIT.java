@@ -22,7 +22,7 @@ import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
-import org.mesohub.config.ConfigFile;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.alerts.Hook;

@@ -15,15 +15,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
-import org.mesohub.config.HostPort;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.config.TestPeers;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.api.config.TestPeers;
 import org.mesohub.node.Federation;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.HttpProbe.Reply;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 
 /** What HTTP clients get while another cluster changes or is down. */
 class HttpCompletenessIT {

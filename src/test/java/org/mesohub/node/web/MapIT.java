@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.RegisterExtension;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.host.SystemClock;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.host.SystemClock;
 
 /** The map and its stations as visitors use them: with a mouse, and with a keyboard alone. */
 @Tag("long")

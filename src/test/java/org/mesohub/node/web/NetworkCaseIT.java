@@ -22,7 +22,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.PutResponse;
-import org.mesohub.segment.Tombstone;
+import org.mesohub.storage.segment.Tombstone;
 
 /** Station lists describe the rows of networks that differ from theirs only by case. */
 class NetworkCaseIT {

@@ -11,16 +11,16 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
-import org.mesohub.config.HostPort;
-import org.mesohub.config.NodeConfig;
-import org.mesohub.config.TestPeers;
+import org.mesohub.api.config.HostPort;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.api.config.TestPeers;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.OverviewRequest;
 import org.mesohub.proto.v1.OverviewServiceGrpcClient;
 import org.mesohub.proto.v1.Scope;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
 
 /** The overview of three members whose cluster has a peer, which is down. */
 @Tag("long")

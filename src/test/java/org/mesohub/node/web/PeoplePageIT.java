@@ -15,7 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.api.Right;
-import org.mesohub.config.ConfigFile;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.grpc.call.LeaderMethod;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;

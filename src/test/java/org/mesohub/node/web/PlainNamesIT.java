@@ -17,10 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
-import org.mesohub.query.Conditions;
-import org.mesohub.query.WhereParser;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.storage.scan.Conditions;
+import org.mesohub.storage.scan.WhereParser;
 
 /** Values with an interval or of a related variable are found under the plain name. */
 class PlainNamesIT {

@@ -26,14 +26,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.config.ConfigFile;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.TrainingClient;
-import org.mesohub.placement.Member;
-import org.mesohub.placement.Members;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.storage.placement.Members;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
 
 /** Requests as a web page makes them, all sent to a node on loopback. */
 class RebindingIT {

@@ -29,20 +29,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.cli.Cli;
 import org.mesohub.cli.Console;
-import org.mesohub.config.ConfigFile;
 import org.mesohub.node.CapturedLog;
 import org.mesohub.node.ClientPrograms;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.Nginx;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.NodeProcess;
-import org.mesohub.placement.Member;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
+import org.mesohub.storage.placement.Member;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
 
 /** Nodes behind a real nginx: with its defaults, and with the two files in conf. */
 @Tag("long")

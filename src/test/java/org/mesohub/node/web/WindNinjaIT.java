@@ -21,11 +21,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.FreePorts;
-import org.mesohub.config.ConfigFile;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.node.ClientPrograms;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.tls.Authority;
-import org.mesohub.tls.Certified;
+import org.mesohub.support.tls.Authority;
+import org.mesohub.support.tls.Certified;
 
 /**
  * WindNinja as it is, which gets its weather stations from one host only: a proxy leads it to a

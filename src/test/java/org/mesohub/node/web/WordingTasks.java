@@ -5,14 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.json.Json;
 import java.util.List;
 import org.mesohub.api.NoticeCodec;
-import org.mesohub.notice.Argument;
-import org.mesohub.notice.Audience;
-import org.mesohub.notice.ChangeCode;
-import org.mesohub.notice.Code;
-import org.mesohub.notice.Codes;
-import org.mesohub.notice.FindingCode;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.Audience;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Code;
+import org.mesohub.observation.notice.Codes;
+import org.mesohub.observation.notice.FindingCode;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
 
 /** How the pages word the node's notices. */
 record WordingTasks(User user) {

@@ -21,19 +21,19 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.mesohub.config.ConfigFile;
+import org.mesohub.api.config.ConfigFile;
 import org.mesohub.node.Federation;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.access.Client;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.query.AnswerSources;
-import org.mesohub.report.DailyWorkbook;
-import org.mesohub.report.SuspectTimes;
-import org.mesohub.statistics.StatisticsOptions;
-import org.mesohub.statistics.StatisticsRow;
-import org.mesohub.statistics.index.IndexRequest;
+import org.mesohub.storage.scan.AnswerSources;
+import org.mesohub.weather.report.DailyWorkbook;
+import org.mesohub.weather.report.SuspectTimes;
+import org.mesohub.weather.statistics.StatisticsOptions;
+import org.mesohub.weather.statistics.StatisticsRow;
+import org.mesohub.weather.statistics.index.IndexRequest;
 
 class WorkbookIT {
   private static final String CONFIG =

@@ -26,7 +26,7 @@ import org.mesohub.http.HttpRoutes;
 import org.mesohub.http.OpenApi;
 import org.mesohub.http.Readiness;
 import org.mesohub.http.Web;
-import org.mesohub.web.erddap.FileType;
+import org.mesohub.http.wire.erddap.FileType;
 
 /**
  * Makes the widest and deepest requests of the routes in the router and in the OpenAPI document.

@@ -6,7 +6,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.mesohub.format.ReaderChecks;
 import org.mesohub.format.SourceHints;
 import org.mesohub.format.binary.container.Exports;
-import org.mesohub.web.erddap.FileType;
+import org.mesohub.http.wire.erddap.FileType;
 
 /** Tables in classic netCDF and netCDF-4, in each representation of time series. */
 class NetcdfTableFuzz {

@@ -23,12 +23,12 @@ import org.mesohub.format.table.heading.OwnNames;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.text.FieldText;
-import org.mesohub.notice.Argument;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Decides what the variables of a CF file are. The standard name prevails over the variable's name,

@@ -18,9 +18,9 @@ import org.mesohub.format.read.ForwardingSink;
 import org.mesohub.format.read.LongValues;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.SourceRules;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Combines the files of an archive, or the sheets of a workbook, into one input. Rejects, warnings

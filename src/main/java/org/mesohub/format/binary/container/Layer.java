@@ -8,7 +8,7 @@ import org.mesohub.format.FormatReader;
 import org.mesohub.format.ReaderOptions;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.read.ForwardingSink;
-import org.mesohub.heap.HeapPlan;
+import org.mesohub.support.heap.HeapPlan;
 
 /**
  * One level of a nested input, such as the tar archive inside a gzip stream. All layers of an input

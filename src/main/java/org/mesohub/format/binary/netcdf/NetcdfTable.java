@@ -34,7 +34,7 @@ import org.mesohub.format.read.BatchFiller;
 import org.mesohub.format.read.LongValues;
 import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.table.mapping.ColumnMapping;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.PutCode;
 
 /** Passes the observations of a netCDF file, classic or netCDF-4, to the table reader as CSV. */
 final class NetcdfTable {

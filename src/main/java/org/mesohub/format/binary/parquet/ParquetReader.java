@@ -17,7 +17,7 @@ import org.mesohub.format.binary.container.Decoding;
 import org.mesohub.format.binary.container.InputSpool;
 import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.SpoolingReader;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Reads a flat Parquet table as CSV, holding one page and the dictionary of each column. It is

@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 import org.mesohub.format.FormatException;
 import org.mesohub.format.binary.container.ArchiveMembers;
 import org.mesohub.format.binary.workbook.Book.Sheet;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.PutCode;
 
 /** Selects sheets by name, and judges whether a name can be that of a station. */
 final class SheetNames {

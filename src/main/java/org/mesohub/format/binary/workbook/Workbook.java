@@ -24,7 +24,7 @@ import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.ZipArchive;
 import org.mesohub.format.binary.workbook.Book.Sheet;
 import org.mesohub.format.read.ForwardingSink;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Reads each visible or selected sheet of an Excel workbook as a CSV file. A sheet that is refused

@@ -28,11 +28,11 @@ import org.mesohub.format.read.TableCellParser;
 import org.mesohub.format.source.influx.FieldColumns.Destination;
 import org.mesohub.format.text.FieldText;
 import org.mesohub.format.text.LineSplitter;
-import org.mesohub.heap.HeapPlan;
 import org.mesohub.observation.ClockReading;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.support.heap.HeapPlan;
 
 /**
  * Reads InfluxDB's line protocol, also as {@code influx_inspect export} writes it. The time format

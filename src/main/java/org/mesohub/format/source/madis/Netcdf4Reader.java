@@ -21,7 +21,7 @@ import org.mesohub.format.binary.container.Layer;
 import org.mesohub.format.binary.container.SpoolingReader;
 import org.mesohub.format.binary.netcdf.Hdf5Storage;
 import org.mesohub.format.read.BatchFiller;
-import org.mesohub.heap.HeapPlan;
+import org.mesohub.support.heap.HeapPlan;
 
 /**
  * Reads netCDF-4 files. They are HDF5 inside, which refers back and forth, so a file is spooled.

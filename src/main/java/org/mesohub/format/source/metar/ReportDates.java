@@ -14,9 +14,9 @@ import org.mesohub.format.FormatException;
 import org.mesohub.format.ReadOption;
 import org.mesohub.format.RowSink;
 import org.mesohub.format.SourceHints;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Infers the month and year of reports, which state only the day and the time. Reports are dated

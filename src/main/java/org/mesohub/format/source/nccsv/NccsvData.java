@@ -24,8 +24,8 @@ import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.text.FieldText;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.notice.PutCode;
 
 /** The data section of an NCCSV file, as a table whose first columns are the scalar variables. */
 final class NccsvData {

@@ -33,7 +33,7 @@ import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Verdict;
-import org.mesohub.quality.EditCheck;
+import org.mesohub.observation.rules.EditCheck;
 
 /**
  * Parses one station of a response of Synoptic's API: its metadata and its values, one array per
@@ -182,16 +182,16 @@ final class SynopticStation {
           case "QC" -> flags = skipped(json);
           case "UNITS" -> units = responseUnits.plus(json);
           case "STID",
-                  "MNET_ID",
-                  "MNET_SHORTNAME",
-                  "NAME",
-                  "STATE",
-                  "COUNTRY",
-                  "STATUS",
-                  "TIMEZONE",
-                  "LATITUDE",
-                  "LONGITUDE",
-                  "ELEVATION" ->
+              "MNET_ID",
+              "MNET_SHORTNAME",
+              "NAME",
+              "STATE",
+              "COUNTRY",
+              "STATUS",
+              "TIMEZONE",
+              "LATITUDE",
+              "LONGITUDE",
+              "ELEVATION" ->
               facts.put(name, json.text());
           default -> addOther(name, skipped(json));
         }

@@ -4,9 +4,9 @@ import java.math.BigDecimal;
 import org.mesohub.format.Question;
 import org.mesohub.format.Question.Choice;
 import org.mesohub.format.table.heading.ColumnNames;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * How a column is read, and the mapping lines that would read it otherwise.

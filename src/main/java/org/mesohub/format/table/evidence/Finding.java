@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Question;
 import org.mesohub.format.Question.Choice;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.notice.Notice;
 
 /**
  * Why a reading may be wrong.

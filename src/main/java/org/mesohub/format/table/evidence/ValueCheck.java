@@ -10,10 +10,10 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.format.Question.Choice;
 import org.mesohub.format.table.heading.AmbiguousHeadings;
 import org.mesohub.format.table.heading.Heading;
-import org.mesohub.notice.Argument;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Compares the reading of a column with the quantiles of its values and those of its neighbours.

@@ -6,7 +6,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.mesohub.notice.Argument;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.Named;
@@ -14,6 +13,7 @@ import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.Argument;
 
 /** The columns of names that are defined exactly: labels, HTTP table columns, sources' codes. */
 public final class ColumnNames {

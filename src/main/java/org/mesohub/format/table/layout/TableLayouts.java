@@ -41,7 +41,7 @@ import org.mesohub.format.table.layout.stationlist.StationListLayout;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.text.LineCutter;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.PutCode;
 
 /** Makes the reader of a delimited table: by its mapping, a known layout, or its headings. */
 public final class TableLayouts {

@@ -5,15 +5,15 @@ import java.util.Map;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.Collected;
 import org.mesohub.format.FormulaGuard;
+import org.mesohub.http.wire.erddap.Dataset;
+import org.mesohub.http.wire.erddap.FileType;
+import org.mesohub.http.wire.table.RowReader;
+import org.mesohub.http.wire.table.TableColumn;
+import org.mesohub.http.wire.table.TableColumns;
+import org.mesohub.http.wire.table.TableWriter;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.web.erddap.Dataset;
-import org.mesohub.web.erddap.FileType;
-import org.mesohub.web.table.RowReader;
-import org.mesohub.web.table.TableColumn;
-import org.mesohub.web.table.TableColumns;
-import org.mesohub.web.table.TableWriter;
 
 /** Some observations as Mesohub's HTTP tables write them. */
 public final class Exports {

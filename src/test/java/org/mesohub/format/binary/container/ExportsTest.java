@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.mesohub.format.Collected;
-import org.mesohub.web.erddap.FileType;
+import org.mesohub.http.wire.erddap.FileType;
 
 class ExportsTest {
   @ParameterizedTest

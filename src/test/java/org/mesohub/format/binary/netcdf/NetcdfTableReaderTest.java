@@ -16,7 +16,7 @@ import org.mesohub.format.NetcdfFile;
 import org.mesohub.format.binary.container.Converted;
 import org.mesohub.format.binary.container.Exports;
 import org.mesohub.format.source.madis.NetcdfReader;
-import org.mesohub.web.erddap.FileType;
+import org.mesohub.http.wire.erddap.FileType;
 
 class NetcdfTableReaderTest {
   private static String csv(byte[] file) {

@@ -25,7 +25,7 @@ import org.mesohub.format.SourceHints;
 import org.mesohub.format.binary.container.Converted;
 import org.mesohub.format.binary.container.Exports;
 import org.mesohub.format.read.ForwardingSink;
-import org.mesohub.web.erddap.FileType;
+import org.mesohub.http.wire.erddap.FileType;
 
 @Tag("long")
 class ParquetReaderTest {

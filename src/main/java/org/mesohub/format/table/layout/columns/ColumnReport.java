@@ -4,11 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.heading.ColumnNames;
-import org.mesohub.notice.Argument;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
 
 /** Collects how the columns of a table were understood, and reports it as notes and as a table. */
 public final class ColumnReport {

@@ -15,9 +15,9 @@ import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Target;
-import org.mesohub.notice.Notice;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.notice.Notice;
 
 /** Records what a planner does with each column, and builds the {@link InputTable} on demand. */
 public final class ColumnUses {

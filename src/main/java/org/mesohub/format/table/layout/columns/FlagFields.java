@@ -21,12 +21,12 @@ import org.mesohub.format.table.TextField;
 import org.mesohub.format.table.heading.CfFlags;
 import org.mesohub.format.table.mapping.FlagCodes;
 import org.mesohub.format.text.FieldText;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.Verdict;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Reads the quality flags of a table. A code is stored with its {@link Verdict} where a mapping

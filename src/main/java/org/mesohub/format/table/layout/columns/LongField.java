@@ -13,9 +13,9 @@ import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.Heading;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.notice.PutCode;
 
 /** The value of a long table, whose rows each name their variable and perhaps its unit. */
 public final class LongField implements FieldReader {

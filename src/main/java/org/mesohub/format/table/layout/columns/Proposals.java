@@ -17,12 +17,12 @@ import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.layout.columns.Meaning.Certainty;
 import org.mesohub.format.table.mapping.Target;
-import org.mesohub.notice.Argument;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
 
 /** Decides which {@link Meaning}s of one table or message are read, and asks about the others. */
 public final class Proposals {

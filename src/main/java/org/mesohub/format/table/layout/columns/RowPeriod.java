@@ -16,10 +16,10 @@ import org.mesohub.format.table.heading.Synonyms;
 import org.mesohub.format.table.layout.columns.ColumnGuess.Basis;
 import org.mesohub.format.table.time.ClockTime;
 import org.mesohub.format.table.time.TimeScanner;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * What a row of a plain table covers. A summary is stored in the last minute of its period and with

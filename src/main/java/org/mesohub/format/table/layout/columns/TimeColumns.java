@@ -28,7 +28,7 @@ import org.mesohub.format.table.time.TimeFormats;
 import org.mesohub.format.table.time.TimeSample;
 import org.mesohub.format.table.time.TimeScanner;
 import org.mesohub.format.table.time.ZoneNames;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * The columns that hold the time of a table's rows, found by their headings and cells.

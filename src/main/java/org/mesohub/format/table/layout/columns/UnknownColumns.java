@@ -7,9 +7,9 @@ import org.mesohub.format.Question;
 import org.mesohub.format.table.CellKinds;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.mapping.Target;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.PutCode;
 
 /** Asks what the numbers of a table are if none of its headings names a measurement. */
 public final class UnknownColumns {

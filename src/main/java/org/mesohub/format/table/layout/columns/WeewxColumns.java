@@ -15,11 +15,11 @@ import org.mesohub.format.table.Table;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.heading.SenderNames;
-import org.mesohub.notice.Argument;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.Units;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.PutCode;
 
 /** The columns of weewx's names, for its messages and its archive alike. */
 @Internal

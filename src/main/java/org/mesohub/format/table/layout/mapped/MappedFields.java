@@ -39,13 +39,13 @@ import org.mesohub.format.table.mapping.Glob;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.table.mapping.Target.Style;
 import org.mesohub.format.text.FieldText;
-import org.mesohub.notice.Argument;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.PutCode;
 
 /** Makes the field of a mapped column. Cells are decoded as the table's layout writes them. */
 final class MappedFields {

@@ -28,8 +28,8 @@ import org.mesohub.format.table.layout.columns.TimeColumns;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
 import org.mesohub.format.table.mapping.TimeConvention;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Plans a table by a complete {@link ColumnMapping}: the sender's, a profile's or a detected one.

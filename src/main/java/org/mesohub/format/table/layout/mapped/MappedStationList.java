@@ -13,7 +13,7 @@ import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.layout.stationlist.StationListSection;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
-import org.mesohub.station.Description;
+import org.mesohub.observation.station.Description;
 
 /** Plans a station list by a mapping without a time. */
 final class MappedStationList {

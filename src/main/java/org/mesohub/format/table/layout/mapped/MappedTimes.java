@@ -26,9 +26,9 @@ import org.mesohub.format.table.TimeField;
 import org.mesohub.format.table.layout.columns.StatedZones;
 import org.mesohub.format.table.layout.columns.TimeColumns;
 import org.mesohub.format.table.mapping.TimeConvention;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeExpression;
+import org.mesohub.observation.notice.PutCode;
 
 /** Plans the times and intervals of a mapped table. */
 final class MappedTimes {

@@ -14,7 +14,7 @@ import org.mesohub.format.table.TableContext;
 import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.heading.KeyHeadings.StationHint;
 import org.mesohub.observation.StationKey;
-import org.mesohub.station.Description;
+import org.mesohub.observation.station.Description;
 
 /**
  * Reports the names that a column of a table of observations gives its stations. Stores nothing.

@@ -38,11 +38,11 @@ import org.mesohub.format.table.layout.mapped.ReadSensors;
 import org.mesohub.format.table.layout.mapped.References;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.Target;
-import org.mesohub.notice.Argument;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * What detection has decided about a table. Without open questions it becomes a complete mapping,

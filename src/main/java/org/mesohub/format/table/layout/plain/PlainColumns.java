@@ -40,12 +40,12 @@ import org.mesohub.format.table.layout.columns.SensorNumbers;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.table.mapping.Target.Style;
-import org.mesohub.notice.Notice;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.Variable;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
 
 /** Detects the variables of a plain table's value columns, and writes them to its draft. */
 final class PlainColumns {

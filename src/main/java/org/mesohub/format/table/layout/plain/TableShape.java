@@ -26,7 +26,7 @@ import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.layout.mapped.References;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Detects whether a plain table has a column for each variable, for each station, or one for all

@@ -16,7 +16,7 @@ import org.mesohub.format.table.layout.columns.RowPeriod;
 import org.mesohub.format.table.layout.columns.TimeColumns;
 import org.mesohub.format.table.time.TimeScanner;
 import org.mesohub.format.table.time.TimeSpellings;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.PutCode;
 
 /** Refuses the tables whose times run across the columns, and names their shape. */
 final class UnreadShapes {

@@ -17,11 +17,11 @@ import org.mesohub.format.table.TableLayout;
 import org.mesohub.format.table.heading.ColumnNames;
 import org.mesohub.format.table.heading.HeadingVocabulary;
 import org.mesohub.format.table.layout.columns.ColumnReport;
-import org.mesohub.notice.Argument;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.PutCode;
 
 /** A table of one of NOAA's archives, whose format defines its columns, units and codes. */
 abstract class ArchiveLayout implements TableLayout {

@@ -15,7 +15,7 @@ import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TimeField;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * ISD-Lite: twelve integers in fixed columns, without a heading or a station. A file whose spacing

@@ -23,8 +23,8 @@ import org.mesohub.format.table.TableRow;
 import org.mesohub.format.table.TableSample;
 import org.mesohub.format.table.TableSection;
 import org.mesohub.format.table.TimeField;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * NOAA's Local Climatological Data, with any of its columns. Times are local standard time. Version

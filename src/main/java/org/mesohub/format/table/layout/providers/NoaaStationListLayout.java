@@ -16,7 +16,7 @@ import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.KeyHeadings;
 import org.mesohub.format.table.layout.stationlist.StationListSection;
 import org.mesohub.observation.Column;
-import org.mesohub.station.Description.Field;
+import org.mesohub.observation.station.Description.Field;
 
 /**
  * NOAA's station lists {@code isd-history.csv} and {@code ghcnh-station-list.csv}, with the ids

@@ -26,12 +26,12 @@ import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.time.DateOrder;
-import org.mesohub.notice.Argument;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * CSV responses of Synoptic's API, which cover one station: its position in comments, a heading, a

@@ -35,13 +35,13 @@ import org.mesohub.format.table.layout.mapped.MappingOverrides;
 import org.mesohub.format.table.layout.plain.MappingDraft;
 import org.mesohub.format.table.mapping.Target;
 import org.mesohub.format.table.mapping.Target.Style;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.notice.PutCode;
 
 /** Detects the variables of one TOA5 table. */
 final class Toa5Columns {

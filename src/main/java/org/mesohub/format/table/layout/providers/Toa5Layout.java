@@ -27,7 +27,7 @@ import org.mesohub.format.table.layout.mapped.References;
 import org.mesohub.format.table.layout.plain.MappingDraft;
 import org.mesohub.format.table.mapping.ColumnMapping;
 import org.mesohub.format.table.mapping.ColumnMapping.Role;
-import org.mesohub.notice.PutCode;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * TOA5 tables of Campbell Scientific loggers. Four header lines give the logger, and the names,

@@ -23,16 +23,16 @@ import org.mesohub.format.table.heading.Heading;
 import org.mesohub.format.table.heading.UnitNames;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ColumnReport;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
-import org.mesohub.quality.EditCheck;
-import org.mesohub.station.Change;
-import org.mesohub.station.Edit;
-import org.mesohub.station.Identifiers;
+import org.mesohub.observation.notice.PutCode;
+import org.mesohub.observation.rules.EditCheck;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Identifiers;
 
 /**
  * The columns of a station list beyond its key and fields: the period, identifiers, a sensor and a

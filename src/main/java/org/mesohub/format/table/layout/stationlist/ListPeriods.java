@@ -32,8 +32,8 @@ import org.mesohub.format.table.time.TimeSample;
 import org.mesohub.format.table.time.TimeSyntax;
 import org.mesohub.format.table.time.ZoneNames;
 import org.mesohub.format.text.FieldText;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.PutCode;
 
 /**
  * Reads the periods of validity of a station list. A period ends where its {@code to} begins, as in

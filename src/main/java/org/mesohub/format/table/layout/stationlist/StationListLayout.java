@@ -22,9 +22,9 @@ import org.mesohub.format.table.heading.KeyHeadings.StationHint;
 import org.mesohub.format.table.layout.columns.ColumnGuess;
 import org.mesohub.format.table.layout.columns.ColumnReport;
 import org.mesohub.format.table.layout.columns.TimeColumns;
-import org.mesohub.notice.PutCode;
 import org.mesohub.observation.Column;
-import org.mesohub.station.Description.Field;
+import org.mesohub.observation.notice.PutCode;
+import org.mesohub.observation.station.Description.Field;
 
 /**
  * Station lists, read by their headings: a table that names stations and has neither a time nor an

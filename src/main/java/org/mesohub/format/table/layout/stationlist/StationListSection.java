@@ -33,8 +33,8 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.station.Description;
-import org.mesohub.station.Description.Field;
+import org.mesohub.observation.station.Description;
+import org.mesohub.observation.station.Description.Field;
 
 /** Reads the rows of a station list. */
 public final class StationListSection implements TableSection {

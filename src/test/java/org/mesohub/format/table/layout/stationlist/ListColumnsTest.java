@@ -16,9 +16,9 @@ import org.mesohub.format.Collected;
 import org.mesohub.format.StationRecord;
 import org.mesohub.format.TextInput;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.station.Change;
-import org.mesohub.station.Description.Field;
-import org.mesohub.station.Edit;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Description.Field;
+import org.mesohub.observation.station.Edit;
 
 class ListColumnsTest {
   private static final String PLACE = "station,latitude,longitude,";

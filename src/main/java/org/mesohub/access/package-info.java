@@ -1,5 +1,0 @@
-/** Network scopes, rate limits and the audit log, for all protocols. See {@link ScopedNode}. */
-@NullMarked
-package org.mesohub.access;
-
-import org.jspecify.annotations.NullMarked;

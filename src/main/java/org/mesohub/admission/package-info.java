@@ -1,5 +1,0 @@
-/** Admission control: fair queues ({@link Turns}), quotas ({@link Shares}) and memory budgets. */
-@NullMarked
-package org.mesohub.admission;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,279 @@
+package org.mesohub.api.settings;
+
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.mesohub.format.FieldChanges;
+import org.mesohub.format.SensorRecord;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.internal.v1.StoredSensors;
+import org.mesohub.proto.v1.RememberedAnswer;
+
+/**
+ * The sensor records of one table of a network, or of one field of its senders. A station's own
+ * entries go before the network's, and a later entry before an earlier one. Immutable.
+ *
+ * @param current the present id of a station
+ */
+public record RecordedTable(
+    RememberedAnswer answer, StoredSensors stored, UnaryOperator<String> current) {
+  /** Further stations follow the records by their stored columns. */
+  static final int STATIONS_MAX = 200;
+
+  /**
+   * Begins the subject that lists, each after "=", the sources that had a factor of their own for a
+   * heading, if their values were stored without meanings.
+   */
+  static final String OWN_FACTOR = "#factor ";
+
+  static final String ANY_SOURCE = "*";
+
+  /**
+   * What a curator has said.
+   *
+   * @param stored what is known of its making
+   */
+  public record Made(FieldChanges.Change change, StoredSensors.Change stored) {}
+
+  public String id() {
+    return answer.getId();
+  }
+
+  public boolean isField() {
+    return answer.getHeadingsCount() == 1;
+  }
+
+  /** Whether the columns of a table are in the recorded positions. */
+  public boolean hasHeadings(List<String> headings) {
+    return answer.getHeadingsList().equals(headings);
+  }
+
+  /** How many of all headings of two tables both have, from 0 to 1. Positions must be equal. */
+  double share(List<String> headings) {
+    if (hasHeadings(headings) || AnswerLines.POSITION.matcher(headings.get(0)).matches()) {
+      return hasHeadings(headings) ? 1 : 0;
+    }
+    Set<String> theirs = folded(headings);
+    Set<String> all = folded(answer.getHeadingsList());
+    Set<String> further = folded(stored.getFurtherHeadingsList());
+    long shared =
+        theirs.stream().filter(name -> all.contains(name) || further.contains(name)).count();
+    all.addAll(theirs);
+    return (double) shared / all.size();
+  }
+
+  static Set<String> folded(List<String> headings) {
+    return headings.stream()
+        .map(name -> name.toLowerCase(Locale.ROOT))
+        .collect(Collectors.toCollection(HashSet::new));
+  }
+
+  /** Whether it is recorded where one of some stations differs from the network. */
+  public boolean lists(List<String> stations) {
+    return includes(stored.getStationsList(), stations)
+        || stored.getEntriesList().stream()
+            .anyMatch(entry -> !entry.hasChange() && isOwn(entry, stations));
+  }
+
+  public boolean isFull() {
+    return stored.getStationsCount() >= STATIONS_MAX;
+  }
+
+  /** Whether a station may have rows of this table. */
+  public boolean mayHave(String station) {
+    return isField()
+        || stored.getHasUnlisted()
+        || isFull()
+        || stored.getStationsList().contains("")
+        || lists(List.of(station));
+  }
+
+  boolean isOwn(StoredSensors.Entry entry, List<String> stations) {
+    return includes(entry.getStationsList(), stations);
+  }
+
+  private boolean includes(List<String> recorded, List<String> stations) {
+    return recorded.stream().map(current).anyMatch(stations::contains);
+  }
+
+  /** The entries of puts that apply to some stations: the network's, then their own. */
+  private Stream<StoredSensors.Entry> ofPuts(List<String> stations) {
+    List<StoredSensors.Entry> all =
+        stored.getEntriesList().stream().filter(entry -> !entry.hasChange()).toList();
+    return Stream.concat(
+        all.stream().filter(entry -> entry.getStationsCount() == 0),
+        all.stream().filter(entry -> isOwn(entry, stations)));
+  }
+
+  /** Every reading that puts have recorded for some stations, in rising precedence. */
+  public List<SensorRecord> history(List<String> stations) {
+    return ofPuts(stations)
+        .flatMap(entry -> entry.getSensorsList().stream())
+        .map(SensorCodec::read)
+        .toList();
+  }
+
+  /** The readings of a heading that some stations' values may have been stored by. */
+  public List<SensorRecord> history(SensorRecord heading, List<String> stations) {
+    List<SensorRecord> own =
+        ofPuts(stations)
+            .filter(entry -> entry.getStationsCount() > 0)
+            .flatMap(entry -> entry.getSensorsList().stream())
+            .map(SensorCodec::read)
+            .filter(heading::hasHeadingOf)
+            .toList();
+    List<SensorRecord> shared = history(List.of()).stream().filter(heading::hasHeadingOf).toList();
+    // A station that has settled a heading for itself may have earlier values under its own name.
+    return Stream.concat(
+            shared.stream()
+                .filter(
+                    one ->
+                        own.isEmpty()
+                            || !one.basis().decides()
+                            || own.stream().anyMatch(one::agreesWith)),
+            own.stream())
+        .toList();
+  }
+
+  /** For each heading, the last reading that puts have recorded for some stations. */
+  public List<SensorRecord> sensors(List<String> stations) {
+    Map<List<String>, SensorRecord> last = new LinkedHashMap<>();
+    history(stations).forEach(one -> last.put(identity(one), one));
+    return List.copyOf(last.values());
+  }
+
+  static List<String> identity(SensorRecord sensor) {
+    return List.of(
+        sensor.heading().toLowerCase(Locale.ROOT), sensor.unitCell().toLowerCase(Locale.ROOT));
+  }
+
+  /** See {@link Recall#settings}. */
+  public Map<String, String> settings(List<String> stations) {
+    Map<String, String> all = new TreeMap<>();
+    ofPuts(stations).forEach(entry -> all.putAll(entry.getSettingsMap()));
+    all.values().removeIf(String::isEmpty);
+    return all;
+  }
+
+  /** The readings in which stations differ from the network, for all times. */
+  public List<FieldChanges.Change> differences() {
+    return stored.getEntriesList().stream()
+        .filter(entry -> !entry.hasChange() && entry.getStationsCount() > 0)
+        .flatMap(entry -> changes(entry, TimeRange.ALL))
+        .toList();
+  }
+
+  /** What curators have said and not undone, oldest first. */
+  public List<Made> made() {
+    return made(change -> !change.getUndone());
+  }
+
+  /** Some of all that curators have said, oldest first. */
+  public List<Made> made(Predicate<StoredSensors.Change> wanted) {
+    return stored.getEntriesList().stream()
+        .filter(entry -> entry.hasChange() && wanted.test(entry.getChange()))
+        .flatMap(
+            entry ->
+                changes(
+                        entry,
+                        new TimeRange(entry.getChange().getFromUs(), entry.getChange().getToUs()))
+                    .map(change -> new Made(change, entry.getChange())))
+        .toList();
+  }
+
+  /**
+   * The meanings that curators have given to a heading of a station at any time, also undone ones.
+   *
+   * @param ofBareValues whether to list only those that values without stored meanings may have
+   */
+  public List<SensorRecord> given(SensorRecord heading, String station, boolean ofBareValues) {
+    return stored.getEntriesList().stream()
+        .filter(
+            entry ->
+                entry.hasChange() && !(ofBareValues && entry.getChange().getIsStoredWithValues()))
+        .filter(entry -> entry.getStationsCount() == 0 || isOwn(entry, List.of(station)))
+        .sorted(Comparator.comparing(entry -> !entry.getChange().getUndone()))
+        .flatMap(entry -> entry.getSensorsList().stream())
+        .map(SensorCodec::read)
+        .filter(heading::hasHeadingOf)
+        .toList();
+  }
+
+  /** As {@link #made}, after the settled readings of stations, which the network's leave alone. */
+  public FieldChanges changes() {
+    List<FieldChanges.Change> made = made().stream().map(Made::change).toList();
+    List<FieldChanges.Change> own =
+        made.isEmpty()
+            ? List.of()
+            : differences().stream()
+                .filter(
+                    one ->
+                        one.sensor().basis().decides()
+                            && made.stream()
+                                .anyMatch(change -> change.sensor().hasHeadingOf(one.sensor())))
+                .toList();
+    return new FieldChanges(own, current).plus(made);
+  }
+
+  private Stream<FieldChanges.Change> changes(StoredSensors.Entry entry, TimeRange period) {
+    Stream<String> stations =
+        entry.getStationsCount() == 0
+            ? Stream.of("")
+            : entry.getStationsList().stream().filter(id -> !id.isEmpty()).map(current);
+    return stations.flatMap(
+        id ->
+            entry.getSensorsList().stream()
+                .map(one -> new FieldChanges.Change(id, period, SensorCodec.read(one))));
+  }
+
+  /** The ids of the puts that have corrected the values of some stations, and are in force. */
+  public Stream<String> corrections(List<String> stations) {
+    return stored.getEntriesList().stream()
+        .filter(entry -> entry.getStationsCount() == 0 || isOwn(entry, stations))
+        .map(StoredSensors.Entry::getChange)
+        .filter(change -> !change.getUndone() && !change.getPutId().isEmpty())
+        .map(StoredSensors.Change::getPutId);
+  }
+
+  /** Whether a source may have been put with another factor for a heading than its record has. */
+  public boolean hadOwnFactor(String station, String heading, String source) {
+    return stored.getEntriesList().stream()
+        .filter(entry -> isOwn(entry, List.of(station, "")))
+        .map(entry -> entry.getSettingsOrDefault(OWN_FACTOR + heading, ""))
+        .flatMap(String::lines)
+        .anyMatch(name -> name.equals(ANY_SOURCE) || name.equals("=" + source));
+  }
+
+  /** Whether a station has been joined from ids of which one differs from the network's records. */
+  public boolean joinsDifferentRecords(String station) {
+    return stored.getStationsList().stream()
+                .filter(id -> current.apply(id).equals(station))
+                .distinct()
+                .count()
+            > 1
+        && stored.getEntriesList().stream()
+            .anyMatch(
+                entry ->
+                    !entry.hasChange()
+                        && isOwn(entry, List.of(station))
+                        && (entry.getSensorsCount() > 0 || differsInSettings(entry)));
+  }
+
+  private boolean differsInSettings(StoredSensors.Entry entry) {
+    Map<String, String> usual = settings(List.of());
+    return entry.getSettingsMap().entrySet().stream()
+        .anyMatch(
+            one ->
+                !one.getKey().startsWith("#")
+                    && !one.getValue().equals(usual.getOrDefault(one.getKey(), "")));
+  }
+}

@@ -1,5 +1,0 @@
-/** The format of a backup on disk. See {@link BackupFolder}. */
-@NullMarked
-package org.mesohub.backup.folder;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The server side of backup, restore and repair from a backup. See {@link LocalBackups}. */
-@NullMarked
-package org.mesohub.backup;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Raft's transport over the clustered Vert.x event bus. Membership comes from the configuration;
- * Hazelcast only clusters the bus. See {@link BusEndpoint}.
- */
-@NullMarked
-package org.mesohub.bus;
-
-import org.jspecify.annotations.NullMarked;

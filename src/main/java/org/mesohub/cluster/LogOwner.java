@@ -1,4 +1,0 @@
-package org.mesohub.cluster;
-
-/** The cluster and node that a log belongs to. */
-public record LogOwner(String cluster, String node) {}

@@ -1,5 +1,0 @@
-/** An immediate election when the leader's process has exited. See {@link FastFailover}. */
-@NullMarked
-package org.mesohub.cluster.election;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Keeps a node that lost its log or its vote from voting. See {@link JoinHandshake}. */
-@NullMarked
-package org.mesohub.cluster.join;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Domain-independent concurrency: {@link AsyncSemaphore} and {@link Optimistic} retries. */
-@NullMarked
-package org.mesohub.concurrent;
-
-import org.jspecify.annotations.NullMarked;

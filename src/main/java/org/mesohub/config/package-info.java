@@ -1,5 +1,0 @@
-/** A node's configuration: {@link ConfigFile} validates YAML into a {@link NodeConfig}. */
-@NullMarked
-package org.mesohub.config;
-
-import org.jspecify.annotations.NullMarked;

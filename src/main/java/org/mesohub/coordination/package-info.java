@@ -1,8 +1,0 @@
-/**
- * Leader tracking and transfer, membership changes, member status and the repair schedule. See
- * {@link LeaderTracker} and {@link MembershipReconciler}.
- */
-@NullMarked
-package org.mesohub.coordination;
-
-import org.jspecify.annotations.NullMarked;

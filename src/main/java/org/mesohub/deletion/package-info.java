@@ -1,5 +1,0 @@
-/** Deletes rows by committing tombstones, for clients and for peers. See {@link Deletion}. */
-@NullMarked
-package org.mesohub.deletion;
-
-import org.jspecify.annotations.NullMarked;

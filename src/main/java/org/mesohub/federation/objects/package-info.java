@@ -1,0 +1,5 @@
+/** Finds and reads objects in other clusters. See {@link FederatedObjects}. */
+@NullMarked
+package org.mesohub.federation.objects;
+
+import org.jspecify.annotations.NullMarked;

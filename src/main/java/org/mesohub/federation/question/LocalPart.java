@@ -1,0 +1,83 @@
+package org.mesohub.federation.question;
+
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.federation.peer.PeerTracker;
+import org.mesohub.observation.QualifiedName;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Disclosure;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Ledger;
+import org.mesohub.storage.catalog.Edits;
+
+/**
+ * What this cluster has of the networks that a selection concerns, which their owners cannot know.
+ * Its methods take time in proportion to the edits.
+ *
+ * @param networks all that have rows here
+ * @param named the stations that the selection names
+ * @param found those of them that have rows or records here
+ */
+record LocalPart(
+    Set<String> networks,
+    Edits edits,
+    List<StationSelector> named,
+    List<StationInfo> found,
+    List<PeerTracker> peers) {
+
+  /** The networks with rows here. */
+  Set<String> stored() {
+    return networks.stream().filter(this::isConcerned).collect(Collectors.toSet());
+  }
+
+  /** The networks for which this cluster has made edits that cannot travel with a question. */
+  Set<String> recorded() {
+    Ledger ledger = edits.ledger();
+    Stream<Edit> records =
+        ledger.inForce().stream()
+            .filter(edit -> isOwn(edit) && !(edit.change() instanceof Change.Rule));
+    Stream<Edit> withdrawnHere =
+        ledger.all().stream().filter(edit -> !isOwn(edit) && isOwn(ledger.withdrawalOf(edit)));
+    return Stream.concat(records, withdrawnHere)
+        .map(edit -> edit.station().network())
+        .distinct()
+        .filter(this::isConcerned)
+        .collect(Collectors.toSet());
+  }
+
+  /** The flags and adjustments in force that were made here, of any network. */
+  List<Edit> rules(boolean forVisitor) {
+    return edits.ledger().inForce().stream()
+        .filter(edit -> isOwn(edit) && edit.change() instanceof Change.Rule)
+        .map(rule -> forVisitor ? Disclosure.withoutPrivateText(rule) : rule)
+        .toList();
+  }
+
+  private static boolean isOwn(@Nullable Edit edit) {
+    return edit != null && edit.stamp().cluster().isEmpty();
+  }
+
+  /** False for a partner's network that has none of the named stations, here or as last listed. */
+  private boolean isConcerned(String network) {
+    return named.isEmpty()
+        || !QualifiedName.isQualified(network)
+        || found.stream().anyMatch(station -> station.key().network().equals(network))
+        || named.stream().anyMatch(station -> mayBeIn(station, network));
+  }
+
+  private boolean mayBeIn(StationSelector station, String network) {
+    if (!station.network().isEmpty()) {
+      return station.network().equals(network);
+    }
+    List<Set<String>> lists =
+        peers.stream()
+            .flatMap(peer -> Stream.ofNullable(peer.remembered().stations().get(network)))
+            .toList();
+    return lists.isEmpty() || lists.stream().anyMatch(ids -> ids.contains(station.station()));
+  }
+}

@@ -1,5 +1,0 @@
-/** Downloads the input of {@code put URL} over HTTP and HTTPS. See {@link Fetcher}. */
-@NullMarked
-package org.mesohub.feed.fetch;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Tails growing files by whole lines, across restarts and rotation. See {@link Follower}. */
-@NullMarked
-package org.mesohub.feed.follow;
-
-import org.jspecify.annotations.NullMarked;

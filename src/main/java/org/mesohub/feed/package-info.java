@@ -1,5 +1,0 @@
-/** Finds the files of a feed, and detects that the store has lost its puts. */
-@NullMarked
-package org.mesohub.feed;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,8 +1,0 @@
-/**
- * Publishes, receives and confirms digests: Bloom filters of the days and networks that a cluster
- * holds. See {@link DigestPublisher} and {@link DigestSubscription}.
- */
-@NullMarked
-package org.mesohub.forward.digest;
-
-import org.jspecify.annotations.NullMarked;

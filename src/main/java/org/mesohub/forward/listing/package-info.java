@@ -1,5 +1,0 @@
-/** Scatter-gather of station and day lists. See {@link ListFanOut}. */
-@NullMarked
-package org.mesohub.forward.listing;
-
-import org.jspecify.annotations.NullMarked;

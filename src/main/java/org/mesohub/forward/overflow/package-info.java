@@ -1,5 +1,0 @@
-/** Redirects puts to a peer while this cluster is full. See {@link PeerOverflow}. */
-@NullMarked
-package org.mesohub.forward.overflow;
-
-import org.jspecify.annotations.NullMarked;

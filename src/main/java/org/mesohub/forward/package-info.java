@@ -1,8 +1,0 @@
-/**
- * Federation: exchanges digests with other clusters, forwards queries to them as {@code routing}
- * plans, merges the results and replicates rows. See {@link ForwardingVerticle}.
- */
-@NullMarked
-package org.mesohub.forward;
-
-import org.jspecify.annotations.NullMarked;

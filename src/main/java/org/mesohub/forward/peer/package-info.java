@@ -1,5 +1,0 @@
-/** One peer's state ({@link PeerTracker}), client, health probes and sharing policies. */
-@NullMarked
-package org.mesohub.forward.peer;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Replicates rows and deletions between clusters: {@link PeerPush} and {@link PeerPull}. */
-@NullMarked
-package org.mesohub.forward.sync;
-
-import org.jspecify.annotations.NullMarked;

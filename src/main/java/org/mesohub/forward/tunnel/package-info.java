@@ -1,5 +1,0 @@
-/** Reverse tunnels to clusters behind NAT: {@link TunnelClient} dials {@link TunnelServer}. */
-@NullMarked
-package org.mesohub.forward.tunnel;
-
-import org.jspecify.annotations.NullMarked;

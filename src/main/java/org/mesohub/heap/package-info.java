@@ -1,5 +1,0 @@
-/** The division of the heap: its {@link HeapPlan}, and the {@link HeapPool} that uses share. */
-@NullMarked
-package org.mesohub.heap;
-
-import org.jspecify.annotations.NullMarked;

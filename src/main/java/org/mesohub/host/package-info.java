@@ -1,5 +1,0 @@
-/** A node's machine: {@link NodeIdentity}, disk space, permissions, certificate expiry, clock. */
-@NullMarked
-package org.mesohub.host;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,143 @@
+package org.mesohub.http.wire.mesonet;
+
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.mesohub.http.wire.Site;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.storage.scan.Quality;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.StationTimeline;
+import org.mesohub.storage.scan.derived.Derivation;
+import org.mesohub.storage.scan.derived.Derived;
+import org.mesohub.storage.scan.derived.Elevations;
+
+/**
+ * Derives the variables that {@code vars} names for stations that did not observe them. A series
+ * never mixes observed and derived values.
+ */
+final class DerivedSensors {
+  private static final String TEMPERATURE = "air_temperature";
+  private static final String SPEED = "wind_speed";
+  private static final String DIRECTION = "wind_from_direction";
+
+  private DerivedSensors() {}
+
+  static List<String> inputs(Sensor.Wanted wanted) {
+    return wanted.derived().stream()
+        .flatMap(one -> one.inputVariables().stream())
+        .distinct()
+        .toList();
+  }
+
+  /** The best of a station's variables that suffice to derive one; empty if none do. */
+  static List<String> sufficient(Derived derived, Collection<String> had) {
+    String humidity = Derived.HUMIDITY.variable();
+    String dewPoint = Derived.DEW_POINT.variable();
+    String pressure = Derived.STATION_PRESSURE.variable();
+    String altimeter = Derived.ALTIMETER.variable();
+    String seaLevel = Derived.SEA_LEVEL_PRESSURE.variable();
+    List<List<String>> choices =
+        switch (derived) {
+          case DEW_POINT, HUMIDITY, WET_BULB, HEAT_INDEX, VAPOUR_PRESSURE_DEFICIT ->
+              List.of(List.of(TEMPERATURE, humidity), List.of(TEMPERATURE, dewPoint));
+          case WIND_CHILL -> List.of(List.of(TEMPERATURE, SPEED));
+          case SEA_LEVEL_PRESSURE ->
+              List.of(List.of(TEMPERATURE, pressure), List.of(TEMPERATURE, altimeter));
+          case ALTIMETER, STATION_PRESSURE ->
+              List.of(List.of(pressure), List.of(altimeter), List.of(TEMPERATURE, seaLevel));
+          case EASTWARD_WIND, NORTHWARD_WIND -> List.of(List.of(SPEED, DIRECTION));
+          case CARDINAL_DIRECTION -> List.of(List.of(DIRECTION));
+        };
+    return choices.stream().filter(had::containsAll).findFirst().orElse(List.of());
+  }
+
+  /** A station's variables, and the requested ones that may be derived from them. */
+  static List<String> available(Sensor.Wanted wanted, Site site) {
+    if (wanted.derived().isEmpty()) {
+      return site.variables();
+    }
+    Stream<String> derivable =
+        wanted.derived().stream()
+            .filter(one -> !sufficient(one, site.variables()).isEmpty())
+            .map(Derived::variable);
+    return Stream.concat(site.variables().stream(), derivable).toList();
+  }
+
+  static StationColumns add(
+      MesonetRequest request, Site site, StationColumns observed, StationColumns inputs) {
+    StationColumns series = observed;
+    for (Derived derived : request.wanted().derived()) {
+      String id = derived.variable();
+      // The search for the latest observed value is another query.
+      if (isObserved(observed, id) || (request.isAnyAge() && site.variables().contains(id))) {
+        continue;
+      }
+      ColumnVector cells = derive(request, site, derived, inputs);
+      if (IntStream.range(0, inputs.rows).anyMatch(cells::isPresent)) {
+        // Synoptic has two names for the wet bulb.
+        boolean byId = derived == Derived.WET_BULB && request.wanted().variables().contains(id);
+        var sensor =
+            new Sensor(
+                byId ? id : Sensor.name(cells.column()),
+                1,
+                true,
+                cells.column(),
+                from(derived, inputs));
+        series = series.with(sensor, cells);
+        series.inheritAdjusted(inputs);
+      }
+    }
+    return series;
+  }
+
+  private static List<Sensor> from(Derived derived, StationColumns inputs) {
+    List<Sensor> present = StationJson.present(inputs).stream().map(inputs.sensors::get).toList();
+    List<String> used =
+        sufficient(derived, present.stream().map(one -> one.column().variable()).toList());
+    return present.stream().filter(one -> used.contains(one.column().variable())).toList();
+  }
+
+  private static boolean isObserved(StationColumns series, String variable) {
+    return IntStream.range(0, series.sensors.size())
+        .filter(i -> series.sensors.get(i).column().variable().equals(variable))
+        .anyMatch(i -> series.has(i) || series.isFlagged(i));
+  }
+
+  private static ColumnVector derive(
+      MesonetRequest request, Site site, Derived derived, StationColumns inputs) {
+    String units =
+        VariableDictionary.variable(Derived.unitVariable(derived.variable()))
+            .filter(variable -> variable.kind() != ValueKind.TEXT)
+            .map(variable -> variable.id() + "=" + request.units().of(variable))
+            .orElse("source");
+    boolean checked = (request.checks().removedBits() & Checks.Check.RANGE.bit) != 0;
+    var query =
+        Query.builder(Selection.ALL)
+            .variables(List.of(derived.variable()))
+            .units(units)
+            .quality(checked ? Quality.REMOVE : Quality.KEEP)
+            .build();
+    List<Column> header = inputs.sensors.stream().map(Sensor::column).toList();
+    return new Derivation(query, List.of(derived), header, elevation(site))
+        .apply(inputs.batch(site, inputs.vectors(request.checks())))
+        .columns()
+        .get(0);
+  }
+
+  private static Elevations elevation(Site site) {
+    StationTimeline timeline = site.timeline();
+    return new Elevations(Map.of())
+        .add(
+            site.key(),
+            timeline.equals(StationTimeline.NONE)
+                ? StationTimeline.of(site.description())
+                : timeline);
+  }
+}

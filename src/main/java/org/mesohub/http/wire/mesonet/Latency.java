@@ -1,0 +1,101 @@
+package org.mesohub.http.wire.mesonet;
+
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.format.JsonText;
+import org.mesohub.http.wire.Params;
+import org.mesohub.http.wire.Site;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.TimeRange;
+
+/** Minutes from each observation to the commit of its first version. */
+record Latency(TimeRange range, @Nullable StatisticFields statistics) implements Product.Summary {
+  private static final Sensor MINUTES =
+      new Sensor("latency", 1, false, Column.decimal("latency", 0, "min"));
+
+  static Latency parse(Params params, long nowMicros) {
+    Products.refuseGiven(
+        params,
+        "latency is that of all rows, whatever their values; remove the parameter",
+        "vars",
+        "hfmetars",
+        "qc",
+        "qc_checks",
+        "qc_remove_data");
+    return new Latency(
+        MesonetRequest.series(params, nowMicros),
+        params.has("stats") ? StatisticFields.parse(params, "stats") : null);
+  }
+
+  @Override
+  public Inputs.Kind inputs() {
+    return Inputs.Kind.ARRIVAL;
+  }
+
+  @Override
+  public boolean shows(Sensor sensor) {
+    return false;
+  }
+
+  @Override
+  public Map<String, String> units(MesonetUnits units) {
+    return Map.of("latency", "minutes");
+  }
+
+  @Override
+  public @Nullable String members(
+      MesonetRequest request, Site site, StationColumns series, SeriesStatistics engine) {
+    if (series.rows == 0) {
+      return null;
+    }
+    StationColumns minutes = minutes(series.inputs());
+    var json = new JsonMembers();
+    json.json(
+        "date_time",
+        JsonMembers.array(
+            Arrays.stream(minutes.time)
+                .mapToObj(time -> JsonText.quote(request.times().text(time, site)))));
+    json.json(
+        "values",
+        JsonMembers.array(
+            IntStream.range(0, minutes.rows)
+                .mapToObj(
+                    row ->
+                        minutes.states[0][row] < 0
+                            ? "null"
+                            : Long.toString(minutes.unscaled[0][row]))));
+    return "\"LATENCY\":"
+        + json
+        + (statistics == null
+            ? ""
+            : ",\"STATISTICS\":" + statistics.of(request, site, minutes, 0, engine));
+  }
+
+  private static StationColumns minutes(StationColumns versions) {
+    long[] times =
+        IntStream.range(0, versions.rows)
+            .filter(i -> i == 0 || versions.time[i] != versions.time[i - 1])
+            .mapToLong(i -> versions.time[i])
+            .toArray();
+    StationColumns minutes = StationColumns.at(times, List.of(MINUTES));
+    int row = 0;
+    for (int version = 0; version < versions.rows; version++) {
+      row += versions.time[version] == times[row] ? 0 : 1;
+      long delay = Math.floorDiv(versions.unscaled[0][version] - times[row], Times.MINUTE);
+      if (versions.states[0][version] >= 0
+          && (minutes.states[0][row] < 0 || delay < minutes.unscaled[0][row])) {
+        minutes.states[0][row] = 0;
+        minutes.unscaled[0][row] = delay;
+      }
+    }
+    return minutes;
+  }
+
+  @Override
+  public String emptyMembers() {
+    return "\"LATENCY\":{\"date_time\":[],\"values\":[]}";
+  }
+}

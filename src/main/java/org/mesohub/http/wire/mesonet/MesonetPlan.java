@@ -1,0 +1,323 @@
+package org.mesohub.http.wire.mesonet;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.http.wire.Site;
+import org.mesohub.http.wire.mesonet.StationFilter.Found;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.storage.scan.Condition;
+import org.mesohub.storage.scan.Quality;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.ScanHint;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.derived.Derived;
+
+/**
+ * The selections to be read one after the other for an answer. An answer has a station's rows
+ * together, while rows come day by day: more than a day of many stations is read some stations at a
+ * time, so that what is held stays small.
+ */
+public final class MesonetPlan {
+  /** About as many rows as are held at once. */
+  private static final long ROWS_HELD = 100_000;
+
+  /** The same for an ordered response, whose groups are held even within one day. */
+  private static final long ORDERED_ROWS_HELD = 20_000;
+
+  /** Most listed stations in a group; peers refuse a query that names more than 10,000. */
+  private static final int STATIONS_MAX = 8_192;
+
+  /** Most stations in a group of an ordered response. */
+  private static final int ORDERED_STATIONS_MAX = 4_096;
+
+  /** Factor by which groups grow while a limit is not reached. */
+  private static final int GROWTH = 8;
+
+  /**
+   * Heap per selected station: in the request's lists and maps, and in each query that names it.
+   */
+  private static final long STATION_BYTES = 176;
+
+  private static final long SELECTOR_BYTES = 64;
+
+  private MesonetPlan() {}
+
+  /** Estimates the heap that a request for these stations holds beside its rows. */
+  public static long heapBytes(MesonetRequest request, List<Found> found) {
+    int queries = request.latestOfEach(found).size();
+    long bytes = 0;
+    for (Found one : found) {
+      bytes +=
+          STATION_BYTES
+              + SELECTOR_BYTES * Math.max(1, Math.min(queries, one.site().variables().size()));
+    }
+    return bytes;
+  }
+
+  /**
+   * One query of a response.
+   *
+   * @param latest whether only each station's latest row is read
+   * @param completes the stations, in output order, that no later step reads; null while the next
+   *     step continues the same group
+   * @param extremes whether its rows are for {@code minmax} only
+   */
+  public record Step(
+      Query query, boolean latest, @Nullable List<Found> completes, boolean extremes) {
+    /** A step that reads observations. */
+    public Step(Query query, boolean latest, @Nullable List<Found> completes) {
+      this(query, latest, completes, false);
+    }
+
+    /** This step for the rows in a range; a step for extremes keeps its own days. */
+    public Step within(TimeRange range) {
+      if (extremes) {
+        return this;
+      }
+      Query part = query.within(range);
+      // The stations of one day are written as they arrive, so they must come in key order.
+      boolean streams = isOneDay(part.selection().range());
+      return new Step(streams ? part.hinting(ScanHint.NONE) : part, latest, completes);
+    }
+
+    /** Whether each station's rows are consecutive. */
+    public boolean isTogether() {
+      return latest || isOneDay(query.selection().range());
+    }
+  }
+
+  /**
+   * Stations that are read together.
+   *
+   * @param unlisted requested ids that the station list lacks
+   * @param rows estimate
+   */
+  private record Group(List<Found> stations, List<StationSelector> unlisted, long rows) {
+    List<StationSelector> selectors(Predicate<Site> wanted) {
+      var listed = stations.stream().filter(one -> wanted.test(one.site()));
+      return Stream.concat(unlisted.stream(), listed.map(MesonetPlan::selector)).toList();
+    }
+  }
+
+  /** Whether rows of a selection of this range come station by station. */
+  public static boolean isTogether(MesonetRequest request) {
+    return request.isAnyAge() ? !looksBack(request) : isOneDay(request.readRange());
+  }
+
+  private static boolean isOneDay(TimeRange range) {
+    return range.isEmpty() || range.firstDay().equals(range.lastDay());
+  }
+
+  /** The latest row of an airport may be one that is excluded. */
+  private static boolean looksBack(MesonetRequest request) {
+    return request.isAnyAge() && !request.options().highFrequency();
+  }
+
+  /** The selections of {@link #steps}. */
+  public static List<Selection> selections(MesonetRequest request, List<Found> found) {
+    return queries(request, found).stream().map(Query::selection).toList();
+  }
+
+  /** The queries of {@link #steps}. */
+  public static List<Query> queries(MesonetRequest request, List<Found> found) {
+    return steps(request, found).stream().map(Step::query).toList();
+  }
+
+  /** What to read, in order and until the limit is reached; nothing when no station is selected. */
+  public static List<Step> steps(MesonetRequest request, List<Found> found) {
+    StationFilter filter = request.filter();
+    List<Sensor.Wanted> each = request.latestOfEach(found);
+    boolean everything =
+        filter.isPlain()
+            && filter.stations().isEmpty()
+            && request.product() instanceof Product.Plain
+            && request.options().minMax() == null;
+    if (everything && each.isEmpty() && !request.isOrdered() && !looksBack(request)) {
+      return List.of(step(request, List.of(), found));
+    }
+    var steps = new ArrayList<Step>();
+    for (Group group : groups(request, found)) {
+      List<Step> own = steps(request, group, each);
+      if (!own.isEmpty()) {
+        MinMax minMax = request.options().minMax();
+        if (minMax != null) {
+          var days =
+              new Selection(
+                  minMax.range(), group.selectors(site -> true), Set.of(), null, List.of());
+          steps.add(new Step(request.withoutBad(request.query(days)), false, null, true));
+        }
+        Step last = own.remove(own.size() - 1);
+        steps.addAll(own);
+        steps.add(new Step(last.query, last.latest, group.stations));
+      }
+    }
+    return steps;
+  }
+
+  /** Rows of several days are held by station anyway, so tiles need not restore their key order. */
+  private static Step step(
+      MesonetRequest request, List<StationSelector> stations, @Nullable List<Found> completes) {
+    Query query = request.query(of(request, stations));
+    boolean isHeld = !request.isAnyAge() && !isOneDay(request.readRange()) && !query.history();
+    return new Step(
+        isHeld ? query.hinting(Inputs.hint(request)) : query, request.isAnyAge(), completes);
+  }
+
+  private static List<Step> steps(MesonetRequest request, Group group, List<Sensor.Wanted> each) {
+    Predicate<Site> airport = site -> looksBack(request) && HighFrequencyReports.mayOccurAt(site);
+    var steps = new ArrayList<Step>();
+    if (each.isEmpty()) {
+      List<StationSelector> stations = group.selectors(airport.negate());
+      if (!stations.isEmpty()) {
+        steps.add(step(request, stations, null).within(request.readRange()));
+      }
+    }
+    for (Sensor.Wanted one : each) {
+      // A search at a station that never had the variable would read all its days.
+      List<StationSelector> stations =
+          group.selectors(airport.negate().and(site -> one.isMet(site.variables())));
+      if (!stations.isEmpty()) {
+        steps.add(latestValue(request, stations, one, List.of(one)));
+      }
+      for (Derived derived : one.derived()) {
+        byInputs(group, derived, airport.negate())
+            .forEach(
+                (inputs, deriving) ->
+                    steps.add(
+                        latestValue(
+                            request,
+                            deriving,
+                            one,
+                            inputs.stream()
+                                .map(id -> Sensor.Wanted.of(List.of(id), false))
+                                .toList())));
+      }
+    }
+    group.stations.stream()
+        .filter(one -> airport.test(one.site()) && one.site().rows() > 0)
+        .collect(
+            Collectors.groupingBy(
+                one -> Math.floorDiv(one.site().lastMicros(), HighFrequencyReports.LOOKBACK_MICROS),
+                TreeMap::new,
+                Collectors.toList()))
+        .forEach((day, stations) -> steps.add(lookBack(request, stations)));
+    return steps;
+  }
+
+  /** The stations that never observed a variable, by the inputs from which they derive it. */
+  private static Map<List<String>, List<StationSelector>> byInputs(
+      Group group, Derived derived, Predicate<Site> wanted) {
+    var stations = new LinkedHashMap<List<String>, List<StationSelector>>();
+    for (Found one : group.stations) {
+      List<String> had = one.site().variables();
+      List<String> inputs = DerivedSensors.sufficient(derived, had);
+      if (wanted.test(one.site()) && !had.contains(derived.variable()) && !inputs.isEmpty()) {
+        stations.computeIfAbsent(inputs, absent -> new ArrayList<>()).add(selector(one));
+      }
+    }
+    return stations;
+  }
+
+  /**
+   * Reads a variable from the latest row that has all the required ones. Removal by {@code
+   * source_check} uses {@link Quality#REMOVE}, so it includes the range check, even of a value that
+   * is flagged as good.
+   */
+  private static Step latestValue(
+      MesonetRequest request,
+      List<StationSelector> stations,
+      Sensor.Wanted variable,
+      List<Sensor.Wanted> required) {
+    Checks checks = request.checks();
+    List<Condition> present =
+        required.stream().flatMap(one -> one.present(checks.removeImpossible()).stream()).toList();
+    Query query =
+        request.query(new Selection(request.range(), stations, Set.of(), null, present), variable);
+    query = checks.removeBad() ? request.withoutBad(query) : query;
+    return new Step(checks.removeRejected() ? query.with(Quality.REMOVE) : query, true, null);
+  }
+
+  private static Step lookBack(MesonetRequest request, List<Found> stations) {
+    long last = stations.stream().mapToLong(one -> one.site().lastMicros()).min().orElseThrow();
+    long from = last - HighFrequencyReports.LOOKBACK_MICROS - HighFrequencyReports.NEIGHBOUR_MICROS;
+    TimeRange range = new TimeRange(from, TimeRange.TIME_END_MICROS).intersect(TimeRange.ALL);
+    List<StationSelector> selectors = stations.stream().map(MesonetPlan::selector).toList();
+    return new Step(
+        request.query(Selection.ALL.withRange(range).withStations(selectors)), false, null);
+  }
+
+  /**
+   * Where the order is free the largest come first, so that what is too large is refused before
+   * anything is sent. Counting the rows first would add half the cost of reading them.
+   */
+  private static List<Group> groups(MesonetRequest request, List<Found> selected) {
+    StationFilter filter = request.filter();
+    boolean ordered = request.isOrdered();
+    long rowsMax = ordered ? ORDERED_ROWS_HELD : ROWS_HELD;
+    long sizeMax = ordered ? ORDERED_STATIONS_MAX : STATIONS_MAX;
+    long size = filter.limit() > 0 ? Math.min(filter.limit(), sizeMax) : sizeMax;
+    boolean streams = !ordered && isTogether(request);
+    boolean isFree = !ordered && filter.radius() == null;
+    // Tiles are ordered by id, so a group of neighbouring ids opens few of them.
+    List<Found> found =
+        isFree && !streams
+            ? selected.stream()
+                .sorted(Comparator.comparing(one -> one.site().key().station()))
+                .toList()
+            : selected;
+    MinMax minMax = request.options().minMax();
+    var groups = new ArrayList<Group>();
+    int from = 0;
+    long rows = 0;
+    for (int i = 0; i < found.size(); i++) {
+      long more = streams ? 0 : rows(found.get(i).site(), request);
+      if (minMax != null) {
+        more += found.get(i).site().rowsIn((minMax.days() + 1) * Times.DAY);
+      }
+      if (i > from && (rows + more > rowsMax || i - from >= size)) {
+        groups.add(new Group(found.subList(from, i), List.of(), rows));
+        from = i;
+        rows = 0;
+        size = Math.min(size * GROWTH, sizeMax);
+      }
+      rows += more;
+    }
+    List<StationSelector> unlisted = filter.isPlain() ? filter.missing(found) : List.of();
+    groups.add(new Group(found.subList(from, found.size()), unlisted, rows));
+    if (isFree) {
+      groups.sort(Comparator.comparingLong(Group::rows).reversed());
+    }
+    return groups;
+  }
+
+  private static StationSelector selector(Found one) {
+    return new StationSelector(one.site().key().network(), one.site().key().station());
+  }
+
+  private static Selection of(MesonetRequest request, List<StationSelector> stations) {
+    return Selection.ALL.withRange(request.readRange()).withStations(List.copyOf(stations));
+  }
+
+  /** A guess from how many there are over all times. */
+  private static long rows(Site site, MesonetRequest request) {
+    if (request.isAnyAge() && !(looksBack(request) && HighFrequencyReports.mayOccurAt(site))) {
+      return 1;
+    }
+    TimeRange range = request.readRange();
+    long span =
+        request.isAnyAge()
+            ? HighFrequencyReports.LOOKBACK_MICROS
+            : range.toMicros() - range.fromMicros();
+    return site.rowsIn(span);
+  }
+}

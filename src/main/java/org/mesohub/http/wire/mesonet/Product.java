@@ -1,0 +1,86 @@
+package org.mesohub.http.wire.mesonet;
+
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.http.wire.Site;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.weather.statistics.AmountNotices;
+
+/**
+ * What a service makes of one station's rows. Station selection, quality control, limits and
+ * federation are the same for all. Implementations are immutable.
+ */
+interface Product {
+  /** The requested times. */
+  TimeRange range();
+
+  /** How far to each side of the range rows are needed as context. */
+  default long marginMicros() {
+    return 0;
+  }
+
+  /** The same after the range, where that takes less. */
+  default long marginAfterMicros() {
+    return marginMicros();
+  }
+
+  /**
+   * The first of some rows of a station that must be buffered, or else that need not; {@code to}
+   * for none.
+   */
+  default int find(boolean needed, long[] times, int from, int to) {
+    return needed ? from : to;
+  }
+
+  /**
+   * What it reads beside the requested variables; it finds them in {@link StationColumns#inputs()}.
+   */
+  default Inputs.Kind inputs() {
+    return Inputs.Kind.NONE;
+  }
+
+  /** Whether a requested sensor is in the response. */
+  default boolean shows(Sensor sensor) {
+    return true;
+  }
+
+  /** Further entries of {@code UNITS}. */
+  default Map<String, String> units(MesonetUnits units) {
+    return Map.of();
+  }
+
+  /** The observations of the response. May modify its argument. */
+  default StationColumns observations(
+      MesonetRequest request, Site site, StationColumns series, AmountNotices notices) {
+    return series;
+  }
+
+  /** The observations as they are. */
+  record Plain(TimeRange range) implements Product {}
+
+  /** A product that is written instead of the observations, which only count for quality. */
+  interface Summary extends Product {
+    /** Members of the station's JSON object; null if it has nothing to report. */
+    @Nullable String members(
+        MesonetRequest request, Site site, StationColumns series, SeriesStatistics engine);
+
+    /** The members for {@code showemptystations=1}. */
+    String emptyMembers();
+
+    /** Members of the response, each after a comma. */
+    default String legend() {
+      return "";
+    }
+
+    /** About the most objects that it writes for a sensor, for the memory budget. */
+    default long periods() {
+      return 1;
+    }
+
+    @Override
+    default StationColumns observations(
+        MesonetRequest request, Site site, StationColumns series, AmountNotices notices) {
+      return series.retainTimes(range());
+    }
+  }
+}

@@ -1,0 +1,192 @@
+package org.mesohub.http.wire.mesonet;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.http.wire.Params;
+import org.mesohub.http.wire.Site;
+import org.mesohub.http.wire.mesonet.Checks.Check;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.weather.check.Finding;
+import org.mesohub.weather.check.SingleStation;
+
+/**
+ * The spans in which a sensor failed a check.
+ *
+ * @param inside whether a span must begin in the range, and not merely overlap it
+ */
+record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements Product.Summary {
+  /** The checks of single values, and those that need a series. */
+  enum Flag {
+    RANGE(Check.RANGE),
+    PERSISTENCE("3", "sl_pers_check", "Temporal Persistence Check", "Mesohub"),
+    RATE("81", "sl_rate_check", "Rate of Change Check", "Mesohub"),
+    SOURCE(Check.SOURCE),
+    BAD(Check.BAD),
+    SUSPECT(Check.SUSPECT);
+
+    final String id;
+    final String shortName;
+    final String longName;
+    final String sourceName;
+
+    Flag(Check check) {
+      this(check.id, check.shortName, check.longName, check.sourceName);
+    }
+
+    Flag(String id, String shortName, String longName, String sourceName) {
+      this.id = id;
+      this.shortName = shortName;
+      this.longName = longName;
+      this.sourceName = sourceName;
+    }
+  }
+
+  /** From the first to the last value that failed. */
+  private record Segment(Flag flag, long start, long end) {}
+
+  static QcSegments parse(Params params, long nowMicros) {
+    Products.refuseGiven(params, "segments are chosen by qc_checks alone", "qc", "qc_remove_data");
+    var flags = EnumSet.noneOf(Flag.class);
+    for (String name : params.has("qc_checks") ? params.list("qc_checks") : List.of("all")) {
+      flags.addAll(named(Choice.fold(name)));
+    }
+    return new QcSegments(MesonetRequest.series(params, nowMicros), flags, params.isOn("inside"));
+  }
+
+  private static Set<Flag> named(String name) {
+    return switch (name) {
+      case "all" -> EnumSet.range(Flag.RANGE, Flag.SOURCE);
+      case "flagged_bad" -> Set.of(Flag.BAD);
+      case "flagged_suspect" -> Set.of(Flag.SUSPECT);
+      case "synoptic", "synopticlabs" -> EnumSet.range(Flag.RANGE, Flag.RATE);
+      case "sl_range_check" -> Set.of(Flag.RANGE);
+      case "sl_pers_check" -> Set.of(Flag.PERSISTENCE);
+      case "sl_rate_check" -> Set.of(Flag.RATE);
+      case "source_check", "madis" -> Set.of(Flag.SOURCE);
+      default ->
+          throw new InvalidQueryException(
+              "qc_checks: '%s' is not one of sl_range_check, sl_pers_check, sl_rate_check, source_check, synopticlabs, all, flagged_bad, flagged_suspect"
+                  .formatted(name));
+    };
+  }
+
+  /** Longer than any value may stay unchanged. */
+  @Override
+  public long marginMicros() {
+    return 3 * Times.DAY;
+  }
+
+  @Override
+  public @Nullable String members(
+      MesonetRequest request, Site site, StationColumns series, SeriesStatistics engine) {
+    var found = new ArrayList<String>();
+    TimeRange read = request.inputRange();
+    List<Finding> findings = findings(site, series);
+    for (int i : StationJson.present(series)) {
+      Sensor sensor = series.sensors.get(i);
+      long first = series.time[series.nearest(i, read.fromMicros())];
+      long last = series.time[series.nearest(i, read.toMicros())];
+      for (Segment segment : segments(findings, series, i)) {
+        var json = new JsonMembers();
+        json.text("sensor", sensor.name() + "_qc_" + sensor.number());
+        json.json("qc_flag", segment.flag.id);
+        json.text("start", request.times().text(segment.start, site));
+        json.text("end", request.times().text(segment.end, site));
+        json.json("is_open", segment.end == last);
+        json.json(
+            "is_truncated",
+            (segment.start == first && site.firstMicros() < read.fromMicros())
+                || (segment.end == last && site.lastMicros() >= read.toMicros()));
+        found.add(json.toString());
+      }
+    }
+    return found.isEmpty() ? null : "\"QC\":" + JsonMembers.array(found.stream());
+  }
+
+  /** Calms explain a resting vane. */
+  @Override
+  public Inputs.Kind inputs() {
+    return Inputs.Kind.SPEEDS;
+  }
+
+  /** Runs the checks that need no neighbours on the buffered rows. */
+  private static List<Finding> findings(Site site, StationColumns series) {
+    var columns = new LinkedHashMap<Column, ColumnVector>();
+    for (StationColumns part : List.of(series, series.inputs())) {
+      for (int i : StationJson.present(part)) {
+        columns.putIfAbsent(
+            part.sensors.get(i).column().withUnit(""), part.vector(i, Check.RANGE.bit));
+      }
+    }
+    return columns.isEmpty()
+        ? List.of()
+        : new SingleStation(series.batch(site, List.copyOf(columns.values()))).check();
+  }
+
+  private List<Segment> segments(List<Finding> findings, StationColumns series, int sensor) {
+    var segments = new ArrayList<Segment>();
+    addRuns(series, sensor, Check.RANGE, Flag.RANGE, segments);
+    addRuns(series, sensor, Check.SOURCE, Flag.SOURCE, segments);
+    addRuns(series, sensor, Check.BAD, Flag.BAD, segments);
+    addRuns(series, sensor, Check.SUSPECT, Flag.SUSPECT, segments);
+    Column column = series.sensors.get(sensor).column();
+    for (Finding one : findings) {
+      Flag flag =
+          switch (one.check()) {
+            case PERSISTENCE -> Flag.PERSISTENCE;
+            case STEP -> Flag.RATE;
+            default -> null;
+          };
+      if (flag != null && one.column().withKind(column.kind()).equals(column)) {
+        segments.add(new Segment(flag, one.fromMicros(), one.toMicros()));
+      }
+    }
+    return segments.stream()
+        .filter(one -> flags.contains(one.flag))
+        .filter(
+            one -> inside ? range.contains(one.start) : range.overlapsClosed(one.start, one.end))
+        .sorted(Comparator.comparingLong(Segment::start))
+        .toList();
+  }
+
+  private static void addRuns(
+      StationColumns series, int sensor, Check check, Flag flag, List<Segment> out) {
+    boolean open = false;
+    for (int row = 0; row < series.rows; row++) {
+      if ((series.failures(sensor, row) & check.bit) != 0) {
+        long start = open ? out.remove(out.size() - 1).start : series.time[row];
+        out.add(new Segment(flag, start, series.time[row]));
+        open = true;
+      } else if (series.states[sensor][row] >= 0) {
+        open = false;
+      }
+    }
+  }
+
+  @Override
+  public String emptyMembers() {
+    return "\"QC\":[]";
+  }
+
+  @Override
+  public String legend() {
+    return names("QC_SHORTNAMES", flag -> flag.shortName)
+        + names("QC_NAMES", flag -> flag.longName)
+        + names("QC_SOURCENAMES", flag -> flag.sourceName);
+  }
+
+  private String names(String member, Function<Flag, String> name) {
+    var json = new JsonMembers();
+    flags.forEach(flag -> json.text(flag.id, name.apply(flag)));
+    return ",\"" + member + "\":" + json;
+  }
+}

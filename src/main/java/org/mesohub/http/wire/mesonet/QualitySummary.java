@@ -1,0 +1,76 @@
+package org.mesohub.http.wire.mesonet;
+
+import java.util.EnumSet;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.mesohub.format.ByteBuilder;
+import org.mesohub.format.JsonText;
+import org.mesohub.http.wire.mesonet.Checks.Check;
+
+/** Counts values that failed a check, for {@code QC_SUMMARY}. */
+final class QualitySummary {
+  private final Checks checks;
+  private final Set<Check> failed = EnumSet.noneOf(Check.class);
+  private long observations;
+  private long flagged;
+
+  QualitySummary(Checks checks) {
+    this.checks = checks;
+  }
+
+  void add(StationColumns series) {
+    for (int sensor = 0; sensor < series.sensors.size(); sensor++) {
+      if (!series.isFlagged(sensor)) {
+        observations += count(series.states[sensor], series.rows);
+        continue;
+      }
+      for (int row = 0; row < series.rows; row++) {
+        int failures = series.failures(sensor, row);
+        observations += failures != 0 || series.states[sensor][row] >= 0 ? 1 : 0;
+        if (failures != 0) {
+          flagged++;
+          for (Check check : checks.applied()) {
+            if ((failures & check.bit) != 0) {
+              failed.add(check);
+            }
+          }
+        }
+      }
+    }
+  }
+
+  private static int count(byte[] states, int rows) {
+    int present = 0;
+    for (int row = 0; row < rows; row++) {
+      present += states[row] >= 0 ? 1 : 0;
+    }
+    return present;
+  }
+
+  void append(ByteBuilder out) {
+    out.append(
+        "\"QC_SUMMARY\":{\"QC_CHECKS_APPLIED\":[%s],\"TOTAL_OBSERVATIONS_FLAGGED\":%d,"
+                .formatted(
+                    checks.applied().stream()
+                        .filter(check -> !Check.MANUAL.contains(check) || failed.contains(check))
+                        .sorted()
+                        .map(check -> JsonText.quote(check.shortName))
+                        .collect(Collectors.joining(",")),
+                    flagged)
+            + "\"PERCENT_OF_TOTAL_OBSERVATIONS_FLAGGED\":"
+            + Math.round(10_000.0 * flagged / Math.max(1, observations)) / 100.0);
+    if (checks.told() && !failed.isEmpty()) {
+      names(out, "QC_NAMES", check -> check.longName);
+      names(out, "QC_SHORTNAMES", check -> check.shortName);
+      names(out, "QC_SOURCENAMES", check -> check.sourceName);
+    }
+    out.append('}');
+  }
+
+  private void names(ByteBuilder out, String member, Function<Check, String> name) {
+    var json = new JsonMembers();
+    failed.forEach(check -> json.text(check.id, name.apply(check)));
+    out.append(",\"" + member + "\":" + json);
+  }
+}

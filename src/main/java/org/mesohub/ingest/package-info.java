@@ -1,8 +1,0 @@
-/**
- * The write path: bytes → column batches → sorted runs → chunks → store → catalogue →
- * acknowledgement. See {@link Ingest}.
- */
-@NullMarked
-package org.mesohub.ingest;
-
-import org.jspecify.annotations.NullMarked;

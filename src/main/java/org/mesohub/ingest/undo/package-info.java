@@ -1,5 +1,0 @@
-/** Lists commits from the journal, and reverts them. See {@link CommitService}. */
-@NullMarked
-package org.mesohub.ingest.undo;
-
-import org.jspecify.annotations.NullMarked;

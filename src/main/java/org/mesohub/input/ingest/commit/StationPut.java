@@ -1,0 +1,97 @@
+package org.mesohub.input.ingest.commit;
+
+import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.PutOptions;
+import org.mesohub.api.PutOutcome;
+import org.mesohub.input.ingest.IngestLimits;
+import org.mesohub.input.ingest.station.EditWriter;
+import org.mesohub.input.ingest.station.ListDiff;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Stamp;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.CommitRows;
+import org.mesohub.proto.internal.v1.Done;
+import org.mesohub.proto.internal.v1.Entry;
+import org.mesohub.query.local.Blocking;
+import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.catalog.TokenWindow;
+import org.mesohub.storage.store.RejectStore;
+
+/** Commits a station list as one batch of edits. Blocks. */
+public record StationPut(EditWriter writer, RejectStore rejects) {
+
+  private static final long REJECTS_TIMEOUT_MS = 30_000;
+
+  public PutOutcome commit(PutInfo info, List<Edit> list) {
+    var rejectsStored = new AtomicBoolean(info.options().dryRun() || info.firstRejects().isEmpty());
+    return writer.retrying(state -> attempt(state, info, list, rejectsStored));
+  }
+
+  /** Makes one commit attempt; returns null on a write conflict. */
+  private @Nullable PutOutcome attempt(
+      CatalogueState state, PutInfo read, List<Edit> list, AtomicBoolean rejectsStored) {
+    PutOutcome replayed = replayed(state, read);
+    if (replayed != null) {
+      return replayed;
+    }
+    var diff = new ListDiff(writer.described(state), list);
+    if (diff.stations() > IngestLimits.STATIONS_MAX) {
+      throw ApiException.invalid(
+          "this list would raise the number of described stations to "
+              + diff.stations()
+              + ", and the limit is "
+              + IngestLimits.STATIONS_MAX
+              + "; nothing was stored: put a list of fewer stations");
+    }
+    PutInfo info = read.with(diff.warnings());
+    var tally = new PutTally(diff.stored(), diff.unchanged(), diff.corrected(), 0);
+    if (!rejectsStored.getAndSet(true)) {
+      Blocking.await(rejects.add(info.firstRejects()), REJECTS_TIMEOUT_MS, "the store");
+    }
+    if (info.options().dryRun()) {
+      return PutOutcomes.of(info, tally, 0);
+    }
+    var command = CommitRows.newBuilder().addPuts(PutOutcomes.put(info, tally));
+    if (!tally.changes()) {
+      boolean done =
+          writer.isCurrent(state)
+              && (info.options().token() == null
+                  || writer.propose(upload -> Entry.newBuilder().setCommitRows(command)) != null);
+      return done ? PutOutcomes.of(info, tally, 0) : null;
+    }
+    String source = info.options().source();
+    CommitRecord.Builder record = PutOutcomes.record(info).setKind(CommitRecord.Kind.STATIONS);
+    Done done =
+        writer.commit(
+            state,
+            EditWriter.batch(
+                diff.edits(),
+                info.options().principal(),
+                source.isEmpty() ? Stamp.UNNAMED : source),
+            diff.shortened(ListDiff.surplusMax(state.edits())),
+            command,
+            record);
+    return done == null ? null : PutOutcomes.of(info, tally, done.getCommit());
+  }
+
+  private static @Nullable PutOutcome replayed(CatalogueState state, PutInfo info) {
+    PutOptions.Token token = info.options().token();
+    if (token == null) {
+      return null;
+    }
+    TokenWindow.Verdict verdict = PutOutcomes.verdict(state, info, token);
+    if (verdict instanceof TokenWindow.Verdict.Replay replay) {
+      return PutOutcomes.replayed(replay.record());
+    }
+    // Only the log can refuse for a full window, because it drops expired tokens first.
+    ApiException refusal =
+        verdict instanceof TokenWindow.Verdict.Full ? null : PutOutcomes.refusal(verdict, token);
+    if (refusal != null) {
+      throw refusal;
+    }
+    return null;
+  }
+}

@@ -1,0 +1,153 @@
+package org.mesohub.input.ingest.session;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.PutOptions;
+import org.mesohub.api.PutOutcome;
+import org.mesohub.api.settings.AnswerLines;
+import org.mesohub.api.settings.SensorStore;
+import org.mesohub.api.settings.TableRecording;
+import org.mesohub.format.ColumnText;
+import org.mesohub.format.SensorRecord;
+import org.mesohub.format.SensorRecord.Basis;
+import org.mesohub.format.TableSensors;
+import org.mesohub.format.table.mapping.GivenUnits;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.PutCode;
+import org.mesohub.query.local.ApiErrors;
+
+/**
+ * Records one table of a put, and says which records it was read by.
+ *
+ * @param accepted the proposals that the put took, by the headings of their table
+ */
+record PutRecording(
+    SensorStore store,
+    PutOptions options,
+    TableRecall recall,
+    TableSensors table,
+    Map<List<String>, String> accepted) {
+  private static final int NAMED_MAX = 12;
+
+  /** Blocks. A failure is a warning, because the rows are stored. */
+  List<Notice> run(PutOutcome outcome, boolean hasMeanings) {
+    List<String> headings = table.table().headings();
+    String taken = accepted.getOrDefault(headings, "");
+    List<String> lines = recall.used().lines().toList();
+    for (String own : Stream.concat(taken.lines(), recall.stated().stream()).toList()) {
+      lines = own.isBlank() ? lines : AnswerLines.merged(lines, own, headings);
+    }
+    Map<String, String> settings = AnswerLines.settings(String.join("\n", lines));
+    Map<String, String> recalled = new TreeMap<>(recall.settings());
+    recalled.keySet().removeIf(subject -> subject.startsWith("#") || settings.containsKey(subject));
+    List<Notice> notices = used(recalled.values());
+    if (store
+        .continued(recall.key())
+        .filter(recorded -> recall.stations().stream().anyMatch(recorded::joinsDifferentRecords))
+        .isPresent()) {
+      notices.add(PutCode.RECORDS_JOINED.of());
+    }
+    List<SensorRecord> sensors =
+        table.sensors().stream()
+            .map(
+                one ->
+                    one.basis() == Basis.ANSWERED
+                            && !taken.isEmpty()
+                            && AnswerLines.settles(taken, one.heading(), headings)
+                        ? one.withBasis(Basis.ASSUMED, one.isProvisional())
+                        : one)
+            .toList();
+    if (!table.table().profile().isEmpty()) {
+      // A profile defines its columns, and only the sender can tell its tables' stations apart.
+      if (recall.stations().contains("")
+          || (settings.isEmpty()
+              && !recall.choice().isListed
+              && sensors.stream().noneMatch(one -> one.basis().decides()))) {
+        return notices;
+      }
+    }
+    if (!recall.choice().isListed) {
+      recalled.forEach(settings::putIfAbsent);
+    }
+    settings.putAll(table.settings());
+    var put =
+        new TableRecording.Put(
+            table.table(),
+            PutAnswers.revertibleId(outcome),
+            options.source(),
+            recall.stations(),
+            outcome.stations() > recall.stations().size(),
+            sensors,
+            settings,
+            recall.choice().isFresh,
+            options.answering().remember(),
+            hasMeanings,
+            recall.choice()::isStored);
+    notices.addAll(overruled(sensors));
+    try {
+      notices.addAll(store.record(put, options.dryRun() || !outcome.takenBy().isEmpty()));
+    } catch (RuntimeException e) {
+      ApiException failure = ApiErrors.toApi(e);
+      // A later put can repeat a detection once every member responds, but not a given unit.
+      if (failure.reason() != ApiException.Reason.UNAVAILABLE
+          || settings.containsKey(GivenUnits.KEY)
+          || sensors.stream().anyMatch(one -> one.basis().compareTo(Basis.ASSUMED) >= 0)) {
+        notices.add(
+            Notice.warning(
+                "the rows are stored, but their sensors could not be recorded, so later files may be read differently: "
+                    + failure.getMessage()));
+      }
+    }
+    return notices;
+  }
+
+  /** A put never replaces what a curator has said. */
+  private List<Notice> overruled(List<SensorRecord> read) {
+    return read.stream()
+        .flatMap(
+            one ->
+                recall.sensors().stream()
+                    .filter(
+                        set ->
+                            set.basis() == Basis.SET
+                                && set.hasHeadingOf(one)
+                                && !set.agreesWith(one))
+                    .map(
+                        set ->
+                            PutCode.CORRECTION_STAYS.of(
+                                one.heading(), ColumnText.everyday(one), ColumnText.everyday(set))))
+        .toList();
+  }
+
+  private List<Notice> used(Collection<String> settings) {
+    RecordChoice choice = recall.choice();
+    boolean areBorrowed = !choice.isListed && choice.isOfOthers;
+    List<String> own = new ArrayList<>(areBorrowed ? List.of() : settings);
+    List<String> borrowed = new ArrayList<>(areBorrowed ? settings : List.of());
+    for (SensorRecord sensor : table.recalled()) {
+      if ((sensor.basis() != Basis.DETECTED || sensor.isScaled())
+          && recall.sensors().stream().anyMatch(sensor::agreesWith)) {
+        (choice.borrowed.contains(sensor) ? borrowed : own)
+            .add("'" + sensor.heading() + "' as " + ColumnText.everyday(sensor));
+      }
+    }
+    List<Notice> notices = new ArrayList<>();
+    if (!own.isEmpty()) {
+      notices.add(PutCode.RECORD_USED.of(some(own)));
+    }
+    if (!borrowed.isEmpty()) {
+      notices.add(PutCode.RECORD_BORROWED.of(some(borrowed)));
+    }
+    return notices;
+  }
+
+  private static String some(List<String> readings) {
+    return String.join("; ", readings.subList(0, Math.min(NAMED_MAX, readings.size())))
+        + (readings.size() > NAMED_MAX ? "; and " + (readings.size() - NAMED_MAX) + " more" : "");
+  }
+}

@@ -1,0 +1,402 @@
+package org.mesohub.input.ingest.station;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.ApiException.Reason;
+import org.mesohub.api.StationEdits.Outcome;
+import org.mesohub.api.StationEdits.Request;
+import org.mesohub.input.ingest.EarlierRenames;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.rules.EditCheck;
+import org.mesohub.observation.rules.Overlaps;
+import org.mesohub.observation.rules.Target;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.EditScope;
+import org.mesohub.observation.station.HistoryBuilder;
+import org.mesohub.observation.station.Ledger;
+import org.mesohub.proto.internal.v1.CommitRecord;
+import org.mesohub.proto.internal.v1.CommitRecord.Kind;
+import org.mesohub.proto.internal.v1.CommitRows;
+import org.mesohub.proto.internal.v1.Done;
+import org.mesohub.proto.internal.v1.RecordedPut;
+import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.scan.StoredVersions;
+
+/** One attempt to commit the edits of a request, without those that change nothing. Blocks. */
+final class Editor {
+  private static final int WARNINGS_MAX = 10;
+
+  private final EditWriter writer;
+  private final CatalogueState state;
+  private final Request request;
+  private final EarlierRenames unmarked;
+  private final List<Edit> added = new ArrayList<>();
+  private final Set<Edit> withdrawn = new LinkedHashSet<>();
+
+  /** The stored edits that the request repeats with the other public mark. */
+  private final Set<Edit> remarked = new LinkedHashSet<>();
+
+  private final Set<Notice> warnings = new LinkedHashSet<>();
+  private final Map<StationKey, HistoryBuilder> histories = new HashMap<>();
+  private final Map<StationKey, List<Edit>> addedRules = new HashMap<>();
+
+  /** The edits of the request that are still to come, without their reasons. */
+  private final Map<Edit, Integer> pending = new HashMap<>();
+
+  /** Stored renames with their joins, which are committed again under their own stamps. */
+  private final Set<Edit> amended = new LinkedHashSet<>();
+
+  private int unchanged;
+
+  Editor(EditWriter writer, StoredVersions stored, EarlierRenames unmarked, Request request) {
+    this.writer = writer;
+    this.state = stored.at();
+    this.unmarked = unmarked;
+    this.request = request;
+  }
+
+  /** Runs the attempt; returns null on a write conflict. */
+  @Nullable Outcome run() {
+    request.edits().forEach(edit -> pending.merge(content(edit), 1, Integer::sum));
+    for (Edit edit : request.edits()) {
+      pending.computeIfPresent(content(edit), (same, count) -> count == 1 ? null : count - 1);
+      boolean changes =
+          edit.change() instanceof Change.Withdraw withdraw
+              ? withdraw(withdraw, edit.reason())
+              : add(edit);
+      unchanged += changes ? 0 : 1;
+    }
+    dropEntriesWithoutEffect();
+    IdChanges.check(writer, state, added).forEach(text -> warnings.add(Notice.warning(text)));
+    withdrawn.stream()
+        .filter(edit -> edit.change() instanceof Change.Adjust)
+        .forEach(this::warnOfRepeats);
+    if ((added.isEmpty() && amended.isEmpty()) || request.dryRun()) {
+      return writer.isCurrent(state) ? outcome(0, added) : null;
+    }
+    // A withdrawal also reaches the copies of partners, which get no private note.
+    Stream<Edit> withdrawals =
+        remarked.stream()
+            .map(
+                old ->
+                    Edit.withdrawal(
+                        old.station().network(),
+                        old.id(),
+                        old.isPublic() ? Ledger.MADE_PRIVATE : "made public"));
+    List<Edit> batch =
+        EditWriter.batch(
+            Stream.concat(added.stream(), withdrawals).toList(), request.principal(), "");
+    List<Edit> all = Stream.concat(amended.stream(), batch.stream()).toList();
+    Done done = writer.commit(state, all, Map.of(), CommitRows.newBuilder(), record());
+    if (done == null) {
+      return null;
+    }
+    long time = state.edits().nextTime(done.getTimeUs());
+    return outcome(
+        done.getCommit(),
+        batch.stream()
+            .map(edit -> edit.stamped(edit.stamp().committed(done.getCommit(), time), edit.index()))
+            .toList());
+  }
+
+  /** Warns of duplicates of a withdrawn adjustment, which leave its values adjusted. */
+  private void warnOfRepeats(Edit undone) {
+    var station = new StationSelector(undone.station().network(), undone.station().station());
+    for (Edit other :
+        state.edits().rules().select(undone.period(), List.of(station), Set.of()).edits()) {
+      if (!withdrawn.contains(other) && Overlaps.countOnce(undone, other)) {
+        warnings.add(
+            Notice.warning(
+                "%s repeats %s, and still applies; withdraw it too if it is the same correction"
+                    .formatted(Overlaps.name(other), undone.id())));
+      }
+    }
+  }
+
+  private Edit content(Edit edit) {
+    StationKey station = state.edits().ledger().renames().current(edit.station());
+    return new Edit(station, edit.period(), edit.change(), "");
+  }
+
+  /**
+   * Drops entries that together leave a history unchanged. Entries that override each other each
+   * look like a change, even in a repeated request.
+   */
+  private void dropEntriesWithoutEffect() {
+    var same = new HashSet<StationKey>();
+    histories.forEach(
+        (station, after) -> {
+          ListDiff.requireWithinLimit(station, after.details());
+          if (after.build().equals(writer.described(state).history(station))) {
+            same.add(station);
+          }
+        });
+    for (Edit edit : added) {
+      // Removals and renames change something that a history does not show.
+      if (edit.change() instanceof Change.Remove || edit.change() instanceof Change.Rename) {
+        same.remove(edit.station());
+      }
+    }
+    int before = added.size();
+    if (withdrawn.isEmpty() && remarked.isEmpty()) {
+      added.removeIf(
+          edit -> edit.change() instanceof Change.Entry && same.contains(edit.station()));
+    }
+    unchanged += before - added.size();
+  }
+
+  private Outcome outcome(long commit, List<Edit> edits) {
+    var shown = new ArrayList<>(withdrawn);
+    amended.stream()
+        .filter(edit -> state.edits().ledger().withdrawalOf(edit) == null)
+        .forEach(shown::add);
+    edits.stream().filter(edit -> !(edit.change() instanceof Change.Withdraw)).forEach(shown::add);
+    return new Outcome(commit, shown, unchanged, warnings.stream().limit(WARNINGS_MAX).toList());
+  }
+
+  private CommitRecord.Builder record() {
+    Change first = (added.isEmpty() ? amended : added).iterator().next().change();
+    List<String> targets =
+        added.stream()
+            .flatMap(
+                edit ->
+                    edit.change() instanceof Change.Withdraw one
+                        ? Stream.of(one.target())
+                        : Stream.empty())
+            .distinct()
+            .toList();
+    long stored =
+        added.stream().filter(edit -> !(edit.change() instanceof Change.Withdraw)).count();
+    return CommitRecord.newBuilder()
+        .setPrincipal(request.principal())
+        .setKind(
+            first instanceof Change.Withdraw
+                ? Kind.REVERT
+                : first instanceof Change.Flag
+                    ? Kind.FLAG
+                    : first instanceof Change.Adjust ? Kind.ADJUST : Kind.STATIONS)
+        .setReverts(
+            targets.isEmpty()
+                ? ""
+                : targets.size() == 1 ? "edit " + targets.get(0) : targets.size() + " edits")
+        .addPuts(
+            RecordedPut.newBuilder()
+                .setStored(stored + amended.size())
+                .setDeleted(withdrawn.size()));
+  }
+
+  private boolean withdraw(Change.Withdraw withdrawal, String reason) {
+    String target = withdrawal.target();
+    String batch = withdrawal.batch();
+    Ledger ledger = writer.ledger(state, stamp -> stamp.batch().equals(batch));
+    List<Edit> named =
+        ledger.all().stream()
+            .filter(
+                edit -> edit.isNamedBy(target) && request.networks().test(edit.station().network()))
+            .toList();
+    if (named.isEmpty()) {
+      throw new ApiException(
+          Reason.NOT_FOUND, ChangeCode.UNKNOWN_EDIT.of("%.64s".formatted(target)));
+    }
+    List<Edit> inForce =
+        named.stream()
+            .filter(edit -> ledger.withdrawalOf(edit) == null && !withdrawn.contains(edit))
+            .toList();
+    withdrawn.addAll(inForce);
+    inForce.stream()
+        .map(edit -> edit.station().network())
+        .distinct()
+        .forEach(network -> added.add(checked(Edit.withdrawal(network, target, reason))));
+    return !inForce.isEmpty();
+  }
+
+  static ApiException forbidden(String network) {
+    return new ApiException(
+        Reason.FORBIDDEN,
+        "this token may not change network '%.64s'; use a token for it".formatted(network));
+  }
+
+  private Edit checked(Edit edit) {
+    if (!request.networks().test(edit.station().network())) {
+      throw forbidden(edit.station().network());
+    }
+    try {
+      EditCheck.check(edit);
+      return edit;
+    } catch (IllegalArgumentException e) {
+      String cause = String.valueOf(e.getMessage());
+      throw ApiException.of(
+          Reason.INVALID,
+          "%.140s: %s".formatted(edit.station(), cause),
+          ChangeCode.INVALID_VALUE.of(cause).at(FaultyField.of(edit, cause)));
+    }
+  }
+
+  private boolean add(Edit requested) {
+    StationKey station = state.edits().ledger().renames().current(checked(requested).station());
+    Edit edit = requested.of(station);
+    boolean changes;
+    if (edit.change() instanceof Change.Rename rename) {
+      if (rename.join() != null && amend(requested)) {
+        return true;
+      }
+      // A join of two former ids of one station is a repetition, and must not rename it back.
+      boolean isOwn =
+          state
+              .edits()
+              .ledger()
+              .renames()
+              .idsOf(station)
+              .contains(new StationKey(station.network(), rename.id()));
+      changes =
+          !rename.id().equals(station.station())
+              && !(isOwn && rename.join() != null && !requested.station().equals(station));
+      if (isOwn && rename.join() != null && !state.edits().ledger().renames().isJoined(station)) {
+        warnings.add(ChangeCode.RENAMED_WITHOUT_JOIN.of(station));
+      }
+      edit = isOwn ? edit.with(new Change.Rename(rename.id(), null)) : edit;
+    } else if (edit.change() instanceof Change.Release release) {
+      edit = requested;
+      changes =
+          !state
+              .edits()
+              .ledger()
+              .renames()
+              .isReleasedFrom(requested.station(), release.fromMicros());
+    } else if (edit.change() instanceof Change.Rule rule) {
+      changes = isNewRule(edit, rule);
+      if (changes) {
+        addedRules.computeIfAbsent(station, absent -> new ArrayList<>()).add(edit);
+      }
+    } else {
+      HistoryBuilder history =
+          histories.computeIfAbsent(
+              station, key -> new HistoryBuilder(writer.described(state).history(key)));
+      // A list may name a station and say nothing else about it.
+      changes =
+          history.add(edit)
+              || remarksNote(edit)
+              || !withdrawn.isEmpty()
+              || (edit.change() instanceof Change.Remove
+                  && writer.described(state).describes(station));
+      ListDiff.requireWithinLimit(station, history.visits());
+    }
+    if (changes) {
+      added.add(edit);
+    }
+    return changes;
+  }
+
+  /** Replaces the stored notes that an edit repeats with the other mark; true if there are any. */
+  private boolean remarksNote(Edit edit) {
+    if (!(edit.change() instanceof Change.Note)) {
+      return false;
+    }
+    var described = writer.described(state);
+    Predicate<Edit> differs =
+        old ->
+            old.isPublic() != edit.isPublic()
+                && old.change().equals(edit.change())
+                && content(old).equals(content(edit))
+                && !withdrawn.contains(old);
+    // The history has only the first of equal notes, but is much shorter than the ledger.
+    return described.history(edit.station()).notes().stream().anyMatch(differs)
+        && remarked.addAll(described.ledger().inForce().stream().filter(differs).toList());
+  }
+
+  /** Adds the join to the stored rename that a request repeats; true if that is in force. */
+  private boolean amend(Edit requested) {
+    Edit stored = unmarked.amended(requested);
+    if (stored == null) {
+      return false;
+    }
+    amended.add(stored);
+    warnings.add(
+        Notice.warning(
+            "the stored rename of %s becomes a join, which cannot be reverted: earlier edits now cover only the rows of their own id"
+                .formatted(stored.station())));
+    return state.edits().ledger().withdrawalOf(stored) == null;
+  }
+
+  /**
+   * Whether a rule has an effect. A repeated rule is new only if it has the other public mark, or
+   * is a flag that a later one contradicts, which the request does not repeat afterwards.
+   */
+  private boolean isNewRule(Edit edit, Change.Rule rule) {
+    var station = new StationSelector(edit.station().network(), edit.station().station());
+    Target target = Target.of(rule);
+    var others =
+        new ArrayList<>(
+            state.edits().rules().select(edit.period(), List.of(station), Set.of()).edits());
+    others.removeIf(
+        other ->
+            withdrawn.contains(other)
+                || remarked.contains(other)
+                || !other.overlaps(edit.period()));
+    int committed = others.size();
+    addedRules.getOrDefault(edit.station(), List.of()).stream()
+        .filter(other -> other.overlaps(edit.period()))
+        .forEach(others::add);
+    boolean repeated = false;
+    Edit replaced = null;
+    var overlapping = new ArrayList<Edit>();
+    for (int i = 0; i < others.size(); i++) {
+      Edit other = others.get(i);
+      var known = (Change.Rule) other.change();
+      if (known.equals(rule) && other.period().equals(edit.period())) {
+        EditScope scope = state.edits().ledger().renames().scope(other);
+        boolean isSame = scope == null || !scope.isPartial();
+        if (isSame && i < committed && other.isPublic() != edit.isPublic()) {
+          remarked.add(other);
+          replaced = other;
+        } else {
+          repeated |= isSame;
+        }
+      } else if (conflict(rule, known) && target.overlaps(Target.of(known))) {
+        if (replaced != null && rule instanceof Change.Adjust && i < committed) {
+          throw ApiException.invalid(
+              "the public mark of adjustment %s cannot change, because it would then apply after %s; withdraw both, and enter them again in their order"
+                  .formatted(replaced.id(), other.id()));
+        }
+        repeated &=
+            rule instanceof Change.Adjust || (i < committed && pending.containsKey(content(other)));
+        if (i < committed) {
+          overlapping.add(other);
+        }
+      }
+    }
+    if (!repeated) {
+      overlapping.stream()
+          .limit(WARNINGS_MAX)
+          .map(other -> Notice.warning(warning(edit, other)))
+          .forEach(warnings::add);
+    }
+    return !repeated;
+  }
+
+  private static boolean conflict(Change.Rule a, Change.Rule b) {
+    return a instanceof Change.Flag flag
+        ? b instanceof Change.Flag other && flag.grade() != other.grade()
+        : b instanceof Change.Adjust;
+  }
+
+  private static String warning(Edit edit, Edit overlapped) {
+    return overlapped.change() instanceof Change.Flag flag
+        ? "flag %s of %s (%s) is overridden where the periods overlap"
+            .formatted(overlapped.id(), overlapped.station(), flag.grade())
+        : Overlaps.warning(edit, overlapped);
+  }
+}

@@ -1,5 +1,0 @@
-/** Subscriptions to MQTT brokers. */
-@NullMarked
-package org.mesohub.mqtt;
-
-import org.jspecify.annotations.NullMarked;

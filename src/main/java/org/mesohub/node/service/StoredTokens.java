@@ -1,0 +1,223 @@
+package org.mesohub.node.service;
+
+import static org.mesohub.api.ApiException.invalid;
+
+import com.google.protobuf.ByteString;
+import java.security.SecureRandom;
+import java.util.HashMap;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.Caller;
+import org.mesohub.api.NodeApi;
+import org.mesohub.api.Right;
+import org.mesohub.api.config.ConfigException;
+import org.mesohub.api.config.ConfigFile;
+import org.mesohub.api.config.ConfigProblem;
+import org.mesohub.api.config.FirstToken;
+import org.mesohub.api.config.NodeConfig;
+import org.mesohub.api.settings.Partner;
+import org.mesohub.api.settings.Settings;
+import org.mesohub.api.settings.StoredAccess;
+import org.mesohub.grpc.Principals;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.proto.internal.v1.TokenSetting;
+import org.mesohub.proto.v1.IssuedSecret;
+import org.mesohub.proto.v1.ListTokensRequest;
+import org.mesohub.proto.v1.ListTokensResponse;
+import org.mesohub.proto.v1.RevokeTokenRequest;
+import org.mesohub.proto.v1.TokenInfo;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.support.hash.Sha256;
+
+/**
+ * Creates, lists and revokes the tokens in the replicated log. Thread-safe; changes block.
+ *
+ * @param node resolves the names of networks
+ * @param awaitMembers waits until a change is in force, and returns a note on members that lack it
+ */
+public record StoredTokens(
+    Settings settings,
+    Principals principals,
+    NodeConfig.Cluster cluster,
+    NodeApi node,
+    LongSupplier clockMicros,
+    Supplier<String> awaitMembers) {
+  private static final int ID_BYTES = 6;
+
+  public void addTo(SettingsCalls calls) {
+    calls.add("CreateToken", TokenInfo.parser(), this::create);
+    calls.add(
+        "ListTokens",
+        ListTokensRequest.parser(),
+        (admin, request) ->
+            ListTokensResponse.newBuilder().addAllTokens(principals.tokens()).build());
+    calls.addChange("RevokeToken", RevokeTokenRequest.parser(), this::revoke);
+  }
+
+  public static boolean has(TokenInfo token, Right right) {
+    return token.getRightsList().contains(right.toString());
+  }
+
+  private synchronized IssuedSecret create(String admin, TokenInfo request) {
+    String secret = StoredAccess.newSecret();
+    NodeConfig.Token valid = validated(request, secret);
+    TokenInfo token =
+        TokenInfo.newBuilder()
+            .setId(random(ID_BYTES))
+            .setPrincipal(valid.principal())
+            .addAllRights(valid.rights().stream().sorted().map(Right::toString).toList())
+            .addAllNetworks(new TreeSet<>(resolved(valid)))
+            .setCreatedUs(clockMicros.getAsLong())
+            .setCreatedBy(admin)
+            .build();
+    requireUsable(token);
+    String text = describe(token);
+    var stored =
+        TokenSetting.newBuilder().setInfo(token).setHash(ByteString.copyFrom(Sha256.of(secret)));
+    settings.update(StoredAccess.TOKEN, token.getId(), none -> stored.build());
+    return SettingsCalls.issued(secret, Notice.notes(text + awaitMembers.get()));
+  }
+
+  /** Stores the {@link FirstToken}, in place of one whose secret was never shown. */
+  public void storeFirst(byte[] hash) {
+    // A backup of a node with the same secret has the same token, and one with another has not.
+    String id = HexFormat.of().formatHex(Sha256.of(HexFormat.of().formatHex(hash)), 0, ID_BYTES);
+    settings.all(StoredAccess.TOKEN).values().stream()
+        .map(TokenSetting::getInfo)
+        .filter(earlier -> earlier.getCreatedBy().equals(FirstToken.CREATOR))
+        .forEach(earlier -> settings.update(StoredAccess.TOKEN, earlier.getId(), stored -> null));
+    var token =
+        TokenInfo.newBuilder()
+            .setId(id)
+            .setCreatedBy(FirstToken.CREATOR)
+            .setPrincipal(FirstToken.PRINCIPAL)
+            .addAllRights(
+                Stream.of(Right.values())
+                    .filter(right -> right != Right.PEER)
+                    .map(Right::toString)
+                    .toList())
+            .setCreatedUs(clockMicros.getAsLong());
+    var stored = TokenSetting.newBuilder().setInfo(token).setHash(ByteString.copyFrom(hash));
+    settings.update(StoredAccess.TOKEN, id, none -> stored.build());
+  }
+
+  private static NodeConfig.Token validated(TokenInfo request, String secret) {
+    var item =
+        new HashMap<String, Object>(Map.of("principal", request.getPrincipal(), "token", secret));
+    if (request.getRightsCount() > 0) {
+      item.put("rights", request.getRightsList());
+    }
+    if (request.getNetworksCount() > 0) {
+      item.put("networks", request.getNetworksList());
+    }
+    try {
+      return ConfigFile.token(item);
+    } catch (ConfigException e) {
+      ConfigProblem problem = e.problems().get(0);
+      throw ApiException.of(
+          ApiException.Reason.INVALID,
+          problem.toString().replace("tokens[0].", ""),
+          problem.notice());
+    }
+  }
+
+  /** A bare name may mean a partner's network, except that puts always go to an own one. */
+  private Set<String> resolved(NodeConfig.Token token) {
+    NodeApi names = token.rights().contains(Right.PUT) ? node : node.calledBy(Caller.ANYBODY);
+    return names.canonical(Selection.ALL.withNetworks(token.networks())).networks();
+  }
+
+  /** Whether tokens would protect a cluster: its members must authenticate each other. */
+  public static boolean arePossible(NodeConfig.Cluster cluster) {
+    return cluster.members() == null || cluster.tls() != null;
+  }
+
+  private void requireUsable(TokenInfo token) {
+    if (!arePossible(cluster)) {
+      throw invalid(ChangeCode.TOKENS_NEED_CERTIFICATES.of());
+    }
+    if (!principals.requiresTokens() && !has(token, Right.ADMIN)) {
+      throw invalid(ChangeCode.FIRST_TOKEN_NEEDS_ADMIN.of());
+    }
+    String refusal = principals.stored().peerRefusal(token.getPrincipal());
+    if (refusal != null && has(token, Right.PEER)) {
+      throw invalid(refusal);
+    }
+    for (TokenInfo other : principals.tokens()) {
+      if (other.getPrincipal().equals(token.getPrincipal())
+          && !(other.getRightsList().equals(token.getRightsList())
+              && other.getNetworksList().equals(token.getNetworksList()))) {
+        String otherwise =
+            other.getConfigured() ? "change security.tokens" : "revoke token " + other.getId();
+        throw ApiException.invalidField(
+            "principal", ChangeCode.PRINCIPAL_HAS_OTHER_RIGHTS.of(other.getPrincipal(), otherwise));
+      }
+    }
+  }
+
+  private String describe(TokenInfo token) {
+    String text =
+        "token %s gives %s the rights %s on %s; it cannot be shown again"
+            .formatted(
+                token.getId(),
+                token.getPrincipal(),
+                token.getRightsList(),
+                token.getNetworksCount() == 0 ? "all networks" : token.getNetworksList());
+    if (has(token, Right.READ) && settings.all(Partner.KIND).containsKey(token.getPrincipal())) {
+      text += "\nthe right read is not limited to what is shared with the partner of this name";
+    }
+    if (!principals.requiresTokens()) {
+      text += "\nclients now need a token, as do peers that were not invited: set MESOHUB_TOKEN";
+    }
+    return text;
+  }
+
+  private synchronized List<Notice> revoke(RevokeTokenRequest request) {
+    String name = request.getName();
+    List<TokenInfo> all = principals.tokens();
+    Predicate<TokenInfo> isNamed =
+        one -> one.getPrincipal().equals(name) || (!name.isEmpty() && one.getId().equals(name));
+    List<TokenInfo> paused =
+        settings.all(StoredAccess.PAUSED_TOKEN).values().stream()
+            .map(TokenSetting::getInfo)
+            .filter(isNamed)
+            .toList();
+    List<TokenInfo> named = Stream.concat(all.stream().filter(isNamed), paused.stream()).toList();
+    if (named.isEmpty()) {
+      throw new ApiException(ApiException.Reason.NOT_FOUND, ChangeCode.UNKNOWN_TOKEN.of());
+    }
+    List<String> ids =
+        named.stream().filter(one -> !one.getConfigured()).map(TokenInfo::getId).toList();
+    String configured = name + " has a token in security.tokens: remove it there, and reload";
+    if (ids.isEmpty()) {
+      throw invalid(configured);
+    }
+    if (all.stream().noneMatch(one -> has(one, Right.ADMIN) && !ids.contains(one.getId()))) {
+      throw invalid("no token with the right admin would remain: first create another");
+    }
+    for (String id : ids) {
+      settings.update(StoredAccess.PAUSED_TOKEN, id, stored -> null);
+      settings.update(StoredAccess.TOKEN, id, stored -> null);
+    }
+    return Notice.notes(
+        "revoked token %s of %s; open requests end within seconds"
+                .formatted(String.join(", ", ids), named.get(0).getPrincipal())
+            + (ids.size() < named.size() ? "\n" + configured : "")
+            + awaitMembers.get());
+  }
+
+  private static String random(int length) {
+    var bytes = new byte[length];
+    new SecureRandom().nextBytes(bytes);
+    return HexFormat.of().formatHex(bytes);
+  }
+}

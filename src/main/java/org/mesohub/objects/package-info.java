@@ -1,5 +1,0 @@
-/** Object storage in chunks: resumable uploads, reads and listing. See {@link LocalObjects}. */
-@NullMarked
-package org.mesohub.objects;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,307 @@
+package org.mesohub.observation.notice;
+
+/** The notices of edits, reverts, alert rules, tokens and partners. */
+public enum ChangeCode implements Code {
+  DAYS_IN_UTC(
+      Severity.WARNING,
+      "the dates are in UTC: at {station} that is {hours} in {zone}",
+      Remedy.of(
+          "for the station's own days, withdraw it and repeat it with --zone {option}",
+          "for the station's own days, withdraw it and enter it on the station's page")),
+  GAUGE_WITHOUT_READINGS(
+      Severity.WARNING,
+      "{station} has no values of {variable}, to which this kind of gauge applies",
+      Remedy.of(
+          "if its rain is stored as another variable, correct that with 'mesohub sensors set'",
+          "if its rain is stored as another variable, correct that under Sensors")),
+  STATION_IS_NEW(Severity.WARNING, "station {station} is new", Remedy.NONE),
+  EDIT_OF_UNKNOWN_STATION(
+      Severity.ERROR,
+      "station '{station}' is not known",
+      Remedy.of("see 'mesohub stations'{more}", "the Stations page lists the stations")),
+  JOIN_ADDS_GAUGES(
+      Severity.WARNING,
+      "where both report rain amounts at different times, totals add up the two gauges",
+      Remedy.of(
+          "unless one is already flagged, withdraw this rename, run 'mesohub flag -s {station} -v precipitation --from {from} --as bad --reason duplicate', and repeat it",
+          "unless one is already flagged, first flag the precipitation of {station} from {from} as bad")),
+  JOIN_ASSUMES_MOVE(
+      Severity.WARNING,
+      "{station} has no recorded position, so the move of {moved} is assumed to hold for it too",
+      Remedy.of(
+          "if it stands elsewhere, record that with 'mesohub station move'",
+          "if it stands elsewhere, record that with “Move” on the station's page")),
+  JOIN_OVERLAPS(
+      Severity.WARNING,
+      "both have rows from {from} to {to}: of two values for one time the later put counts unless it is flagged as bad, and totals follow one rain counter at a time",
+      Remedy.NONE),
+  RULE_WITHOUT_VALUES(
+      Severity.WARNING, "{station} has no values of {variable} in this period so far", Remedy.NONE),
+  RULE_INCLUDES_STATISTICS(
+      Severity.WARNING,
+      "{variable} of {station} includes the statistics of {columns}",
+      Remedy.everywhere(
+          "if these are several instruments, give the others' columns a rule of their own")),
+  RULE_OMITS_COLUMNS(
+      Severity.WARNING,
+      "{variable} of {station} does not include {columns}",
+      Remedy.everywhere("name those too that are of the same instrument")),
+  RULE_OMITS_COPIES(
+      Severity.WARNING,
+      "{variable} of {station} does not include {columns}",
+      Remedy.everywhere("name those too that have the same values")),
+  SEVERAL_SENSORS(
+      Severity.ERROR,
+      "{station} has several sensors of {variable}",
+      Remedy.everywhere("name one of {sensors}")),
+  INVALID_VALUE(Severity.ERROR, "{cause}", Remedy.NONE),
+  END_BEFORE_START(
+      Severity.ERROR,
+      "the end is not after the start",
+      Remedy.everywhere("give a later time, or withdraw the rule")),
+  UNKNOWN_EDIT(
+      Severity.ERROR,
+      "there is no edit '{id}' to withdraw",
+      Remedy.of(
+          "'mesohub flag --list' and 'mesohub adjust --list' show the ids", "reload the page")),
+  RENAMED_WITHOUT_JOIN(
+      Severity.WARNING,
+      "{station} was renamed without a join",
+      Remedy.of(
+          "to make it one, withdraw that rename ('mesohub commits' has its id) and repeat this command",
+          "to make it one, undo that rename on the History page, and rename it again")),
+  ID_IS_FORMER(
+      Severity.ERROR,
+      "{id} is a former id of {station}",
+      Remedy.of(
+          "free it with 'mesohub station release {id} --from TIME', or make the two stations one with --join",
+          "choose another id")),
+  LATER_EDIT_DEPENDS(
+      Severity.ERROR,
+      "the later edit {id} ({kind} of {station}) depends on it",
+      Remedy.of(
+          "undo that first with 'mesohub station withdraw {id}'",
+          "undo that first on the History page")),
+  NOTHING_CHANGED(Severity.ERROR, "nothing was changed: {cause}", Remedy.NONE),
+  CANNOT_REVERT(Severity.ERROR, "the change cannot be undone: {cause}", Remedy.NONE),
+  HISTORY_EXPIRED(
+      Severity.ERROR,
+      "the history before commit {commit} has expired, and only commits after {oldest} can be reverted",
+      Remedy.of(
+          "use delete and put, or restore a backup",
+          "upload the correct file, or ask an administrator to restore a backup")),
+  NOTHING_TO_REVERT(
+      Severity.ERROR,
+      "no stored row was put by it at this cluster",
+      Remedy.of(
+          "see mesohub commits. Objects, copies, rows past retention and station lists of earlier releases cannot be reverted",
+          "objects, copies, rows past retention and station lists of earlier releases cannot be undone")),
+  COMMIT_IS_SHARED(
+      Severity.ERROR,
+      "puts of {sources} sources share it",
+      Remedy.of(
+          "revert one with --put (see mesohub commits --commit {commit}) or --source, or all of them with --all-sources",
+          "undo the uploads one by one")),
+  LIST_NOT_REVERTIBLE(
+      Severity.ERROR,
+      "an earlier release stored this station list, or later lists have superseded it",
+      Remedy.of(
+          "put the correct list, or use 'mesohub station set'",
+          "upload the correct list, or use “Edit” on the station's page")),
+  OBJECT_NOT_REVERTIBLE(
+      Severity.ERROR,
+      "objects have no history",
+      Remedy.of("use put --object or delete --object", "")),
+  NETWORK_RENAME_NOT_REVERTIBLE(
+      Severity.ERROR,
+      "it renamed a network",
+      Remedy.of(
+          "rename it back with 'mesohub network rename'",
+          "ask an administrator to rename it back")),
+  UNKNOWN_CHANGE(Severity.ERROR, "{cause}", Remedy.of("see mesohub commits", "reload the page")),
+  NO_ANONYMOUS_ACCESS(
+      Severity.ERROR,
+      "no anonymous access to {object}",
+      Remedy.of("send a token with the right to read", "sign in")),
+  ACCESS_IS_LIMITED(
+      Severity.ERROR,
+      "no access to {object}: your access is limited to {networks}",
+      Remedy.of("use those, or another token", "ask an administrator for more")),
+  ALERT_NAME_TAKEN(
+      Severity.ERROR,
+      "the name '{name}' belongs to the configuration or to another user",
+      Remedy.everywhere("choose another")),
+  ALERT_OVERRIDES_STORED(
+      Severity.WARNING,
+      "it overrides a stored rule of this name",
+      Remedy.of("rename it, or use 'alerts --remove'", "rename it, or remove the stored one")),
+  ALERT_LACKS_PEERS(
+      Severity.WARNING,
+      "the stations of {clusters} are not watched, for lack of a response",
+      Remedy.of("see 'mesohub peer status'", "see the Cluster page")),
+  ALERT_PROBLEM(Severity.WARNING, "{rule}: {problem}", Remedy.NONE),
+  PRINCIPAL_HAS_OTHER_RIGHTS(
+      Severity.ERROR,
+      "{principal} has a token with other rights or networks",
+      Remedy.of(
+          "choose another principal, or {alternative}",
+          "choose another name, or revoke that token first")),
+  TOKENS_NEED_CERTIFICATES(
+      Severity.ERROR,
+      "with tls.plaintext, any local process could bypass tokens through the internal port",
+      Remedy.of(
+          "first give the members certificates (mesohub cert)",
+          "the operator must first give the members certificates")),
+  FIRST_TOKEN_NEEDS_ADMIN(
+      Severity.ERROR,
+      "the first token ends all access without one, so it needs the right admin",
+      Remedy.of(
+          "first run mesohub token create ops --rights read,put,delete,curate,admin",
+          "first give access to an administrator")),
+  UNKNOWN_TOKEN(
+      Severity.ERROR,
+      "no token has that id or principal",
+      Remedy.of("see mesohub token list", "reload the page")),
+  PEER_INVITED(
+      Severity.NOTE,
+      "send the invitation privately; {cluster} can use it once until {expiry}, and connects to {addresses}",
+      Remedy.of("mesohub peer join INVITATION", "")),
+  NAME_TAKEN_BY_PARTNER(
+      Severity.ERROR,
+      "the name {cluster} is taken by a partner, which can read {shares}",
+      Remedy.of(
+          "if either side was restored or reinstalled, add --replace, which gives its place and its copies here to whoever uses the invitation; otherwise invite another name",
+          "invite another name, or first remove {cluster} on the People page")),
+  ADDRESS_ASSUMED(
+      Severity.NOTE,
+      "assumed the address {address}",
+      Remedy.of(
+          "if the peer knows this node by another, invite again with --address",
+          "if the partner knows this server by another, invite again with that “Address”")),
+  ADDRESS_IS_LOOPBACK(
+      Severity.WARNING,
+      "warning: only this machine reaches a loopback address",
+      Remedy.of(
+          "for a peer elsewhere, invite again with --address",
+          "for a partner elsewhere, invite again with another “Address”")),
+  CLUSTER_HAS_NO_NAME(
+      Severity.ERROR,
+      "this cluster has only a generated id, and partners need a name",
+      Remedy.of("first run mesohub cluster name NAME", "reload the page, and enter one")),
+  NAMED_AFTER_HOST(
+      Severity.NOTE,
+      "this cluster is now named {name}, after its host",
+      Remedy.of(
+          "for another name, run mesohub peer remove {cluster} and mesohub cluster name NAME, then invite again",
+          "")),
+  NODE_INVITED(
+      Severity.NOTE,
+      "send the invitation privately, since a member gets all data and keys; {node} can use it once until {expiry}, and connects to {addresses}",
+      Remedy.of("mesohub serve --join INVITATION", "")),
+  NODE_LISTENS_ON_LOOPBACK(
+      Severity.WARNING,
+      "warning: only this machine reaches {address}",
+      Remedy.of(
+          "for a node elsewhere, run mesohub token create, listen on 0.0.0.0, and invite again",
+          "for a node elsewhere, the operator must first let this one listen on 0.0.0.0")),
+  PLAINTEXT_CANNOT_INVITE(
+      Severity.ERROR,
+      "a cluster with tls.plaintext cannot invite",
+      Remedy.of("use mesohub node add", "ask the operator to add the node")),
+  AUTHORITY_KEY_UNREADABLE(
+      Severity.ERROR,
+      "the leader {node} cannot read {file}, the key of the certificate authority, which invited members get",
+      Remedy.of("put it there, or use mesohub node add", "ask the operator to put it there")),
+  INVITATION_IS_OWN(
+      Severity.ERROR,
+      "this cluster, or the one whose data folder it was copied from, has issued the invitation",
+      Remedy.of(
+          "run peer join at {cluster} (--node)", "the administrator of {cluster} must accept it")),
+  INVITATION_WAS_USED(
+      Severity.ERROR,
+      "the invitation was already used: this cluster has joined {cluster}",
+      Remedy.of(
+          "see mesohub peer status, and change what it reads with mesohub peer share {cluster}",
+          "change what it reads on the People page")),
+  INVITER_HAS_SAME_NAME(
+      Severity.ERROR,
+      "the inviter and this cluster are both named {name}",
+      Remedy.of(
+          "run mesohub cluster name {invited} here, or ask for an invitation under another name",
+          "ask for an invitation under another name")),
+  INVITATION_FOR_OTHER_NAME(
+      Severity.ERROR,
+      "the invitation is for {invited}, but this cluster is named {name}",
+      Remedy.of(
+          "ask {inviter} for the result of mesohub peer invite {name}",
+          "ask {inviter} to invite {name}")),
+  CLUSTER_KNOWN_BY_ID(
+      Severity.ERROR,
+      "the invitation is for {invited}, but peers know this cluster by its generated id",
+      Remedy.of(
+          "first run mesohub cluster name {invited}",
+          "ask the operator to name it {invited} first")),
+  INVITER_NAME_TAKEN(
+      Severity.ERROR,
+      "the inviter's name {cluster} is taken here by a partner with another key, which can read {shares}",
+      Remedy.of(
+          "if that partner was restored or reinstalled, add --replace, which gives its place and its copies here to the inviter; otherwise ask the inviter to take another name",
+          "first remove {cluster} on the People page, or ask the inviter to take another name")),
+  INVITER_IS_PARTNER(
+      Severity.ERROR,
+      "the inviter is already the partner {cluster}",
+      Remedy.of(
+          "first run mesohub peer remove {cluster}", "first remove {cluster} on the People page")),
+  LINK_IS_ONE_WAY(
+      Severity.WARNING,
+      "warning: the link does not work in both directions yet",
+      Remedy.of("see mesohub peer status on both sides", "see the Cluster page on both sides")),
+  NAME_TAKEN_BY_PEER(
+      Severity.ERROR,
+      "the name {cluster} is taken by a peer",
+      Remedy.of(
+          "make that one a partner with mesohub peer separate {cluster}, or first remove it {removal}",
+          "invite another name")),
+  COPIED_ROWS_REMAIN(
+      Severity.NOTE,
+      "any copied rows of {networks} remain here",
+      Remedy.of("see mesohub delete --help", "")),
+  NODE_NEEDS_NO_TOKEN(
+      Severity.WARNING,
+      "this node requires no token, so whoever reaches its port can read everything",
+      Remedy.of("see mesohub token create", "become the administrator on the People page")),
+  POLICY_RESTRICTS_SHARE(
+      Severity.NOTE,
+      "a policy restricts {network} further",
+      Remedy.of("see mesohub peer status", "")),
+  SHARED_NAME_TOO_LONG(
+      Severity.ERROR,
+      "{network} would be longer than {bytes} bytes",
+      Remedy.of("see mesohub network rename", "ask the operator to rename the network")),
+  FORWARDING_NOT_GRANTED(
+      Severity.ERROR,
+      "{network} cannot be passed on like this",
+      Remedy.of(
+          "ask {owner} to share it with --allow forward{grants}", "ask {owner} to allow that")),
+  NOT_AN_INVITATION(
+      Severity.ERROR,
+      "that is not a {kind} invitation, which begins with {prefix}",
+      Remedy.of(
+          "pass the line that mesohub {kind} invite has printed", "paste the whole invitation")),
+  INVALID_ADDRESS(
+      Severity.ERROR,
+      "that is not an address",
+      Remedy.everywhere(
+          "give HOST:PORT, or a URL without credentials such as https://hub.example.org"));
+
+  private final Template template;
+
+  ChangeCode(Severity severity, String pattern, Remedy remedy) {
+    this.template = new Template(severity, pattern, remedy);
+  }
+
+  @Override
+  public Template template() {
+    return template;
+  }
+}

@@ -1,0 +1,21 @@
+package org.mesohub.observation.notice;
+
+import java.util.concurrent.CompletionException;
+import org.jspecify.annotations.Nullable;
+
+/** An exception whose message may be the text of a {@link Notice}. */
+public interface Noticed {
+  /** Null if the message has no code. */
+  @Nullable Notice notice();
+
+  /** The notice of any failure; null for none. */
+  static @Nullable Notice of(Throwable failure) {
+    Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
+    return cause instanceof Noticed noticed ? noticed.notice() : null;
+  }
+
+  static boolean has(Throwable failure, Code code) {
+    Notice notice = of(failure);
+    return notice != null && notice.code().equals(code);
+  }
+}

@@ -1,0 +1,194 @@
+package org.mesohub.observation.station;
+
+import java.math.BigDecimal;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Assignment;
+import org.mesohub.observation.station.Description.Field;
+
+/** What an {@link Edit} does. */
+public sealed interface Change {
+  /** The name of its kind in messages and requests: {@code describe}, {@code flag}. */
+  default String kind() {
+    return getClass().getSimpleName().toLowerCase(Locale.ROOT);
+  }
+
+  /** A change of a station's {@link RecordHistory}. */
+  sealed interface Entry extends Change {}
+
+  /** A change of the values that reads return. */
+  sealed interface Rule extends Change {
+    /** The columns that it covers, as {@code observation.rules.Target} writes them. */
+    String variable();
+
+    /**
+     * The zone of a rule of whole days, which covers values by their {@link Assignment}. Empty for
+     * a rule that covers rows by their times.
+     */
+    String daysZone();
+
+    default boolean isOfDays() {
+      return !daysZone().isEmpty();
+    }
+
+    /** The same rule for other columns. */
+    default Rule of(String target) {
+      return with(target, daysZone());
+    }
+
+    default Rule inDaysOf(String zone) {
+      return with(variable(), zone);
+    }
+
+    private Rule with(String target, String zone) {
+      return this instanceof Adjust adjust
+          ? new Adjust(target, adjust.operation, adjust.amount, adjust.unit, zone)
+          : new Flag(target, ((Flag) this).grade, zone);
+    }
+
+    /** {@code bad}, {@code offset -1.2 Cel}. */
+    default String effect() {
+      return this instanceof Adjust adjust
+          ? (adjust.operation + " " + adjust.amount.toPlainString() + " " + adjust.unit).strip()
+          : ((Flag) this).grade.toString();
+    }
+  }
+
+  /**
+   * Sets or clears fields; the others stay.
+   *
+   * @param identifiers by scheme; an empty text clears one, as in {@code attributes}
+   * @param keepsHistory whether a field that varies over time is only filled in where it is
+   *     unknown, so that a station list without dates cannot undo a move
+   */
+  record Describe(
+      Description values,
+      Set<Field> cleared,
+      Map<String, String> identifiers,
+      Map<String, String> attributes,
+      boolean keepsHistory)
+      implements Entry {
+    public Describe {
+      cleared = Set.copyOf(cleared);
+      identifiers = Map.copyOf(identifiers);
+      attributes = Map.copyOf(attributes);
+    }
+
+    /** Whether it gives or clears a field. */
+    public boolean sets(Field field) {
+      return !values.get(field).isEmpty() || cleared.contains(field);
+    }
+
+    public boolean setsCoordinate() {
+      return sets(Field.LATITUDE) || sets(Field.LONGITUDE) || sets(Field.ELEVATION);
+    }
+
+    /** An undated line of a station list. */
+    public static Describe listed(Description values) {
+      return new Describe(values, Set.of(), Map.of(), Map.of(), true);
+    }
+  }
+
+  /**
+   * Installs a sensor. With only a variable, it removes those of the variable.
+   *
+   * @param height metres above ground as decimal text; empty if unknown
+   */
+  record Sensor(String variable, String height, String model, String serial) implements Entry {
+    boolean isRemoval() {
+      return height.isEmpty() && model.isEmpty() && serial.isEmpty();
+    }
+
+    /** Sensors of one variable coexist only at different heights, and if they are two devices. */
+    boolean replaces(Sensor other) {
+      return variable.equals(other.variable)
+          && (height.isEmpty()
+              || other.height.isEmpty()
+              || new BigDecimal(height).compareTo(new BigDecimal(other.height)) == 0
+              || (!serial.isEmpty() && serial.equals(other.serial)));
+    }
+  }
+
+  record Note(String text) implements Entry {}
+
+  /** Discards the fields, sensors and notes so far. */
+  record Remove() implements Entry {}
+
+  /** A change of which station an id means, see {@link Renames}. */
+  sealed interface Identity extends Change {}
+
+  /**
+   * Gives a station another id in its network.
+   *
+   * @param join null unless another station had that id
+   */
+  record Rename(String id, @Nullable Join join) implements Identity {
+    public Rename(String id) {
+      this(id, null);
+    }
+  }
+
+  /** Frees a former id: the rows under it from a time on are those of a new station. */
+  record Release(long fromMicros) implements Identity {}
+
+  /** A person's verdict on values. */
+  enum Grade {
+    GOOD,
+    SUSPECT,
+    BAD;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  record Flag(String variable, Grade grade, String daysZone) implements Rule {
+    public Flag(String variable, Grade grade) {
+      this(variable, grade, "");
+    }
+  }
+
+  enum Operation {
+    OFFSET,
+    GAIN,
+    ROTATE;
+
+    @Override
+    public String toString() {
+      return name().toLowerCase(Locale.ROOT);
+    }
+  }
+
+  /**
+   * Corrects values.
+   *
+   * @param unit of an offset; empty for the other operations, and for columns without a unit
+   */
+  record Adjust(
+      String variable, Operation operation, BigDecimal amount, String unit, String daysZone)
+      implements Rule {
+    public Adjust(String variable, Operation operation, BigDecimal amount, String unit) {
+      this(variable, operation, amount, unit, "");
+    }
+
+    public Adjust {
+      amount = amount.stripTrailingZeros();
+    }
+  }
+
+  /**
+   * Undoes edits of its network, which may be withdrawals.
+   *
+   * @param target see {@link Edit#isNamedBy}
+   */
+  record Withdraw(String target) implements Change {
+    /** The batch of its target. */
+    public String batch() {
+      int dot = target.indexOf('.');
+      return dot < 0 ? target : target.substring(0, dot);
+    }
+  }
+}

@@ -1,5 +1,0 @@
-/** The state of each station, and the table that shows it. Pure. */
-@NullMarked
-package org.mesohub.overview;
-
-import org.jspecify.annotations.NullMarked;

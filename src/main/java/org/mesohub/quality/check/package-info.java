@@ -1,8 +1,0 @@
-/**
- * The checks that find faulty sensors; {@link org.mesohub.quality.check.CheckSuite} runs them.
- * Pure.
- */
-@NullMarked
-package org.mesohub.quality.check;
-
-import org.jspecify.annotations.NullMarked;

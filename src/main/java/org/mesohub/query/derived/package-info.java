@@ -1,5 +1,0 @@
-/** Variables that are computed from others at read time. See {@link Derivation}. */
-@NullMarked
-package org.mesohub.query.derived;
-
-import org.jspecify.annotations.NullMarked;

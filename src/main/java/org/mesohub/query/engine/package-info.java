@@ -1,5 +1,0 @@
-/** The reads behind the query engine: rows, latest rows and stored versions. */
-@NullMarked
-package org.mesohub.query.engine;
-
-import org.jspecify.annotations.NullMarked;

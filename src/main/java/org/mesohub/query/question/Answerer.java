@@ -1,0 +1,281 @@
+package org.mesohub.query.question;
+
+import io.vertx.core.Future;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ForwardingRead;
+import org.mesohub.api.NodeApi.Counted;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.api.access.NetworkDescriptions;
+import org.mesohub.api.access.NetworkView;
+import org.mesohub.api.routing.Scope;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.ReadCode;
+import org.mesohub.observation.station.NetworkDescription;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.query.context.Selected;
+import org.mesohub.storage.scan.Condition;
+import org.mesohub.storage.scan.Conditions;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.weather.overview.Overview;
+import org.mesohub.weather.overview.OverviewRequest;
+import org.mesohub.weather.statistics.StatisticsOption;
+import org.mesohub.weather.statistics.StatisticsOptions;
+import org.mesohub.weather.statistics.Workspace;
+
+/**
+ * Answers the {@link Question} of one request. Each answer resolves the selection first, and leaves
+ * its notices in the context. Call it on a Vert.x context.
+ *
+ * @param workspaces supplies memory and disk space from the caller's share
+ */
+public record Answerer(
+    ReadContext context,
+    Supplier<Workspace> workspaces,
+    NetworkDescriptions networks,
+    Owners owners) {
+
+  private Future<Selected> select(Question question) {
+    if (question instanceof Question.OfRows rows && rows.query().history()) {
+      // A history is local, and may be that of a station whose rows are all deleted.
+      ReadContext local = context.local();
+      return (rows.query().deletions() ? local.aside() : local)
+          .select(question.selection(), question.asOfCommit())
+          .compose(this::warnOfWithheldHistory);
+    }
+    return context.select(question.selection(), question.asOfCommit());
+  }
+
+  private Future<Selected> warnOfWithheldHistory(Selected selected) {
+    return context
+        .local()
+        .withoutEarlierValues(selected.selection())
+        .map(
+            withheld -> {
+              if (!withheld.isEmpty()) {
+                context
+                    .notices()
+                    .add(ReadCode.HISTORY_WITHHELD.of(withheld.stream().sorted().toList()));
+              }
+              return selected;
+            });
+  }
+
+  private Future<Query> query(Question.OfRows question) {
+    return select(question).map(selected -> selected.confine(question.query()));
+  }
+
+  public Future<PreparedRead> rows(Question.Rows question) {
+    return query(question).compose(query -> prepare(query, false, question.derive()));
+  }
+
+  public Future<PreparedRead> latest(Question.Latest question) {
+    return query(question)
+        .compose(query -> LatestRange.limit(context, query, question.nowMicros()))
+        .compose(query -> prepare(query, true, question.derive()));
+  }
+
+  private Future<PreparedRead> prepare(Query query, boolean latest, boolean derive) {
+    List<Condition> where = query.selection().where();
+    return DerivedReads.prepareNamed(context, query, latest, derive)
+        .map(
+            read ->
+                where.isEmpty()
+                    ? read
+                    : new ForwardingRead(read) {
+                      @Override
+                      public Future<AnswerStream> begin() {
+                        return read.begin()
+                            .map(
+                                result -> {
+                                  context
+                                      .notices()
+                                      .addAll(
+                                          Conditions.unitNotes(where, result.header().columns()));
+                                  return result;
+                                });
+                      }
+                    });
+  }
+
+  public Future<Counted> count(Question.Count question) {
+    return query(question)
+        .compose(
+            query ->
+                DerivedReads.count(context, query, DerivedReads.derived(query, question.derive())));
+  }
+
+  public Future<PreparedRead> table(Question.Table question) {
+    return query(question)
+        .compose(
+            query -> DerivedReads.prepare(context, query, question.latest(), question.derived()));
+  }
+
+  /** See {@link Gathering#answer}. */
+  private <T> Future<Optional<T>> gather(
+      Question question, CompletableFuture<?> done, Function<StationResults, T> finish) {
+    return Gathering.forClient(this, question)
+        .compose(
+            divided ->
+                divided.isEmpty()
+                    ? Future.succeededFuture(Optional.empty())
+                    : divided.get().answer(done, finish));
+  }
+
+  /** Completes when the client is known to have gone. */
+  private CompletableFuture<Void> gone() {
+    var gone = new CompletableFuture<Void>();
+    context.reach().whenGone().accept(() -> gone.complete(null));
+    return gone;
+  }
+
+  private static <T> Future<T> orElse(Future<Optional<T>> gathered, Supplier<Future<T>> fromRows) {
+    return gathered.compose(answer -> answer.map(Future::succeededFuture).orElseGet(fromRows));
+  }
+
+  public Future<StatisticsAnswer> statistics(Question.Statistics asked) {
+    return select(asked)
+        .compose(
+            selected -> {
+              Question.Statistics question = asked.selecting(selected.selection());
+              // Planning resolves the names in the options, and fills in defaults.
+              StatisticsOptions options = StatisticsOption.copy(question.options());
+              long now = question.nowMicros();
+              Supplier<Future<StatisticsQuery>> fromRows =
+                  () ->
+                      StatisticsQuery.of(context, options, now)
+                          .map(query -> query.asked(options, selected.stations(), now));
+              return Gathering.forClient(this, question)
+                  .compose(
+                      divided ->
+                          divided.isEmpty()
+                              ? fromRows.get().map(query -> query)
+                              : Future.succeededFuture(
+                                  new OwnersStatistics(
+                                      question, divided.get(), context.notices(), fromRows)));
+            });
+  }
+
+  /** Fails as NOT_FOUND if the station is unknown. */
+  public Future<ReportAnswer> report(Question.Report question) {
+    return select(question)
+        .compose(
+            selected -> {
+              Supplier<Future<ReportQuery>> fromRows =
+                  () ->
+                      context
+                          .stations(selected.selection())
+                          .compose(
+                              listed ->
+                                  ReportQuery.of(
+                                      context, question.request(), listed, networks, workspaces));
+              // An owner would describe its network in its own words, and not in this cluster's.
+              Future<Optional<Gathering>> planned =
+                  selected.ownIds().isEmpty() && !networks.describesForeign()
+                      ? Gathering.forClient(this, question)
+                      : Future.succeededFuture(Optional.empty());
+              return planned.compose(
+                  divided ->
+                      divided.isEmpty()
+                          ? fromRows.get().map(query -> query)
+                          : Future.succeededFuture(
+                              new OwnersReport(
+                                  divided.get(),
+                                  List.of(question.request(), networks.key()),
+                                  context.notices(),
+                                  fromRows)));
+            });
+  }
+
+  /** The caller closes the result. */
+  public Future<WorkbookQuery> workbook(Question.Workbook asked) {
+    NetworkView view = context.view();
+    Function<String, NetworkDescription> described = id -> networks.of(id, view);
+    return select(asked)
+        .map(selected -> asked.selecting(selected.selection()))
+        .compose(
+            question ->
+                orElse(
+                    gather(
+                        question,
+                        gone(),
+                        results ->
+                            new WorkbookQuery(context, question, results, workspaces, described)),
+                    () ->
+                        Future.succeededFuture(
+                            new WorkbookQuery(context, question, null, workspaces, described))));
+  }
+
+  /**
+   * @param done the caller must complete it; that cancels the check and releases its memory
+   */
+  public Future<CheckQuery.Result> check(Question.Check asked, CompletableFuture<?> done) {
+    return select(asked)
+        .map(selected -> asked.selecting(selected.selection()))
+        .compose(
+            question ->
+                orElse(
+                        gather(question, done, Answerer::withRows),
+                        () -> question.request().run(context, workspaces, done))
+                    .compose(results -> CheckSummary.finish(context, question.request(), results)));
+  }
+
+  /** An empty result is left to the read of rows, which confirms the digests of peers. */
+  private static StationResults withRows(StationResults results) {
+    if (results.reporting.isEmpty()) {
+      throw Owners.declined("the owners have no rows");
+    }
+    return results;
+  }
+
+  /**
+   * It has the stations of peers if the request says so or names a partner's, and else a hint if
+   * there are peers.
+   */
+  public Future<Overview> overview(Question.Overview question) {
+    return select(question)
+        .compose(
+            selected -> {
+              OverviewRequest own = question.request().selecting(selected.selection());
+              boolean withPeers =
+                  own.federated() || (context.scope() == Scope.AUTO && selected.namesPartners());
+              return withPeers ? federated(own.withPeers()) : context.overview(own, null);
+            })
+        .compose(
+            overview -> {
+              context.record(
+                  overview.incomplete().stream()
+                      .map(peer -> new PeerOutcome(peer, PeerOutcome.State.UNREACHABLE, 0, ""))
+                      .toList());
+              return context.scope() == Scope.AUTO && overview.cluster().isEmpty()
+                  ? context.hasPeers().map(any -> any ? overview.withoutPeers() : overview)
+                  : Future.succeededFuture(overview);
+            });
+  }
+
+  private Future<Overview> federated(OverviewRequest request) {
+    return gather(new Question.Overview(request), gone(), results -> results.states)
+        .compose(gathered -> context.overview(request, gathered.orElse(null)));
+  }
+
+  /**
+   * Why a result is empty, or lacks something that its question names.
+   *
+   * @param zone of the times in the notices
+   */
+  public Future<List<Notice>> explain(Question.Rows question, ResultSummary result, ZoneId zone) {
+    return context
+        .meaning(question.selection())
+        .compose(
+            meant ->
+                new MissingData(
+                        context, question.query().selecting(meant), question.derive(), result, zone)
+                    .explain());
+  }
+}

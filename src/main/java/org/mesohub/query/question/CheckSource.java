@@ -1,0 +1,190 @@
+package org.mesohub.query.question;
+
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.mesohub.api.AnswerStream;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.api.ResultDrain;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.AnswerSources;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.Unadjustable;
+import org.mesohub.storage.scan.VariableNames;
+import org.mesohub.support.concurrent.Futures;
+import org.mesohub.weather.statistics.StatisticsOption;
+import org.mesohub.weather.statistics.StatisticsOptions;
+import org.mesohub.weather.statistics.StatisticsRow;
+import org.mesohub.weather.statistics.Workspace;
+
+/**
+ * The blocking reads of one check, on one snapshot of a node. It charges their heap, and records
+ * what they report beside rows.
+ */
+final class CheckSource implements CheckReads.Source, AutoCloseable {
+  /** For more stations than this, a read names none, unless it must avoid one that has failed. */
+  private static final int NAMED_MAX = 2_000;
+
+  final CheckMemory memory = new CheckMemory();
+  final ReadContext reads;
+  final Map<StationKey, StationInfo> stations = new TreeMap<>();
+  final Map<StationKey, RuntimeException> failed = new TreeMap<>();
+
+  /** For the history and the neighbours of the selected rows. */
+  ReadContext around;
+
+  // Of the selected rows.
+  final Map<String, PeerOutcome> peers = new TreeMap<>();
+  final AnswerSources sources = new AnswerSources();
+  final Unadjustable unadjustable = new Unadjustable();
+  final Set<StationKey> reporting = new HashSet<>();
+  final Set<String> variables = new HashSet<>();
+
+  private final Context context;
+  private final Supplier<Workspace> workspaces;
+  private final long nowMicros;
+  private final CompletableFuture<?> done;
+
+  CheckSource(
+      Context context,
+      ReadContext reads,
+      Supplier<Workspace> workspaces,
+      long nowMicros,
+      CompletableFuture<?> done) {
+    this.context = context;
+    this.workspaces = workspaces;
+    this.nowMicros = nowMicros;
+    this.done = done;
+    done.thenRun(memory::close);
+    this.reads = reads;
+    this.around = reads;
+  }
+
+  <T> T await(Supplier<Future<T>> call) {
+    return use(call, value -> value, value -> {});
+  }
+
+  /** Opens a resource on the context, and closes it there even if it opens after a cancellation. */
+  private <R, T> T use(Supplier<Future<R>> open, Function<R, T> work, Consumer<R> close) {
+    var opened = new CompletableFuture<R>();
+    try {
+      if (!done.isDone()) {
+        context.runOnContext(
+            turn ->
+                Futures.attempt(open).onComplete(opened::complete, opened::completeExceptionally));
+        CompletableFuture.anyOf(opened, done).join();
+      }
+      if (done.isDone()) {
+        throw ResultDrain.cancelled();
+      }
+      return work.apply(opened.join());
+    } catch (CompletionException e) {
+      throw e.getCause() instanceof RuntimeException cause ? cause : e;
+    } finally {
+      opened.thenAccept(resource -> context.runOnContext(turn -> close.accept(resource)));
+    }
+  }
+
+  @Override
+  public void read(Query query, boolean selected, Consumer<ObservationBatch> rows) {
+    Query sent = query.of(forPeers(query.selection()), 0);
+    AnswerStream read =
+        drain(selected ? reads : around, sent, selected ? rows.andThen(this::survey) : rows);
+    if (selected) {
+      read.peers().forEach(peer -> peers.merge(peer.cluster(), peer, PeerOutcome::merge));
+      sources.include(read.sources());
+    }
+  }
+
+  AnswerStream drain(ReadContext from, Query query, Consumer<ObservationBatch> rows) {
+    return use(
+        () ->
+            DerivedReads.prepareNamed(from, query, false, false)
+                .compose(one -> one.begin().andThen(begun -> one.close())),
+        open -> await(() -> ResultDrain.into(open, batch -> rows.accept(batch.rows()))),
+        AnswerStream::close);
+  }
+
+  private void survey(ObservationBatch batch) {
+    unadjustable.add(batch, 0, batch.rows(), TimeRange.ALL);
+    IntStream.range(0, batch.rows()).forEach(row -> reporting.add(batch.stationAt(row)));
+    batch.columns().stream()
+        .filter(cells -> IntStream.range(0, batch.rows()).anyMatch(cells::isPresent))
+        .forEach(cells -> variables.add(VariableNames.of(cells.column())));
+  }
+
+  @Override
+  public void aggregate(StatisticsOptions options, Consumer<StatisticsRow> rows) {
+    Selection all = options.selection;
+    List<StationSelector> named = all.stations();
+    if (named.isEmpty() || !canName(named)) {
+      aggregate(options, all.withStations(List.of()), rows);
+      return;
+    }
+    // Statistics hold a state for each station that they read.
+    for (int from = 0; from < named.size(); from += NAMED_MAX) {
+      var some = named.subList(from, Math.min(named.size(), from + NAMED_MAX));
+      aggregate(options, all.withStations(some), rows);
+    }
+  }
+
+  private void aggregate(StatisticsOptions all, Selection part, Consumer<StatisticsRow> rows) {
+    StatisticsOptions options = StatisticsOption.copy(all);
+    options.selection = part;
+    StatisticsQuery query = await(() -> StatisticsQuery.of(around, options, nowMicros));
+    Function<PreparedRead, StatisticsResult> compute =
+        read ->
+            use(
+                () -> Future.succeededFuture(query.open(context.owner(), read, workspaces)),
+                result -> pages(result, rows),
+                StatisticsResult::close);
+    use(query::prepare, compute, PreparedRead::close);
+  }
+
+  private StatisticsResult pages(StatisticsResult result, Consumer<StatisticsRow> rows) {
+    List<StatisticsRow> page;
+    do {
+      page = await(() -> result.next(List::copyOf));
+      page.forEach(rows);
+    } while (!page.isEmpty());
+    return result;
+  }
+
+  /** A request to a peer cannot name any number of stations. */
+  private Selection forPeers(Selection rows) {
+    boolean areFew = rows.stations().size() <= NAMED_MAX || !failed.isEmpty();
+    return areFew && canName(rows.stations()) ? rows : rows.withStations(List.of());
+  }
+
+  /** A request to a peer cannot name a network with a slash. */
+  private static boolean canName(List<StationSelector> stations) {
+    return stations.stream().noneMatch(one -> one.network().contains("/"));
+  }
+
+  @Override
+  public void holdSeries(long bytes) {
+    memory.holdSeries(bytes);
+  }
+
+  @Override
+  public void close() {
+    memory.endWork();
+  }
+}

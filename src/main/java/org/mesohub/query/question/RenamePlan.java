@@ -1,0 +1,107 @@
+package org.mesohub.query.question;
+
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.NodeApi;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.Argument;
+import org.mesohub.observation.notice.ChangeCode;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.station.Change;
+import org.mesohub.observation.station.Join;
+import org.mesohub.observation.station.Period;
+
+/** Finds the renames of one request that join two stations, and the periods of their rows. */
+final class RenamePlan {
+  private final Consumer<Notice> warnings;
+  private final long nowMicros = TimeUnit.MILLISECONDS.toMicros(System.currentTimeMillis());
+
+  /** The periods of rows by the new ids of earlier renames in the request. */
+  private final Map<StationKey, TimeRange> renamed = new HashMap<>();
+
+  /** The current ids that earlier renames in the request have given up. */
+  private final Set<StationKey> former = new HashSet<>();
+
+  RenamePlan(Consumer<Notice> warnings) {
+    this.warnings = warnings;
+  }
+
+  /**
+   * A rename onto another station's former id stays without a join unless the client has asked for
+   * one, and is then refused when it is committed.
+   *
+   * @param source the station that is renamed; null if the request creates it
+   * @param holder the station that the new id names; null for none
+   */
+  Change.Rename resolve(
+      StationKey key,
+      Change.Rename asked,
+      NodeApi.@Nullable StationInfo source,
+      NodeApi.@Nullable StationInfo holder) {
+    var id = new StationKey(key.network(), asked.id());
+    TimeRange own = renamed.getOrDefault(key, source == null ? Join.NO_ROWS : rows(source));
+    TimeRange other =
+        renamed.getOrDefault(id, holder == null || holder.key().equals(key) ? null : rows(holder));
+    boolean isFormer =
+        former.contains(id) || (holder != null && !holder.key().station().equals(asked.id()));
+    former.add(key);
+    former.remove(id);
+    if (other == null || (isFormer && asked.join() == null)) {
+      renamed.put(id, own);
+      return new Change.Rename(
+          asked.id(), asked.join() != null ? new Join(own, Join.NO_ROWS) : null);
+    }
+    renamed.put(id, own.span(other));
+    warnings.accept(
+        Notice.warning(
+            "station %s exists, and becomes one station with %s"
+                .formatted(holder == null ? id : holder.key(), key)));
+    TimeRange both = own.intersect(other);
+    if (!both.isEmpty()) {
+      warnings.accept(
+          ChangeCode.JOIN_OVERLAPS.of(time(both.fromMicros()), time(both.toMicros() - 1)));
+    }
+    if (source != null && holder != null) {
+      if (!both.isEmpty() && hasAmounts(source) && hasAmounts(holder)) {
+        warnings.accept(
+            ChangeCode.JOIN_ADDS_GAUGES.of(
+                own.toMicros() <= other.toMicros() ? key : holder.key(), time(both.fromMicros())));
+      }
+      warnOfMove(source, holder);
+      warnOfMove(holder, source);
+    }
+    return new Change.Rename(asked.id(), new Join(own, other));
+  }
+
+  private static boolean hasAmounts(NodeApi.StationInfo station) {
+    return station.variables().contains(PlainNames.PRECIPITATION);
+  }
+
+  private void warnOfMove(NodeApi.StationInfo moved, NodeApi.StationInfo other) {
+    if (moved.history().hasMoved()
+        && !other.places().isEmpty()
+        && other.history().periods().stream().noneMatch(Period::hasPosition)) {
+      warnings.accept(ChangeCode.JOIN_ASSUMES_MOVE.of(other.key(), moved.key()));
+    }
+  }
+
+  /** A wrong clock must not extend a period of record into the future. */
+  private TimeRange rows(NodeApi.StationInfo station) {
+    return station.rows() == 0
+        ? Join.NO_ROWS
+        : new TimeRange(station.firstMicros(), Math.min(station.lastMicros(), nowMicros) + 1);
+  }
+
+  private static Argument time(long micros) {
+    return new Argument.Time(micros, Instant.EPOCH.plus(micros, ChronoUnit.MICROS).toString());
+  }
+}

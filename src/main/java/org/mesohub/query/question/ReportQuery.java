@@ -1,0 +1,223 @@
+package org.mesohub.query.question;
+
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.PreparedRead;
+import org.mesohub.api.StationEdits;
+import org.mesohub.api.access.NetworkDescriptions;
+import org.mesohub.api.access.NetworkView;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.ReadCode;
+import org.mesohub.observation.notice.Severity;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.NetworkDescription;
+import org.mesohub.query.context.Notices;
+import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.StationTimeline;
+import org.mesohub.weather.report.Report;
+import org.mesohub.weather.report.ReportRequest;
+import org.mesohub.weather.report.ReportStation;
+import org.mesohub.weather.statistics.StationZones;
+import org.mesohub.weather.statistics.StatisticsOptions;
+import org.mesohub.weather.statistics.StatisticsRow;
+import org.mesohub.weather.statistics.Workspace;
+
+/** Reads the daily statistics and the rules of a station, and assembles its report. */
+final class ReportQuery implements ReportAnswer {
+  /** The heap of a row of statistics, with its share of the figures that are made of it. */
+  private static final long ROW_BYTES = 400;
+
+  private final ReadContext context;
+  private final Subject subject;
+  private final StatisticsQuery daily;
+
+  private volatile List<PeerOutcome> readPeers = List.of();
+
+  /** Everything besides rows and rules that a report depends on; part of its cache key. */
+  private record Subject(
+      ReportRequest request,
+      ReportStation site,
+      NetworkDescription network,
+      String view,
+      ReportFindings findings) {}
+
+  private ReportQuery(ReadContext context, Subject subject, StatisticsQuery daily) {
+    this.context = context;
+    this.subject = subject;
+    this.daily = daily;
+  }
+
+  /**
+   * Throws NOT_FOUND if the station is unknown.
+   *
+   * @param listed the stations of {@link ReportRequest#selection}
+   */
+  static Future<ReportQuery> of(
+      ReadContext context,
+      ReportRequest request,
+      List<StationInfo> listed,
+      NetworkDescriptions networks,
+      Supplier<Workspace> workspaces) {
+    List<String> failed = context.notices().failures().stream().map(PeerOutcome::cluster).toList();
+    if (listed.isEmpty() && !failed.isEmpty()) {
+      throw new ApiException(
+          ApiException.Reason.NOT_FOUND,
+          ReadCode.UNCONFIRMED_NAME.of(request.station(), failed).as(Severity.ERROR));
+    }
+    NetworkView view = context.view();
+    ReportStation site = found(() -> station(request, listed));
+    NetworkDescription network = networks.of(site.key().network(), view);
+    StatisticsOptions options = request.statistics(site);
+    ZoneId zone =
+        StationZones.of(options.zone, site.key(), site.timeline().at(site.rows().toMicros() - 1));
+    Selection checked = site.selection().withRange(request.range(zone));
+
+    // Only the end of a record within reach of the period decides whether an event is ongoing.
+    long end = Math.min(site.rows().toMicros(), checked.range().toMicros() + 3 * Day.MICROS);
+    return ReportFindings.of(context, checked, view.key() + " " + end, workspaces)
+        .map(findings -> new Subject(request, site, network, view.key(), findings))
+        .compose(
+            subject ->
+                StatisticsQuery.of(context, options, request.nowMicros())
+                    .map(daily -> new ReportQuery(context, subject, daily)));
+  }
+
+  /** The one listed station that has rows; throws as {@link ReportRequest#only} does. */
+  private static ReportStation station(ReportRequest request, List<StationInfo> listed) {
+    return request.only(
+        listed.stream().filter(one -> one.rows() > 0).map(ReportQuery::site).toList(),
+        !listed.isEmpty());
+  }
+
+  private static ReportStation site(StationInfo info) {
+    var rows = new TimeRange(info.firstMicros(), info.lastMicros() + 1);
+    var timeline = StationTimeline.of(info.history(), info.description(), info.places());
+    return new ReportStation(info.key(), info.description(), rows, timeline);
+  }
+
+  private static <T> T found(Supplier<T> step) {
+    try {
+      return step.get();
+    } catch (ReportRequest.NoDataException e) {
+      throw new ApiException(ApiException.Reason.NOT_FOUND, e.notice());
+    }
+  }
+
+  @Override
+  public Future<PreparedRead> prepare() {
+    String variant = DependentRead.hash(Stream.of(subject));
+    return daily.prepare().map(read -> new DependentRead(read, variant, null));
+  }
+
+  @Override
+  public Result open(Vertx vertx, PreparedRead read, Supplier<Workspace> workspaces) {
+    return new Result(vertx, read, workspaces);
+  }
+
+  @Override
+  public List<PeerOutcome> peers() {
+    return context.notices().with(readPeers);
+  }
+
+  final class Result implements ReportAnswer.Result {
+    private final Vertx vertx;
+    private final StatisticsResult statistics;
+    private final long commit;
+    private final Workspace memory;
+    private final List<StatisticsRow> rows = new ArrayList<>();
+
+    private Result(Vertx vertx, PreparedRead read, Supplier<Workspace> workspaces) {
+      this.vertx = vertx;
+      this.statistics = daily.open(vertx, read, workspaces);
+      this.commit = read.commit();
+      this.memory = workspaces.get();
+    }
+
+    @Override
+    public <T> Future<T> encode(Function<Report, T> encoder) {
+      return withoutNotices(
+          network -> network,
+          report -> encoder.apply(report.withNotices(Notice.texts(context.notices().all()))));
+    }
+
+    /**
+     * As {@link #encode}, but leaves the notices in the context alone.
+     *
+     * @param shownAs the reader's name for a network
+     */
+    <T> Future<T> withoutNotices(UnaryOperator<String> shownAs, Function<Report, T> encoder) {
+      StationKey key = subject.site.key();
+      var shown = new StationKey(shownAs.apply(key.network()), key.station());
+      return drain()
+          .compose(drained -> rules())
+          .compose(
+              rules -> vertx.executeBlocking(() -> encoder.apply(report(rules, shown)), false));
+    }
+
+    private Future<Void> drain() {
+      return statistics.next(this::add).compose(more -> more ? drain() : Future.succeededFuture());
+    }
+
+    private boolean add(List<StatisticsRow> page) {
+      memory.hold(ROW_BYTES * (rows.size() + page.size()));
+      return rows.addAll(page);
+    }
+
+    private Future<List<Edit>> rules() {
+      var kinds = Set.of("flag", "adjust");
+      return context
+          .edits(
+              new StationEdits.Filter(subject.site.selection(), kinds, false, commit, any -> true))
+          .map(entries -> entries.stream().map(StationEdits.Entry::edit).toList());
+    }
+
+    private Report report(List<Edit> rules, StationKey shown) {
+      readPeers = statistics.peers();
+      Notices notices = context.notices();
+      // That notice is about the whole record, and the report names the doubtful days of its
+      // period.
+      notices.addAll(
+          statistics.notices().stream()
+              .filter(one -> !ReadCode.DOUBTFUL_RAIN.equals(one.code()))
+              .toList());
+      notices.addAll(subject.findings.notices());
+      var provenance =
+          new Report.Provenance(
+              subject.site,
+              subject.network,
+              rules,
+              statistics.sources().list(),
+              statistics.removedValues(),
+              notices.failures().stream().map(PeerOutcome::cluster).toList(),
+              List.of(),
+              subject.findings.events());
+      try {
+        return found(() -> Report.of(subject.request, rows, provenance, shown));
+      } finally {
+        rows.clear();
+        memory.close();
+      }
+    }
+
+    @Override
+    public void close() {
+      statistics.close();
+      memory.close();
+    }
+  }
+}

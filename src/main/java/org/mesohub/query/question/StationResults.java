@@ -1,0 +1,100 @@
+package org.mesohub.query.question;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.PeerOutcome;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.storage.scan.AnswerSources;
+import org.mesohub.weather.check.Event;
+import org.mesohub.weather.check.Unchecked;
+import org.mesohub.weather.overview.StationStatus;
+import org.mesohub.weather.report.Report;
+import org.mesohub.weather.report.SuspectTimes;
+
+/**
+ * The result of a {@link Question} for the stations of some networks, in the form in which it
+ * travels between clusters. Each kind of question fills some of the fields. Results of different
+ * networks merge by {@link #add}. Used by one thread at a time.
+ */
+public final class StationResults {
+  /**
+   * What statistics are of.
+   *
+   * @param variables those of the request, with everyday names resolved
+   * @param columns the name of each statistic; for an index, with its unit
+   */
+  public record Layout(List<String> variables, List<String> columns) {}
+
+  public final List<Notice> notices = new ArrayList<>();
+  public final AnswerSources sources = new AnswerSources();
+  public final List<PeerOutcome> peers = new ArrayList<>();
+
+  // Statistics and indices; the daily statistics of a workbook.
+  public final List<StatisticsPage> statistics = new ArrayList<>();
+  public @Nullable Layout layout;
+  public long removedValues;
+  public final List<Notice> removalNotices = new ArrayList<>();
+
+  /** Without notices, which are those of the whole request. */
+  public final List<Report> reports = new ArrayList<>();
+
+  // Checks; the unreviewed events of a workbook.
+  public final List<Event> events = new ArrayList<>();
+  public final List<Unchecked> unchecked = new ArrayList<>();
+  public final Map<StationKey, Long> testedRows = new TreeMap<>();
+  public final Set<StationKey> reporting = new TreeSet<>();
+  public final Set<String> variables = new TreeSet<>();
+
+  /** What a check could not read. They are sentences, and do not travel. */
+  public final List<String> failures = new ArrayList<>();
+
+  // A workbook.
+  public final Map<StationKey, String> names = new TreeMap<>();
+  public final SuspectTimes suspects = new SuspectTimes();
+
+  /** An overview, before it is filtered by state, sorted and limited. */
+  public final List<StationStatus> states = new ArrayList<>();
+
+  /** Adds the results of other networks. Throws if their statistics are not of the same things. */
+  public void add(StationResults other) {
+    if (layout != null && other.layout != null && !layout.equals(other.layout)) {
+      throw Owners.declined("the clusters resolve the variables in different ways");
+    }
+    layout = layout == null ? other.layout : layout;
+    notices.addAll(other.notices);
+    sources.include(other.sources);
+    peers.addAll(other.peers);
+    statistics.addAll(other.statistics);
+    removedValues += other.removedValues;
+    removalNotices.addAll(other.removalNotices);
+    reports.addAll(other.reports);
+    events.addAll(other.events);
+    unchecked.addAll(other.unchecked);
+    testedRows.putAll(other.testedRows);
+    reporting.addAll(other.reporting);
+    variables.addAll(other.variables);
+    failures.addAll(other.failures);
+    names.putAll(other.names);
+    other.suspects.spans().forEach(suspects::add);
+    states.addAll(other.states);
+  }
+
+  /** The rows of statistics, reports, checked stations and rows of an overview. */
+  public long items() {
+    return statistics.stream().mapToLong(StatisticsPage::size).sum()
+        + reports.size()
+        + reporting.size()
+        + states.size();
+  }
+
+  /** The heap of the statistics. */
+  long statisticsBytes() {
+    return statistics.stream().mapToLong(page -> page.packed().length).sum();
+  }
+}

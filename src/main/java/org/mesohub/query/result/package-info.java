@@ -1,5 +1,0 @@
-/** Builds result batches: {@link Projection}, unit conversion and quality checks. */
-@NullMarked
-package org.mesohub.query.result;
-
-import org.jspecify.annotations.NullMarked;

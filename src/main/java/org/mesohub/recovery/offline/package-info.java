@@ -1,5 +1,0 @@
-/** {@code mesohub recover}: makes a stopped node's data startable again. See {@link Recovery}. */
-@NullMarked
-package org.mesohub.recovery.offline;
-
-import org.jspecify.annotations.NullMarked;

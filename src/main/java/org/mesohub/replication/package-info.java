@@ -1,5 +1,0 @@
-/** Quorum writes, read repair, repair and scrub of chunks. See {@link ReplicatedChunkStore}. */
-@NullMarked
-package org.mesohub.replication;
-
-import org.jspecify.annotations.NullMarked;

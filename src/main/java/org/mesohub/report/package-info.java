@@ -1,8 +1,0 @@
-/**
- * The climate report of a station. {@link ReportRequest} names the one read that it needs, and
- * {@link Report#of} computes it from the result.
- */
-@NullMarked
-package org.mesohub.report;
-
-import org.jspecify.annotations.NullMarked;

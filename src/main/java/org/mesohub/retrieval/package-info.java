@@ -1,5 +1,0 @@
-/** The read path: pinned snapshots, chunk and tile caches, streams. See {@link Retrieval}. */
-@NullMarked
-package org.mesohub.retrieval;
-
-import org.jspecify.annotations.NullMarked;

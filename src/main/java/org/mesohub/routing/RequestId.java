@@ -1,4 +1,0 @@
-package org.mesohub.routing;
-
-/** The federation-wide id of a query: 128 random bits. */
-public record RequestId(long high, long low) {}

@@ -1,5 +1,0 @@
-/** Decides from peers' digests which clusters a query needs. Pure. See {@link Forwarding}. */
-@NullMarked
-package org.mesohub.routing;
-
-import org.jspecify.annotations.NullMarked;

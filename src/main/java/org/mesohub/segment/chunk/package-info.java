@@ -1,8 +1,0 @@
-/**
- * The chunk and manifest formats: {@link ChunkFormat},
- * docs/development/stored-formats.md#chunk-format.
- */
-@NullMarked
-package org.mesohub.segment.chunk;
-
-import org.jspecify.annotations.NullMarked;

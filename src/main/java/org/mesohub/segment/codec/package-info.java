@@ -1,5 +1,0 @@
-/** Integer streams: bit packing, Huffman codes and zstd. See {@link StreamWriter}. */
-@NullMarked
-package org.mesohub.segment.codec;
-
-import org.jspecify.annotations.NullMarked;

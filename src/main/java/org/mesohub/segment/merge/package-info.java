@@ -1,5 +1,0 @@
-/** The k-way merge of sorted runs, and the {@link Visibility} of versions (MVCC). */
-@NullMarked
-package org.mesohub.segment.merge;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Column kernels: gather ({@link ColumnGather}), scatter, sort and dictionary union. */
-@NullMarked
-package org.mesohub.segment.vector;
-
-import org.jspecify.annotations.NullMarked;

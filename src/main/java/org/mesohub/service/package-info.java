@@ -1,5 +1,0 @@
-/** {@link LocalNode}, the {@code NodeApi} of one cluster, over its write and read paths. */
-@NullMarked
-package org.mesohub.service;
-
-import org.jspecify.annotations.NullMarked;

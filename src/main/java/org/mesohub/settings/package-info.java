@@ -1,5 +1,0 @@
-/** Settings in the replicated log, which are changed at run time. See {@link Settings}. */
-@NullMarked
-package org.mesohub.settings;
-
-import org.jspecify.annotations.NullMarked;

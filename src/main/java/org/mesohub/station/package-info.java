@@ -1,5 +1,0 @@
-/** The description of a station, the edits that change it, and the history they make. Pure. */
-@NullMarked
-package org.mesohub.station;
-
-import org.jspecify.annotations.NullMarked;

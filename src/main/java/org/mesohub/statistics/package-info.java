@@ -1,5 +1,0 @@
-/** Statistics by station and period: requests, {@link Aggregation} and result rows. */
-@NullMarked
-package org.mesohub.statistics;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Turns each kind of precipitation report into {@link Amounts} that do not overlap. */
-@NullMarked
-package org.mesohub.statistics.precipitation;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** The aggregation state of a {@link Series}: one variable at one station. */
-@NullMarked
-package org.mesohub.statistics.series;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** {@link Periods} in local time, and how much of one a series covers. */
-@NullMarked
-package org.mesohub.statistics.time;
-
-import org.jspecify.annotations.NullMarked;

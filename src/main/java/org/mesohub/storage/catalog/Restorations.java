@@ -1,0 +1,74 @@
+package org.mesohub.storage.catalog;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.mesohub.proto.v1.Restoration;
+
+/**
+ * The restores in the history of a catalogue. Each skips the numbers of the commits that it may
+ * have lost. Immutable.
+ *
+ * @param list oldest first
+ */
+public record Restorations(List<Restoration> list) {
+  public static final Restorations NONE = new Restorations(List.of());
+
+  public Restorations {
+    list = List.copyOf(list);
+  }
+
+  Restorations plus(Restoration next) {
+    return new Restorations(Stream.concat(list.stream(), Stream.of(next)).toList());
+  }
+
+  /** Whether a restore has skipped a commit number. */
+  public boolean hasLost(long commit) {
+    return loss(commit).isPresent();
+  }
+
+  /** Says that a restore has lost a commit, and which ones there are; empty if none has. */
+  public Optional<String> loss(long commit) {
+    return list.stream()
+        .filter(one -> one.getBackupCommit() < commit && commit < one.getCommit())
+        .findFirst()
+        .map(
+            one ->
+                "it was lost when the cluster was restored from a backup of commit %d; the next commit is %d"
+                    .formatted(one.getBackupCommit(), one.getCommit()));
+  }
+
+  /** Whether a time lies between a backup and its restore, so that its changes were lost. */
+  public boolean hasLostTime(long micros) {
+    return list.stream()
+        .anyMatch(one -> one.getBackupTimeUs() <= micros && micros <= one.getTimeUs());
+  }
+
+  /**
+   * The id of the cluster that made a commit.
+   *
+   * @param current the id of the cluster that has the catalogue now
+   */
+  public String clusterOf(long commit, String current) {
+    return list.stream()
+        .filter(one -> commit < one.getCommit())
+        .findFirst()
+        .map(Restoration::getCluster)
+        .orElse(current);
+  }
+
+  /** How many numbers were skipped. */
+  public long skipped() {
+    return list.stream().mapToLong(one -> one.getCommit() - one.getBackupCommit() - 1).sum();
+  }
+
+  /** The number of commits in {@code (after, upTo]}. */
+  public long count(long after, long upTo) {
+    long count = upTo - after;
+    for (Restoration one : list) {
+      count -=
+          Math.max(0, Math.min(upTo, one.getCommit() - 1) - Math.max(after, one.getBackupCommit()));
+    }
+    return count;
+  }
+}

@@ -1,0 +1,43 @@
+package org.mesohub.storage.scan;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * One entry of a cell of {@link Quality#FAILED_CHECKS}, such as {@code TMPF:range,bad}.
+ *
+ * @param label of the value's column
+ */
+public record ValueMark(String label, List<String> words) {
+  public static final String RANGE = "range";
+  public static final String SOURCE = "source";
+  public static final String BAD = "bad";
+  public static final String SUSPECT = "suspect";
+
+  /**
+   * The value is missing, because an adjustment cannot be applied to it. Also in {@link
+   * Quality#ADJUSTED}.
+   */
+  public static final String UNADJUSTABLE = "unadjustable";
+
+  public static List<ValueMark> parse(String cell) {
+    var marks = new ArrayList<ValueMark>();
+    for (String mark : cell.split(" ", -1)) {
+      int colon = mark.lastIndexOf(':');
+      if (colon > 0) {
+        List<String> words = List.of(mark.substring(colon + 1).split(",", -1));
+        marks.add(new ValueMark(mark.substring(0, colon), words));
+      }
+    }
+    return marks;
+  }
+
+  public boolean has(String word) {
+    return words.contains(word);
+  }
+
+  /** A suspect value is marked, but has not failed. */
+  public boolean isFailed() {
+    return !words.equals(List.of(SUSPECT));
+  }
+}

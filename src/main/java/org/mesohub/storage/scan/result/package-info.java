@@ -1,0 +1,5 @@
+/** Builds result batches: {@link Projection}, unit conversion and quality checks. */
+@NullMarked
+package org.mesohub.storage.scan.result;
+
+import org.jspecify.annotations.NullMarked;

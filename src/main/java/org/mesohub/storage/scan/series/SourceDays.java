@@ -1,0 +1,109 @@
+package org.mesohub.storage.scan.series;
+
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.AnswerSources.Source;
+import org.mesohub.storage.scan.DayBlock;
+import org.mesohub.storage.scan.DaySet;
+import org.mesohub.storage.scan.RowSources;
+
+/**
+ * The days on which the rows of a station credit each source. A row without a cell of one recipe
+ * credits its newest version, which a read of further variables may not do. So the days on which a
+ * source has a value are kept too.
+ */
+final class SourceDays {
+  static final int SOURCE_BYTES = 200;
+
+  private record Days(DaySet credited, DaySet withValues) {}
+
+  private final Map<Source, Days> bySource = new LinkedHashMap<>();
+
+  /**
+   * Adds rows of the station.
+   *
+   * @param stored the batch's columns, without those of marks
+   * @return the number of new sources
+   */
+  int add(AnswerBatch batch, int from, int to, List<ColumnVector> stored) {
+    RowSources sources = Objects.requireNonNull(batch.sources());
+    long[] times = batch.rows().timeMicros();
+    int before = bySource.size();
+    for (int row = from; row < to; ) {
+      int first = row;
+      long end = Day.of(times[first]).endMicros();
+      boolean hasValue = false;
+      for (;
+          row < to && times[row] < end && sources.indexOf(row) == sources.indexOf(first);
+          row++) {
+        for (int i = 0; !hasValue && i < stored.size(); i++) {
+          hasValue = stored.get(i).isPresent(row);
+        }
+      }
+      for (Source source : sources.of(first)) {
+        Days days =
+            bySource.computeIfAbsent(source, absent -> new Days(new DaySet(), new DaySet()));
+        days.credited.add(times[first]);
+        if (hasValue) {
+          days.withValues.add(times[first]);
+        }
+      }
+    }
+    return bySource.size() - before;
+  }
+
+  DayBlock block() {
+    return DayBlock.of(
+        bySource.keySet().stream()
+            .flatMap(one -> Stream.of(one.cluster(), one.source(), one.licence()))
+            .toList(),
+        bySource.values().stream()
+            .flatMap(days -> Stream.of(days.credited.column(), days.withValues.column()))
+            .toArray(long[][]::new));
+  }
+
+  /** What one read of the variables of all blocks credits in a range; null if that is unknown. */
+  static @Nullable List<Source> credited(List<DayBlock> blocks, TimeRange range) {
+    var candidates = new LinkedHashMap<Source, List<long[]>>();
+    var certain = new HashSet<Source>();
+    for (DayBlock block : blocks) {
+      long[][] days = block.unpack().integers();
+      Iterator<String> texts = block.texts().iterator();
+      for (int i = 0; i < days.length; i += 2) {
+        var source = new Source(texts.next(), texts.next(), texts.next());
+        if (DaySet.overlaps(days[i], range)) {
+          candidates.computeIfAbsent(source, absent -> new ArrayList<>()).add(days[i]);
+          if (blocks.size() == 1 || DaySet.overlaps(days[i + 1], range)) {
+            certain.add(source);
+          }
+        }
+      }
+    }
+    // Every row credits something, so the only candidate of a day is certain.
+    for (long time = range.fromMicros();
+        time < range.toMicros() && certain.size() < candidates.size();
+        time += Day.MICROS) {
+      TimeRange day = Day.of(time).range();
+      var ofDay = new ArrayList<Source>();
+      candidates.forEach(
+          (source, all) -> {
+            if (ofDay.size() < 2 && all.stream().anyMatch(days -> DaySet.overlaps(days, day))) {
+              ofDay.add(source);
+            }
+          });
+      certain.addAll(ofDay.size() == 1 ? ofDay : List.of());
+    }
+    return certain.size() == candidates.size() ? List.copyOf(candidates.keySet()) : null;
+  }
+}

@@ -1,0 +1,126 @@
+package org.mesohub.storage.store.engine;
+
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
+import org.h2.mvstore.MVStore;
+import org.h2.mvstore.MVStoreException;
+import org.h2.mvstore.SingleFileStore;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.storage.store.OverlayFilePath;
+import org.mesohub.storage.store.SyncedFilePath;
+
+/**
+ * The MVStore file of the embedded engine. MVStore compacts it in the background, first moving up
+ * to 128 MiB to its end; this class allows that only while the disk has the space.
+ */
+public final class EngineFile extends SingleFileStore {
+  /** What tidying up moves at once, and what the store needs to go on after it. */
+  private static final long TIDYING_FREE_SPACE_MIN = (128L << 20) + EngineHandler.FREE_SPACE_MIN;
+
+  /** Less dead space is left for later writes to reuse: closing the holes writes more than this. */
+  static final long SLACK_BYTES = 8 << 20;
+
+  private final LongSupplier diskSpace;
+  private final CompletableFuture<Throwable> failure = new CompletableFuture<>();
+  private volatile boolean movesTail;
+
+  /**
+   * @param settings of the file, as MVStore names them
+   * @param diskSpace bytes free on its disk
+   */
+  public EngineFile(Map<String, Object> settings, LongSupplier diskSpace) {
+    super(settings);
+    this.diskSpace = diskSpace;
+  }
+
+  /** Opens it, or makes it. */
+  public EngineFile open(Path file) {
+    open(SyncedFilePath.of(file.toString()), false, null);
+    return this;
+  }
+
+  /** Opens an existing one so that changes stay in memory. */
+  public EngineFile openOverlay(Path file) {
+    open(OverlayFilePath.of(file.toString()), false, null);
+    return this;
+  }
+
+  /** Completes when the store has closed itself, with what made it do so. */
+  public CompletableFuture<Throwable> failure() {
+    return failure;
+  }
+
+  /** What its disk has left, bytes. */
+  public long freeSpace() {
+    return diskSpace.getAsLong();
+  }
+
+  /** Whether its disk has room for what making it shorter writes first. */
+  public boolean canShrink() {
+    return freeSpace() >= EngineHandler.FREE_SPACE_MIN_TO_REMOVE;
+  }
+
+  /** Whether its disk has room for compaction that nobody has asked for. */
+  public boolean canTidy() {
+    return freeSpace() >= TIDYING_FREE_SPACE_MIN;
+  }
+
+  /** The bytes of the file that are live, an estimate. */
+  long liveBytes() {
+    return size() * getFillRate() * getChunksFillRate() / (100 * 100);
+  }
+
+  /**
+   * Moves the last extents of the file into its first holes and truncates it. MVStore's own choice,
+   * small extents between large holes, merges holes and may never reach the end of a large file.
+   */
+  public void moveTail(int targetFillRate, long bytesMax, MVStore store) {
+    movesTail = true;
+    try {
+      compactMoveChunks(targetFillRate, bytesMax, store);
+    } finally {
+      movesTail = false;
+    }
+  }
+
+  /** MVStore moves the extents with the lowest values. */
+  @Override
+  public int getMovePriority(int block) {
+    return movesTail ? -block : super.getMovePriority(block);
+  }
+
+  @Override
+  protected void doHousekeeping(MVStore store) throws InterruptedException {
+    if (canTidy() && size() - liveBytes() >= SLACK_BYTES) {
+      super.doHousekeeping(store);
+    }
+  }
+
+  /** A damaged page cannot be moved; the failure would close the store. */
+  @Override
+  protected boolean rewriteChunks(int writeLimit, int targetFillRate) {
+    try {
+      return super.rewriteChunks(writeLimit, targetFillRate);
+    } catch (MVStoreException e) {
+      if (!PrunableMap.isDamage(e)) {
+        throw e;
+      }
+      return false;
+    }
+  }
+
+  @Override
+  public void close() {
+    try {
+      super.close();
+    } finally {
+      @Nullable MVStore store = getMvStore();
+      @Nullable MVStoreException cause = store == null ? null : store.getPanicException();
+      if (cause != null) {
+        failure.complete(cause);
+      }
+    }
+  }
+}

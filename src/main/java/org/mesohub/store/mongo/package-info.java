@@ -1,5 +1,0 @@
-/** Chunks, rejects and the node's identity as MongoDB documents. See {@link MongoChunkStore}. */
-@NullMarked
-package org.mesohub.store.mongo;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,23 @@
+package org.mesohub.support.hash;
+
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+
+/** SHA-256 without the checked exception of its lookup. */
+public final class Sha256 {
+  private Sha256() {}
+
+  public static MessageDigest newDigest() {
+    try {
+      return MessageDigest.getInstance("SHA-256");
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every Java platform has SHA-256", e);
+    }
+  }
+
+  /** The hash of a text in UTF-8. */
+  public static byte[] of(String text) {
+    return newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
+  }
+}

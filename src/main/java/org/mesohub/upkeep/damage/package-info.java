@@ -1,5 +1,0 @@
-/** Detects lost chunks ({@link DamageMonitor}) and repairs the loss ({@link Repairer}). */
-@NullMarked
-package org.mesohub.upkeep.damage;
-
-import org.jspecify.annotations.NullMarked;

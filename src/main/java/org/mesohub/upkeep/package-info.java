@@ -1,5 +1,0 @@
-/** Background compaction, garbage collection and retention, scheduled by {@link Upkeep}. */
-@NullMarked
-package org.mesohub.upkeep;
-
-import org.jspecify.annotations.NullMarked;

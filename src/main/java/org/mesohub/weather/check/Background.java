@@ -1,0 +1,173 @@
+package org.mesohub.weather.check;
+
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.rules.Rules;
+
+/**
+ * The first pass over the rows: collects the series of some sites around the checked range, and
+ * finds their lasting faults.
+ */
+final class Background {
+  static final int NEIGHBOURS_MIN = 3;
+  static final int NEIGHBOURS_MAX = 14;
+  static final double RADIUS_KM = 300;
+  private static final int ROUNDS_MAX = 12;
+
+  private final Map<StationKey, List<CheckedSite>> sites;
+  private final Rules rules;
+  private final TimeRange context;
+  private final HourArrays arrays;
+  private final Map<CheckedSite, Map<Column, CheckedSeries>> bySite = new LinkedHashMap<>();
+
+  Background(Collection<CheckedSite> sites, Rules rules, TimeRange context, HourArrays arrays) {
+    this.arrays = arrays;
+    this.sites = sites.stream().collect(Collectors.groupingBy(CheckedSite::station));
+    this.rules = rules;
+    this.context = context;
+  }
+
+  /** Adds rows. Those before the context count only for the monthly limits. */
+  void add(ObservationBatch batch) {
+    List<CheckedCells> columns = CheckedCells.of(batch, rules);
+    long[] times = batch.timeMicros();
+    CheckedCells.forEachRun(
+        batch,
+        columns,
+        sites,
+        (site, from, to) -> {
+          for (CheckedCells cells : columns) {
+            CheckedSeries series = null;
+            for (int row = from; row < to; row++) {
+              if (cells.isPresent(row)) {
+                series = series == null ? series(site, cells) : series;
+                double value = cells.value(row);
+                if (!cells.possible().contains(value)) {
+                  continue;
+                }
+                if (cells.isBad(row)) {
+                  if (times[row] >= context.fromMicros()) {
+                    series.addBad(times[row], value);
+                  }
+                } else if (times[row] < context.fromMicros()) {
+                  series.climate.add(times[row], value);
+                } else {
+                  series.add(times[row], value);
+                }
+              }
+            }
+          }
+        });
+  }
+
+  /** The series of a column; an empty one if it had no values. */
+  CheckedSeries series(CheckedSite site, CheckedCells cells) {
+    Map<Column, CheckedSeries> own = bySite.computeIfAbsent(site, absent -> new HashMap<>());
+    return own.computeIfAbsent(
+        cells.quantity,
+        quantity ->
+            new CheckedSeries(
+                site,
+                quantity,
+                cells.limits.at(site, quantity),
+                site.stored().intersect(context).toMicros(),
+                own.values(),
+                arrays));
+  }
+
+  /** Analyses the series after the last rows, and prepares the checks of some sites in a range. */
+  void finish(Set<CheckedSite> checked, TimeRange range) {
+    bySite.values().forEach(site -> TemporalChecks.finish(site.values()));
+    List<CheckedSeries> all =
+        bySite.values().stream().flatMap(site -> site.values().stream()).toList();
+    // In the order of their ids, faulty temperatures are rejected before barometers need them.
+    for (List<CheckedSeries> variable :
+        all.stream()
+            .filter(CheckedSeries::isHourly)
+            .collect(
+                Collectors.groupingBy(
+                    series -> series.quantity.variable(), TreeMap::new, Collectors.toList()))
+            .values()) {
+      link(variable);
+      List<CheckedSeries> linked =
+          variable.stream().filter(series -> series.neighbours.size() >= NEIGHBOURS_MIN).toList();
+      linked.stream()
+          .filter(series -> AirColumn.VARIABLES.contains(series.quantity.variable()))
+          .forEach(series -> series.air = new AirColumn(series));
+      rejectShifts(linked);
+      for (CheckedSeries series : linked) {
+        if (checked.contains(series.site)) {
+          series.continueFlagged(whole -> rejectShifts(List.of(whole)));
+          series.hourly = new HourlyCheck(series, range);
+        }
+        series.air = null;
+      }
+    }
+    all.forEach(CheckedSeries::sortFaults);
+  }
+
+  /** Gives each series of a variable its neighbours, of which a site contributes one. */
+  private static void link(List<CheckedSeries> variable) {
+    var index =
+        new NearestSites<>(
+            variable.stream().filter(one -> one.equals(one.sibling(one.quantity.variable()))),
+            series -> series.site);
+    variable.forEach(
+        series -> series.neighbours = index.near(series.site, NEIGHBOURS_MAX, RADIUS_KM));
+  }
+
+  /**
+   * A faulty station shifts the residuals of its neighbours too, but by less. So each round rejects
+   * only the offsets that are the largest among their neighbours, and the rest are tested again.
+   */
+  private static void rejectShifts(List<CheckedSeries> linked) {
+    var levels = new LinkedHashMap<CheckedSeries, List<Shift>>();
+    List<CheckedSeries> pending = linked;
+    for (int round = 0; round < ROUNDS_MAX && !pending.isEmpty(); round++) {
+      var offsets = new LinkedHashMap<CheckedSeries, List<Shift>>();
+      for (CheckedSeries series : pending) {
+        var differences = new DailyDifferences(series);
+        double[] level = differences.level();
+        series.hasBaseline |= OffsetSearch.hasBaseline(level);
+        series.hasLevel = differences.hasElevations();
+        offsets.put(series, OffsetSearch.find(differences, level));
+        levels.put(series, series.isStandard() ? LevelSearch.find(differences, level) : List.of());
+      }
+      var changed = new HashSet<CheckedSeries>();
+      offsets.forEach(
+          (series, shifts) -> {
+            for (Shift shift : shifts) {
+              if (series.neighbours.stream()
+                  .flatMap(other -> offsets.getOrDefault(other, List.of()).stream())
+                  .noneMatch(
+                      other ->
+                          shift.isWithin(0, other)
+                              && Math.abs(other.amount()) > Math.abs(shift.amount()))) {
+                series.reject(shift.toFault(series));
+                changed.add(series);
+              }
+            }
+          });
+      pending =
+          linked.stream()
+              .filter(
+                  series ->
+                      !offsets.getOrDefault(series, List.of()).isEmpty()
+                          || series.neighbours.stream().anyMatch(changed::contains))
+              .toList();
+    }
+    levels.forEach(
+        (series, shifts) -> shifts.forEach(shift -> series.reject(shift.toFault(series))));
+  }
+}

@@ -1,0 +1,22 @@
+package org.mesohub.weather.report;
+
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.station.Description;
+import org.mesohub.observation.station.Located;
+import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.StationTimeline;
+
+/**
+ * The station of a report.
+ *
+ * @param rows the span of its rows
+ */
+public record ReportStation(
+    StationKey key, Description description, TimeRange rows, StationTimeline timeline)
+    implements Located {
+  /** Selects the station by all its ids, since only a peer may know of a rename. */
+  public Selection selection() {
+    return Selection.ALL.withStations(timeline.history().selectors(key));
+  }
+}

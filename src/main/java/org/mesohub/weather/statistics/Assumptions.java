@@ -1,0 +1,135 @@
+package org.mesohub.weather.statistics;
+
+import java.time.LocalDate;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.ReadCode;
+import org.mesohub.observation.station.Period;
+import org.mesohub.observation.station.RecordHistory;
+import org.mesohub.weather.statistics.time.Bound;
+import org.mesohub.weather.statistics.time.Every;
+import org.mesohub.weather.statistics.time.Micros;
+import org.mesohub.weather.statistics.time.Periods;
+
+/** States the defaults of a request for statistics that are likely to surprise. */
+public final class Assumptions {
+  private static final Set<String> REPORTED_EXTREMES =
+      Set.of("air_temperature_maximum", "air_temperature_minimum");
+
+  /**
+   * What is known of a selected station.
+   *
+   * @param variables empty if they are not known
+   */
+  public record Station(StationKey key, RecordHistory history, List<String> variables) {}
+
+  private Assumptions() {}
+
+  /**
+   * The notes on a request for statistics, but not for indices, whose defaults follow their
+   * standard.
+   */
+  public static List<Notice> of(
+      StatisticsOptions options, StatisticsRequest request, List<Station> stations) {
+    Timing timing = request.timing();
+    var notes = new ArrayList<Notice>();
+    if (!timing.zoneStated() && dependsOnDays(timing)) {
+      stations.stream().flatMap(Assumptions::utcDays).findFirst().ifPresent(notes::add);
+    }
+    notes.addAll(cuts(timing, ReadCode.CUT_AT_START, ReadCode.CUT_AT_END));
+    if (options.variables.contains("air_temperature")
+        && dependsOnDays(timing)
+        && request.has(one -> one == Measure.MAX || one == Measure.MIN || one == Measure.DAYS)) {
+      stations.stream()
+          .filter(one -> !Collections.disjoint(one.variables, REPORTED_EXTREMES))
+          .findFirst()
+          .ifPresent(one -> notes.add(ReadCode.REPORTED_EXTREMES.of(one.key)));
+    }
+    if (options.base.isEmpty()
+        && options.units.startsWith("metric")
+        && request.has(one -> one == Measure.HDD || one == Measure.CDD)) {
+      notes.add(ReadCode.DEFAULT_BASE.of());
+    }
+    return notes;
+  }
+
+  private static boolean dependsOnDays(Timing timing) {
+    return switch (timing.every().unit()) {
+      case SECONDS -> false;
+      case DAYS, MONTHS, SEASON -> true;
+      case ALL ->
+          timing.isDailyCycle()
+              || timing.from().kind() == Bound.Kind.DATE
+              || timing.to().kind() == Bound.Kind.DATE;
+    };
+  }
+
+  private static Stream<Notice> utcDays(Station station) {
+    return station.history.periods().stream()
+        .map(Period::timeZone)
+        .filter(zone -> !zone.isEmpty())
+        .filter(
+            zone ->
+                !StationZones.recordedOrUtc(station.key, zone).normalized().equals(ZoneOffset.UTC))
+        .map(zone -> ReadCode.UTC_DAYS.of(station.key, zone));
+  }
+
+  /** The notes on the range of indices, whose periods are computed whole. */
+  public static List<Notice> ofIndices(Timing timing, boolean accumulates) {
+    return cuts(timing, accumulates ? null : ReadCode.WHOLE_PERIOD, ReadCode.WHOLE_PERIOD);
+  }
+
+  /**
+   * The periods that a date or a clock time divides. These have the same names in every zone; an
+   * instant such as now-6h is meant to divide.
+   *
+   * @param atStart null if the start is meant to divide its period
+   */
+  private static List<Notice> cuts(Timing timing, @Nullable ReadCode atStart, ReadCode atEnd) {
+    Periods periods = timing.in(Objects.requireNonNullElse(timing.zone().fixed(), ZoneOffset.UTC));
+    TimeRange range = periods.range();
+    boolean hasPeriods = timing.every().unit() != Every.Unit.ALL;
+    var notes = new ArrayList<Notice>();
+    if (range.isEmpty()) {
+      return notes;
+    }
+    if (hasPeriods && atStart != null && timing.from().kind() != Bound.Kind.INSTANT) {
+      cut(atStart, periods, range.fromMicros()).ifPresent(notes::add);
+    }
+    if (timing.to().kind() != Bound.Kind.INSTANT) {
+      (hasPeriods ? cut(atEnd, periods, range.toMicros()) : Optional.<Notice>empty())
+          .or(() -> excludedLastDay(timing, periods))
+          .ifPresent(notes::add);
+    }
+    return notes;
+  }
+
+  /** A range that has all of a month but its last day was probably meant to include that. */
+  private static Optional<Notice> excludedLastDay(Timing timing, Periods periods) {
+    LocalDate end = Micros.local(periods.range().toMicros(), periods.zone()).toLocalDate();
+    LocalDate start = Micros.local(periods.range().fromMicros(), periods.zone()).toLocalDate();
+    return timing.to().kind() == Bound.Kind.DATE
+            && end.getDayOfMonth() == end.lengthOfMonth()
+            && !start.isAfter(end.withDayOfMonth(1))
+        ? Optional.of(ReadCode.LAST_DAY_EXCLUDED.of(end.toString(), end.plusDays(1).toString()))
+        : Optional.empty();
+  }
+
+  private static Optional<Notice> cut(ReadCode code, Periods periods, long bound) {
+    TimeRange period = periods.at(bound);
+    String clock = Micros.local(bound, periods.zone()).toLocalDateTime().toString();
+    return period.fromMicros() == bound
+        ? Optional.empty()
+        : Optional.of(code.of(periods.label(period), clock));
+  }
+}

@@ -1,0 +1,187 @@
+package org.mesohub.weather.statistics;
+
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.Compass;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.weather.statistics.series.Digits;
+import org.mesohub.weather.statistics.time.Every;
+
+/** Pools the statistics of the stations of each network, or of all, and counts those stations. */
+public final class OverStations implements Stage {
+  /** The last column of the result. */
+  public static final Statistic STATIONS = new Statistic("stations", Measure.COUNT, 0);
+
+  private static final int GROUP_BYTES = 300;
+  private static final int COLUMN_BYTES = 24;
+
+  private final List<Statistic> pooled;
+  private final boolean onlyCounts;
+  private final boolean byNetwork;
+  private final boolean byInstant;
+  private final Comparator<Group> order;
+  private final Map<Series, Map<Object, Group>> series = new LinkedHashMap<>();
+  private long groups;
+
+  private record Series(String network, String variable, String unit) {}
+
+  private final class Group {
+    final Pool pool;
+    final String period;
+    String zone;
+    TimeRange range;
+    String basis;
+    double coverage;
+    int stations;
+
+    Group(StatisticsRow first) {
+      boolean isDirection =
+          first.variable().contains("_from_direction")
+              || Compass.isDirection(Column.decimal(first.variable(), 0, first.unit()));
+      pool = new Pool(pooled, false, isDirection);
+      period = first.period();
+      zone = first.zone();
+      range = first.range();
+      basis = first.basis();
+    }
+
+    void add(StatisticsRow row) {
+      pool.add(row.values());
+      zone = zone.equals(row.zone()) ? zone : "";
+      if (!range.equals(row.range())) {
+        range =
+            new TimeRange(
+                Math.min(range.fromMicros(), row.range().fromMicros()),
+                Math.max(range.toMicros(), row.range().toMicros()));
+      }
+      if (!row.basis().isEmpty() && !basis.equals(row.basis())) {
+        String[] words = (basis + " " + row.basis()).strip().split(" ", -1);
+        basis = String.join(" ", Stream.of(words).distinct().toList());
+      }
+      coverage += row.coverage();
+      stations++;
+    }
+
+    StatisticsRow row(Series of) {
+      double[] values = Arrays.copyOf(pool.result(), pooled.size() + 1);
+      values[pooled.size()] = stations;
+      return new StatisticsRow(
+          new StationKey(of.network, ""),
+          period,
+          zone,
+          range,
+          of.variable,
+          of.unit,
+          values,
+          Digits.share(coverage / stations),
+          basis);
+    }
+  }
+
+  /** Throws {@link InvalidQueryException} for a request that cannot be pooled. */
+  public OverStations(StatisticsRequest request, String by) {
+    this.pooled = request.columns();
+    this.onlyCounts = pooled.stream().allMatch(one -> one.measure() == Measure.COUNT);
+    this.byNetwork = by.equals("network");
+    this.byInstant = request.timing().every().unit() == Every.Unit.SECONDS;
+    this.order =
+        request.isNormals() || request.timing().isDailyCycle()
+            ? Comparator.comparing(group -> group.period, Normals.LABEL_ORDER)
+            : Comparator.comparingLong(group -> group.range.fromMicros());
+    StatisticsRequest.refuse(
+        !byNetwork && !by.equals("all"), "by: '" + by + "' is not station, network or all");
+    StatisticsRequest.refuse(
+        request.listsEmpty(), "empty: does not apply with by; the column stations shows gaps");
+    Predicate<Measure> single = one -> one.pooling == Measure.Pooling.NONE;
+    StatisticsRequest.refuse(
+        request.has(single),
+        "stat: " + Measure.list(single) + " describe one station; leave them out, or leave out by");
+    StatisticsRequest.requireExtremes(pooled, "by");
+  }
+
+  /** Whether an option {@code by} asks for this stage. */
+  public static boolean isRequested(String by) {
+    return !by.isEmpty() && !by.equals("station");
+  }
+
+  public List<Statistic> columns() {
+    return Stream.concat(pooled.stream(), Stream.of(STATIONS)).toList();
+  }
+
+  @Override
+  public Iterator<StatisticsRow> add(List<StatisticsRow> rows) {
+    for (int from = 0, to; from < rows.size(); from = to) {
+      to = from + 1;
+      while (to < rows.size() && isOneSeries(rows.get(from), rows.get(to))) {
+        to++;
+      }
+      addSeries(rows.subList(from, to));
+    }
+    return rows.isEmpty() ? result() : Collections.emptyIterator();
+  }
+
+  private static boolean isOneSeries(StatisticsRow a, StatisticsRow b) {
+    return a.station().network().equals(b.station().network())
+        && a.variable().equals(b.variable())
+        && a.unit().equals(b.unit());
+  }
+
+  private void addSeries(List<StatisticsRow> rows) {
+    Map<Object, Group> own = null;
+    for (StatisticsRow row : rows) {
+      if (!hasValue(row)) {
+        continue;
+      }
+      if (own == null) {
+        var key = new Series(byNetwork ? row.station().network() : "", row.variable(), row.unit());
+        own = series.computeIfAbsent(key, absent -> new HashMap<>());
+      }
+      // Stations in different zones share their hours, but have days of their own.
+      Object period = byInstant ? row.range() : row.period();
+      Group group = own.get(period);
+      if (group == null) {
+        group = new Group(row);
+        own.put(period, group);
+        groups++;
+      }
+      group.add(row);
+    }
+  }
+
+  private boolean hasValue(StatisticsRow row) {
+    for (int i = 0; i < pooled.size(); i++) {
+      if (!Double.isNaN(row.values()[i])
+          && (onlyCounts || pooled.get(i).measure() != Measure.COUNT)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private Iterator<StatisticsRow> result() {
+    return series.keySet().stream()
+        .sorted(Comparator.comparing(Series::network))
+        .flatMap(
+            key ->
+                series.getOrDefault(key, Map.of()).values().stream()
+                    .sorted(order)
+                    .map(group -> group.row(key)))
+        .iterator();
+  }
+
+  @Override
+  public long bytes() {
+    return groups * (GROUP_BYTES + (long) COLUMN_BYTES * pooled.size());
+  }
+}

@@ -1,0 +1,395 @@
+package org.mesohub.weather.statistics;
+
+import java.time.ZoneId;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.station.GaugeRecord;
+import org.mesohub.storage.scan.DayBlock;
+import org.mesohub.storage.scan.DaySummaries.Skipped;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.storage.scan.Unadjustable;
+import org.mesohub.weather.statistics.series.DailyCycle;
+import org.mesohub.weather.statistics.series.PeriodResult;
+import org.mesohub.weather.statistics.series.PeriodStore;
+import org.mesohub.weather.statistics.series.Series;
+import org.mesohub.weather.statistics.series.SeriesInput;
+import org.mesohub.weather.statistics.series.SharedWorkspace;
+import org.mesohub.weather.statistics.time.Periods;
+import org.mesohub.weather.statistics.time.ZoneChoice;
+
+/**
+ * The series of some stations of an {@link Aggregation}. Partitions share no mutable state but the
+ * workspace. Used by one thread at a time.
+ */
+final class Partition {
+  private static final int STATION_BYTES = 200;
+
+  final Unadjustable unadjustable = new Unadjustable();
+
+  /** Complete after {@link #end}. */
+  final AmountNotices notices = new AmountNotices();
+
+  final RemovedValues removed;
+  final StationBlocks stored;
+  private final StatisticsRequest request;
+  private final SharedWorkspace workspace;
+  private final PeriodStore store;
+  private final List<SeriesInput> inputs;
+
+  private final AdjustedPeriods adjusted;
+  private final Map<StationKey, StationFacts> facts;
+  private final Map<StationKey, @Nullable Series[]> stations = new LinkedHashMap<>();
+  private final Map<Calendar, Periods> calendars = new HashMap<>();
+  private final List<Run> assigned = new ArrayList<>();
+  private final List<Runnable> skips = new ArrayList<>();
+  private final List<StationKey> expected = new ArrayList<>();
+  private final Deque<Supplier<Iterator<StatisticsRow>>> pending = new ArrayDeque<>();
+  private final Deque<StatisticsRow> computed = new ArrayDeque<>();
+  private Iterator<StationKey> remaining = Collections.emptyIterator();
+  private Iterator<StatisticsRow> current = Collections.emptyIterator();
+
+  /** Those of the stations without facts. */
+  private @Nullable Periods unlisted;
+
+  private boolean exhausted;
+  private long stateBytes;
+  private long heldBytes;
+
+  /** Consecutive rows of one station. */
+  private record Run(ObservationBatch batch, int from, int to) {}
+
+  Partition(
+      StatisticsRequest request,
+      List<Column> columns,
+      Map<StationKey, StationFacts> facts,
+      SharedWorkspace workspace) {
+    this.request = request;
+    this.facts = facts;
+    this.workspace = workspace;
+    this.store = new PeriodStore(workspace);
+    var byName = new LinkedHashMap<List<String>, SeriesInput>();
+    for (Subject subject : request.subjects()) {
+      Stream.concat(Stream.of(subject), subject.namesake().stream())
+          .flatMap(one -> SeriesInput.of(request, one, columns).stream())
+          .forEach(input -> byName.putIfAbsent(input.identity(), input));
+    }
+    this.inputs = List.copyOf(byName.values());
+    this.removed =
+        new RemovedValues(
+            columns,
+            column ->
+                request.subjects().stream().anyMatch(one -> one.reads(column))
+                    || inputs.stream().anyMatch(one -> one.readsExtreme(column)),
+            !request.removesValues());
+    this.adjusted = new AdjustedPeriods(columns, inputs);
+    this.stored = new StationBlocks(inputs, store);
+  }
+
+  /** Queues the rows {@code from} to {@code to - 1}, which are one station's. */
+  void assign(ObservationBatch batch, int from, int to) {
+    assigned.add(new Run(batch, from, to));
+  }
+
+  /** Aggregates the queued rows. */
+  @SuppressWarnings("ReferenceEquality")
+  void addAssigned() {
+    skips.forEach(Runnable::run);
+    skips.clear();
+    ObservationBatch batch = null;
+    for (Run run : assigned) {
+      if (run.batch != batch) {
+        declareMemory();
+        batch = run.batch;
+        inputs.forEach(input -> input.read(run.batch));
+        removed.read(batch);
+      }
+      StationKey station = batch.stationAt(run.from);
+      add(station, run.from, run.to);
+      if (removed.isPossible()) {
+        removed.add(run.from, run.to, periods(station).range());
+      }
+      if (adjusted.isPossible()) {
+        adjusted.add(batch, run.from, run.to, periods(station));
+        unadjustable.add(batch, run.from, run.to, periods(station).range());
+      }
+    }
+    assigned.clear();
+    declareMemory();
+  }
+
+  private void declareMemory() {
+    long before = heldBytes;
+    heldBytes =
+        stateBytes
+            + store.bytes()
+            + adjusted.bytes()
+            + stations.size() * (STATION_BYTES + 4L * inputs.size());
+    workspace.hold(heldBytes - before);
+  }
+
+  private void add(StationKey station, int from, int to) {
+    @Nullable Series[] all = stations.computeIfAbsent(station, absent -> new Series[inputs.size()]);
+    for (int i = 0; i < all.length; i++) {
+      inputs.get(i).select(from, to);
+      Series series = all[i];
+      if (series == null) {
+        series =
+            request.timing().isDailyCycle()
+                ? DailyCycle.open(inputs.get(i), from, to, () -> periods(station), store)
+                : inputs.get(i).open(from, to, () -> periods(station), store);
+        all[i] = series;
+      } else {
+        stateBytes -= series.bytes();
+      }
+      if (series != null) {
+        series.add(from, to);
+        stateBytes += series.bytes();
+        if (inputs.get(i).skips(from, to, () -> periods(station).range())) {
+          notices.add(AmountNotices.Kind.UNKNOWN_PERIOD, station);
+        }
+      }
+    }
+  }
+
+  /** As {@link DaySummaries.Reader#skip}; the blocks are queued before the next rows. */
+  boolean skip(Skipped rows, List<Map<String, DayBlock>> blocks) {
+    StationKey station = rows.station();
+    Periods periods;
+    try {
+      periods = periods(station);
+    } catch (InvalidQueryException noZone) {
+      return false; // an error only if its rows have values
+    }
+    @Nullable Series[] all = stations.computeIfAbsent(station, absent -> new Series[inputs.size()]);
+    Runnable feed = stored.skip(all, periods, calendar(station), rows, blocks);
+    if (feed != null) {
+      skips.add(
+          () -> {
+            stateBytes -= bytesOf(all);
+            feed.run();
+            blocks.forEach(recipe -> AdjustedRows.replay(recipe, rows, periods, adjusted));
+            stateBytes += bytesOf(all);
+          });
+    }
+    return feed != null;
+  }
+
+  private static long bytesOf(@Nullable Series[] all) {
+    long bytes = 0;
+    for (Series series : all) {
+      bytes += series == null ? 0 : series.bytes();
+    }
+    return bytes;
+  }
+
+  /** Ends the series of a station, and returns them as {@link StationBlocks#of} does. */
+  Map<String, DayBlock> blocks(StationKey station, Map<String, LongStream.Builder> removedTimes) {
+    return stored.of(
+        Objects.requireNonNull(stations.remove(station)), calendar(station), removedTimes);
+  }
+
+  /** What the days of a station depend on, beside its rows and the options. */
+  private String calendar(StationKey station) {
+    StationFacts known = facts.get(station);
+    Periods own = periods(station);
+    return own.zone() + " " + own.isZoneStated() + (known == null ? Map.of() : known.intervals());
+  }
+
+  /** Heap in use. */
+  long bytes() {
+    return heldBytes;
+  }
+
+  private record Calendar(
+      ZoneId zone,
+      boolean isFallback,
+      NavigableMap<Long, Long> intervals,
+      @Nullable ZoneId recorded,
+      GaugeRecord gauges) {}
+
+  private Periods periods(StationKey station) {
+    StationFacts known = facts.get(station);
+    if (known != null) {
+      return periods(station, known);
+    }
+    if (unlisted == null) {
+      unlisted = periods(station, null);
+    }
+    return unlisted;
+  }
+
+  private Periods periods(StationKey station, @Nullable StationFacts known) {
+    ZoneChoice choice = request.timing().zone();
+    String listed = known == null ? "" : known.zone();
+    double longitude = known == null ? Double.NaN : known.longitude();
+    return calendars.computeIfAbsent(
+        new Calendar(
+            choice.of(station, listed, longitude),
+            choice.fallsBack(listed, longitude),
+            known == null ? Collections.emptyNavigableMap() : known.intervals(),
+            listed.isEmpty() ? null : StationZones.recordedOrUtc(station, listed),
+            known == null ? GaugeRecord.NONE : known.gauges()),
+        key ->
+            request
+                .timing()
+                .in(key.zone, key.isFallback)
+                .withIntervals(key.intervals)
+                .withStationZone(key.recorded)
+                .withGauges(key.gauges));
+  }
+
+  /** Adds a station to the result even if it has no values, provided it has a variable. */
+  void list(StationKey station) {
+    if (request.subjects().stream().anyMatch(subject -> isExpected(station, subject))) {
+      periods(station); // a missing zone must fail before the first row
+      expected.add(station);
+    }
+  }
+
+  /** Ends the first pass. */
+  void end() {
+    var keys = new ArrayList<>(stations.keySet());
+    stations.forEach(this::end);
+    expected.stream().filter(station -> !stations.containsKey(station)).forEach(keys::add);
+    Collections.sort(keys);
+    remaining = keys.iterator();
+  }
+
+  private void end(StationKey station, @Nullable Series[] all) {
+    for (Series series : all) {
+      if (series != null) {
+        series.end();
+        notices.add(series, station);
+      }
+    }
+  }
+
+  /** The values in the range that failed a check and were left out; valid after {@link #end}. */
+  long removedValues() {
+    return removed.count()
+        + stored.removed()
+        + inputs.stream().mapToLong(SeriesInput::removed).sum();
+  }
+
+  /** Whether {@link #computeRows} must run before the next station is known. */
+  boolean needsRows() {
+    return computed.isEmpty() && !exhausted;
+  }
+
+  /** Computes result rows until it holds {@code count}, or all that are left. */
+  void computeRows(int count) {
+    while (computed.size() < count && !exhausted) {
+      if (current.hasNext()) {
+        computed.add(current.next());
+      } else if (!pending.isEmpty()) {
+        current = pending.remove().get();
+      } else if (remaining.hasNext()) {
+        enqueue(remaining.next());
+      } else {
+        exhausted = true;
+      }
+    }
+  }
+
+  /** Whether it holds a row that comes before those of another partition, which must hold one. */
+  boolean precedes(@Nullable Partition other) {
+    return !computed.isEmpty()
+        && (other == null
+            || computed.element().station().compareTo(other.computed.element().station()) < 0);
+  }
+
+  /** Moves the computed rows of the next station to a list, until that has {@code count}. */
+  void takeStation(List<StatisticsRow> rows, int count) {
+    StationKey station = computed.element().station();
+    do {
+      rows.add(computed.remove());
+    } while (rows.size() < count
+        && !computed.isEmpty()
+        && computed.element().station().equals(station));
+  }
+
+  /** Whether a station is listed even if it has no values in the range. */
+  private boolean isExpected(StationKey station, Subject subject) {
+    StationFacts known = facts.get(station);
+    return request.listsEmpty()
+        && known != null
+        && !Collections.disjoint(known.variables(), subject.variables());
+  }
+
+  private void enqueue(StationKey station) {
+    @Nullable Series[] all = stations.remove(station);
+    var found = new HashSet<String>();
+    for (int i = 0; all != null && i < all.length; i++) {
+      Series series = all[i];
+      SeriesInput input = inputs.get(i);
+      if (series != null
+          && !series.isEmpty()
+          && !(series.hasOnlyExtremes() && hasValues(all, input.subject()))) {
+        found.add(input.subject().key());
+        int index = i;
+        pending.add(
+            () -> rows(station, input.name(), series.unit(), results(station, index, series)));
+      }
+    }
+    for (Subject subject : request.subjects()) {
+      if (isExpected(station, subject) && found.add(subject.key())) {
+        pending.add(() -> rows(station, subject.label(), "", () -> null));
+      }
+    }
+  }
+
+  private Supplier<@Nullable PeriodResult> results(StationKey station, int input, Series series) {
+    Supplier<@Nullable PeriodResult> results = series.finish();
+    StationFacts known = facts.get(station);
+    boolean assumesZone = known != null && known.zoneChanged();
+    if (!assumesZone && !adjusted.isPossible()) {
+      return results;
+    }
+    return () -> {
+      PeriodResult one = results.get();
+      if (one == null) {
+        return null;
+      }
+      String basis = assumesZone ? (one.basis() + " " + StationZones.ASSUMED).strip() : one.basis();
+
+      return new PeriodResult(
+          one.period(),
+          one.values(),
+          one.coverage(),
+          adjusted.has(station, input, one.period()) ? BasisWords.adjusted(basis) : basis,
+          one.label());
+    };
+  }
+
+  /** Whether some series of a station has values of the subject itself. */
+  private boolean hasValues(@Nullable Series[] all, Subject subject) {
+    return IntStream.range(0, all.length)
+        .filter(i -> inputs.get(i).subject().key().equals(subject.key()))
+        .mapToObj(i -> all[i])
+        .anyMatch(series -> series != null && !series.hasOnlyExtremes());
+  }
+
+  private Iterator<StatisticsRow> rows(
+      StationKey station, String variable, String unit, Supplier<@Nullable PeriodResult> results) {
+    var rows = new PeriodRows(request, station, periods(station), variable, unit, results);
+    return request.isNormals() ? Normals.of(rows, request.minCoverage()).iterator() : rows;
+  }
+}

@@ -1,0 +1,208 @@
+package org.mesohub.weather.statistics.series;
+
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.IntervalExtremes;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
+import org.mesohub.observation.VariableDictionary;
+import org.mesohub.storage.scan.DayBlock;
+import org.mesohub.storage.scan.DaySummaries.Skipped;
+import org.mesohub.storage.scan.VariableNames;
+import org.mesohub.storage.scan.derived.Derivation;
+import org.mesohub.weather.statistics.StatisticsRequest;
+import org.mesohub.weather.statistics.Subject;
+import org.mesohub.weather.statistics.time.Micros;
+import org.mesohub.weather.statistics.time.Periods;
+
+/** All columns of one sensor, from which its {@link DailySummary} is made. */
+final class DayInput implements StorableInput {
+  final StatisticsRequest request;
+
+  /** The element of the summary. */
+  final Subject daily;
+
+  /** The series whose rows get only their degree days from the summary; null for its own rows. */
+  final @Nullable ValueInput plain;
+
+  /** That of the summary. */
+  final String unit;
+
+  final List<QuantityCells> cells;
+  final List<DailySummary.Source> sources;
+
+  /** The maxima of 24 hours, also where the element is the low. */
+  final List<QuantityCells> maxima;
+
+  final TableDates dates;
+  ColumnVector.@Nullable Texts marks;
+
+  /** By source, its series' name. */
+  final List<String> sourceNames;
+
+  boolean isRecording;
+  private final String name;
+  private final LoneExtremes lone;
+  private final Map<Long, String> bases = new HashMap<>();
+
+  /**
+   * @param sensor has its level and number; without a level it includes the heights of a screen
+   */
+  DayInput(
+      StatisticsRequest request,
+      Subject daily,
+      Column sensor,
+      LoneExtremes lone,
+      @Nullable ValueInput plain) {
+    this.request = request;
+    this.daily = daily;
+    this.plain = plain;
+    this.lone = lone;
+    this.name = plain == null ? daily.name() + suffix(sensor) : plain.name();
+    this.unit = VariableDictionary.variable(daily.variable()).orElseThrow().unit();
+    this.dates = new TableDates(lone.columns);
+    this.maxima =
+        QuantityCells.of(
+            lone.columns,
+            one ->
+                one.variable().equals(daily.variable() + "_maximum")
+                    && IntervalExtremes.coversDay(one));
+    this.cells =
+        QuantityCells.of(lone.columns, column -> isSource(column, sensor)).stream()
+            .sorted(
+                Comparator.comparingDouble((QuantityCells one) -> source(one.column()).distance())
+                    .thenComparingInt(one -> -one.column().intervalSeconds()))
+            .toList();
+    this.sourceNames = cells.stream().map(one -> VariableNames.of(one.column())).toList();
+    this.sources = cells.stream().map(one -> source(one.column())).toList();
+  }
+
+  /** One for the usual sensor, then one for each stated level and further sensor. */
+  static List<SeriesInput> of(StatisticsRequest request, Subject daily, LoneExtremes lone) {
+    var sensors = new TreeMap<>(Map.of("", Column.decimal(daily.variable(), 0, "")));
+    lone.columns.stream().filter(daily::matches).forEach(one -> sensors.put(suffix(one), one));
+    return sensors.values().stream()
+        .<SeriesInput>map(one -> new DayInput(request, daily, one, lone, null))
+        .toList();
+  }
+
+  private static String suffix(Column sensor) {
+    return VariableNames.of(sensor.withInterval(0)).substring(sensor.variable().length());
+  }
+
+  private boolean isSource(Column column, Column sensor) {
+    boolean takesScreen =
+        sensor.level().isEmpty() && VariableDictionary.usualLevel(daily.variable()).equals("2");
+    return (daily.matches(column) || column.variable().equals(daily.companion()))
+        && column.intervalSeconds() <= 25 * 3_600
+        && Units.convertible(column.unit(), unit)
+        && column.sensor() == sensor.sensor()
+        && (takesScreen ? source(column).distance() <= 1 : column.level().equals(sensor.level()));
+  }
+
+  private DailySummary.Source source(Column column) {
+    boolean isOwn = column.variable().equals(daily.variable());
+    int sign = column.variable().endsWith("_minimum") ? -1 : 1;
+    return new DailySummary.Source(
+        (daily.isGust() ? daily.matches(column) : !isOwn) ? sign : 0,
+        column.intervalSeconds() * Micros.SECOND,
+        column.level().isEmpty() ? 0 : Math.abs(Double.parseDouble(column.level()) - 2));
+  }
+
+  /** The series of some {@link DailySummary.Value#sources}. */
+  String names(long bits) {
+    return bases.computeIfAbsent(bits, this::join);
+  }
+
+  private String join(long bits) {
+    return IntStream.range(0, cells.size())
+        .filter(source -> (bits >>> source & 1) != 0)
+        .mapToObj(sourceNames::get)
+        .sorted()
+        .collect(Collectors.joining(" "));
+  }
+
+  @Override
+  public Subject subject() {
+    return plain == null ? daily : plain.subject();
+  }
+
+  @Override
+  public String name() {
+    return name;
+  }
+
+  @Override
+  public List<String> identity() {
+    return plain == null ? List.of(name) : plain.identity();
+  }
+
+  @Override
+  public void read(ObservationBatch stored) {
+    ObservationBatch batch = lone.apply(stored);
+    cells.forEach(one -> one.read(batch));
+    maxima.forEach(one -> one.read(batch));
+    dates.read(batch);
+    int position = lone.columns.indexOf(Derivation.MARKS);
+    marks = position < 0 ? null : (ColumnVector.Texts) batch.columns().get(position);
+    if (plain != null) {
+      plain.read(stored);
+    }
+  }
+
+  @Override
+  public boolean readsExtreme(Column column) {
+    return (plain != null && plain.readsExtreme(column))
+        || Stream.concat(Stream.of(daily.meaning(column)), lone.target(column).stream())
+            .filter(daily::matches)
+            .map(VariableNames::of)
+            .anyMatch(sourceNames::contains);
+  }
+
+  @Override
+  public @Nullable Series open(int from, int to, Supplier<Periods> periods, PeriodStore store) {
+    boolean hasValues =
+        cells.stream().anyMatch(one -> one.unitOfFirst(from, to) != null)
+            || (plain != null && plain.open(from, to, periods, store) != null);
+    return hasValues ? new DaySeries(this, periods.get(), store) : null;
+  }
+
+  @Override
+  public boolean isStorable() {
+    return plain == null && !lone.lacksMean && cells.size() <= DayRecords.SOURCES_MAX;
+  }
+
+  @Override
+  public void startRecording() {
+    isRecording = true;
+  }
+
+  @Override
+  public @Nullable DayBlock block(Series series) {
+    return ((DaySeries) series).block();
+  }
+
+  @Override
+  public boolean accepts(@Nullable Series series, DayBlock block, TimeRange days, Periods periods) {
+    return series == null || ((DaySeries) series).hasUnitsOf(block);
+  }
+
+  @Override
+  public Series skip(
+      @Nullable Series series, DayBlock block, Skipped rows, Periods periods, PeriodStore store) {
+    DaySeries own = series == null ? new DaySeries(this, periods, store) : (DaySeries) series;
+    own.skip(block, rows.days());
+    return own;
+  }
+}

@@ -1,0 +1,421 @@
+package org.mesohub.weather.statistics.series;
+
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.IntPredicate;
+import java.util.function.IntToDoubleFunction;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.storage.scan.aggregate.RunBounds;
+import org.mesohub.weather.statistics.Measure;
+import org.mesohub.weather.statistics.Statistic;
+import org.mesohub.weather.statistics.StatisticsRequest;
+import org.mesohub.weather.statistics.Subject;
+import org.mesohub.weather.statistics.time.Gaps;
+import org.mesohub.weather.statistics.time.Micros;
+import org.mesohub.weather.statistics.time.Periods;
+
+/** A series of sampled values. It is aggregated in its stored unit, and results are converted. */
+final class ValueSeries implements Series {
+  private static final int BYTES = 900;
+
+  private final ValueInput input;
+  private final ValuePlan plan;
+  private final Periods periods;
+  private final PeriodStore.Log log;
+
+  private final ReportTimes times;
+  private final @Nullable LongestRun run;
+  private final Scalars scalars;
+  private final @Nullable DailyExtremes days;
+  private final @Nullable WindVectors wind;
+
+  /** One for each computed statistic that has its own, in their order. */
+  private final Accumulator[] accumulators;
+
+  private final @Nullable SummaryExtremes summaries;
+
+  /** Whether a value stands for much more than a period, so that it is no total of one. */
+  private final boolean exceedsPeriods;
+
+  /** Whether the extremes of the current samples can be found from their keys. */
+  private boolean hasKeys;
+
+  private boolean hasMeans;
+  private @Nullable String speedUnit;
+  private TimeRange period = new TimeRange(0, Long.MIN_VALUE);
+  private boolean derived;
+
+  /**
+   * @param dated whether each value is that of a whole date
+   */
+  ValueSeries(
+      ValueInput input, String storedUnit, Periods periods, PeriodStore.Log log, boolean dated) {
+    StatisticsRequest request = input.request;
+    Column column = input.cells.column();
+    long interval = column.intervalSeconds() * Micros.SECOND;
+    this.input = input;
+    this.plan = input.plan(storedUnit);
+    this.periods = periods;
+    this.log = log;
+    this.run = plan.needsRuns ? new LongestRun() : null;
+    this.times = new ReportTimes(request.cadence(), interval, run);
+    this.scalars = new Scalars(plan);
+    var own = new ArrayList<Accumulator>();
+    for (Statistic statistic : request.computed()) {
+      Accumulator.Factory factory = statistic.measure().accumulator(plan.kind);
+      if (factory != null) {
+        own.add(factory.create(column.variable(), storedUnit, plan.conversion));
+      }
+    }
+    this.accumulators = own.toArray(Accumulator[]::new);
+    boolean summarized = input.holdsMeans || (dated && !input.reported.isEmpty());
+    this.summaries = summarized ? new SummaryExtremes() : null;
+    this.exceedsPeriods = interval / 3 * 2 > periods.usualMicros();
+    boolean isDaily = interval <= 25 * Micros.HOUR;
+    var single =
+        new DailyExtremes.Single(
+            isDaily && (summarized || input.holdsMinima()),
+            isDaily && (summarized || input.holdsMaxima()));
+    this.days = plan.needsDays ? new DailyExtremes(periods, plan.conversion, single) : null;
+    this.wind = plan.needsWind ? new WindVectors(request, plan.kind) : null;
+  }
+
+  @Override
+  public void add(int from, int to) {
+    long[] own = input.cells.times();
+    if (!input.dates.moves(input.cells.column(), periods)) {
+      add(own, from, to);
+      return;
+    }
+    long[] moved = input.scratchTimes();
+    IntPredicate hasValue = input.hasValue(storedUnit());
+    long last = Long.MIN_VALUE / 2;
+    for (int row = from; row < to; row++) {
+      // Times must ascend, also in the rows of other series.
+      last =
+          Math.max(
+              last + 1,
+              hasValue.test(row) ? input.dates.summaryTime(row, own[row], periods) : last);
+      moved[row] = last;
+    }
+    add(moved, from, to);
+  }
+
+  /** With other times for the rows of the batch. */
+  void add(long[] time, int from, int to) {
+    ColumnVector.Decimals cells = input.cells.in(storedUnit());
+    int end = firstAt(time, from, to, periods.range().toMicros());
+    int start = firstAt(time, from, end, periods.range().fromMicros());
+    addMargin(time, cells, from, start);
+    if (plan.kind != Subject.Kind.DIRECTION && summaries == null) {
+      input.samples.read(time, cells, start, end);
+      if (wind != null) {
+        input.samples.readCompanions(cells, input.companion("deg"), start, end);
+      }
+      prepare(input.samples);
+    }
+    for (int row = start, next; row < end; row = next) {
+      if (time[row] - plan.shift >= period.toMicros()) {
+        close();
+        period = periods.at(time[row] - plan.shift);
+      }
+      next = firstAt(time, row + 1, end, period.toMicros());
+      if (plan.kind == Subject.Kind.DIRECTION) {
+        addDirections(time, cells, row, next);
+      } else if (summaries == null) {
+        input.samples.advance(period.toMicros() + plan.shift - 1);
+        times.add(input.samples);
+        addSamples(input.samples);
+      } else {
+        addSummaries(summaries, time, cells, row, next);
+      }
+      derived = derived || input.hasDerived(row, next);
+    }
+    addMargin(time, cells, end, to);
+  }
+
+  /**
+   * Adds some rows of the range, in time order, to a series whose only period is that range. Its
+   * coverage is then meaningless.
+   *
+   * @param rows has them at the positions {@code from} to {@code to - 1}
+   */
+  void addPicked(ColumnVector.Decimals cells, int[] rows, int from, int to) {
+    long[] time = input.cells.times();
+    period = periods.range();
+    if (plan.kind == Subject.Kind.DIRECTION) {
+      for (int i = from; i < to; i++) {
+        addDirections(time, cells, rows[i], rows[i] + 1);
+      }
+    } else {
+      Samples samples = input.samples;
+      samples.pick(time, cells, wind == null ? null : input.companion("deg"), rows, from, to);
+      prepare(samples);
+      times.addWithoutGaps(samples);
+      addSamples(samples);
+    }
+    for (int i = from; input.mayBeDerived() && !derived && i < to; i++) {
+      derived = input.hasDerived(rows[i], rows[i] + 1);
+    }
+  }
+
+  /** Adds those of some {@link SampleRuns} that start in a part of the range. */
+  void addRuns(long[][] runs, TimeRange within) {
+    for (int i = 0; i < runs[0].length; i++) {
+      long first = runs[SampleRuns.FIRST][i];
+      if (!within.contains(first)) {
+        continue;
+      }
+      if (first - plan.shift >= period.toMicros()) {
+        close();
+        period = periods.at(first - plan.shift);
+      }
+      long step = runs[SampleRuns.STEP][i];
+      int count = (int) runs[SampleRuns.COUNT][i];
+      byte scale = (byte) runs[SampleRuns.SCALE][i];
+      double min = Samples.toDouble(runs[SampleRuns.MIN][i], scale);
+      double max = Samples.toDouble(runs[SampleRuns.MAX][i], scale);
+      times.add(first, step, count);
+      scalars.addSum(count, runs[SampleRuns.SUM][i], scale);
+      scalars.addExtremes(first + step * runs[SampleRuns.MIN_POSITION][i], min, Double.NaN);
+      scalars.addExtremes(first + step * runs[SampleRuns.MAX_POSITION][i], Double.NaN, max);
+      if (days != null) {
+        days.add(first - plan.shift, min, max, count);
+      }
+    }
+  }
+
+  private void addMargin(long[] time, ColumnVector.Decimals cells, int from, int to) {
+    for (int row = from; row < to; row++) {
+      if (cells.isPresent(row)) {
+        times.addOutside(time[row]);
+      }
+    }
+  }
+
+  private int firstAt(long[] time, int from, int to, long instant) {
+    return RunBounds.after(time, from, to, instant + plan.shift - 1);
+  }
+
+  /** Reads only what the requested statistics need. */
+  private void prepare(Samples samples) {
+    // A trace keeps its code in the extremes of a period, and is zero in those of a day.
+    hasKeys = plan.needsExtremes && (days == null || !scalars.hasTraces()) && samples.readKeys();
+    if ((plan.needsExtremes && !hasKeys)
+        || scalars.needsValues()
+        || accumulators.length > 0
+        || wind != null) {
+      samples.readValues();
+    }
+  }
+
+  /** Adds those of the open period. */
+  private void addSamples(Samples samples) {
+    if (samples.from == samples.to) {
+      return;
+    }
+    scalars.add(samples);
+    if (plan.needsExtremes && !hasKeys) {
+      addExtremesSingly(samples);
+    } else if (days != null) {
+      addDays(days, samples);
+    } else if (plan.needsExtremes) {
+      samples.findExtremes(samples.from, samples.to);
+      scalars.addExtremes(samples, samples.from);
+    }
+    for (Accumulator one : accumulators) {
+      one.add(samples.times, samples.values, samples.from, samples.to);
+    }
+    if (wind != null) {
+      wind.add(samples, plan.conversion);
+    }
+  }
+
+  private void addDays(DailyExtremes daily, Samples samples) {
+    for (int from = samples.from, to; from < samples.to; from = to) {
+      long time = samples.times[from] - plan.shift;
+      to = firstAt(samples.times, from + 1, samples.to, daily.open(time));
+      if (plan.needsExtremes) {
+        samples.findExtremes(from, to);
+        scalars.addExtremes(samples, from);
+        daily.add(time, samples.min, samples.max, to - from);
+      } else {
+        daily.add(time, Double.NaN, Double.NaN, to - from);
+      }
+    }
+  }
+
+  private void addExtremesSingly(Samples samples) {
+    for (int i = samples.from; i < samples.to; i++) {
+      double value = samples.values[i];
+      scalars.addExtremes(samples.times[i], value, value);
+      if (days != null) {
+        days.add(
+            samples.times[i] - plan.shift, scalars.measured(value), scalars.measured(value), 1);
+      }
+    }
+  }
+
+  private void addSummaries(
+      SummaryExtremes extremes, long[] time, ColumnVector.Decimals means, int from, int to) {
+    scalars.addToSum(means, from, to);
+    IntToDoubleFunction minima = input.reported.minima(storedUnit());
+    IntToDoubleFunction maxima = input.reported.maxima(storedUnit());
+    IntPredicate hasValue = input.hasValue(storedUnit());
+    for (int row = from; row < to; row++) {
+      if (!hasValue.test(row)) {
+        continue;
+      }
+      double mean = QuantityCells.value(means, row);
+      double minimum = minima.applyAsDouble(row);
+      double maximum = maxima.applyAsDouble(row);
+      times.add(time[row]);
+      extremes.add(time[row], minimum, mean, maximum);
+      if (days != null) {
+        days.add(time[row] - plan.shift, minimum, maximum, 1);
+      }
+      if (!Double.isNaN(mean)) {
+        hasMeans = true;
+        scalars.add(time[row], mean);
+        for (Accumulator one : accumulators) {
+          one.addSummary(time[row], mean);
+        }
+        if (wind != null) {
+          wind.add(QuantityCells.value(input.companion("deg"), row), plan.conversion.apply(mean));
+        }
+      }
+    }
+  }
+
+  private void addDirections(long[] time, ColumnVector.Decimals cells, int from, int to) {
+    speedUnit = speedUnit == null ? input.companionUnit(from, to) : speedUnit;
+    ColumnVector.Decimals speeds = speedUnit == null ? null : input.companion(speedUnit);
+    for (int row = from; row < to; row++) {
+      double speed = speeds == null ? Double.NaN : QuantityCells.value(speeds, row);
+      if (cells.isPresent(row) || speed == 0) {
+        times.add(time[row]);
+        Objects.requireNonNull(wind).add(QuantityCells.value(cells, row), speed);
+      }
+    }
+  }
+
+  private void close() {
+    if (times.count() == 0) {
+      return;
+    }
+    List<Statistic> statistics = input.request.computed();
+    // The statistics, the share of the reports' values that are present, and the basis.
+    var values = new double[statistics.size() + 2];
+    double present = (double) times.count();
+    if (summaries != null) {
+      summaries.applyTo(scalars);
+      present = (double) summaries.fewest(statistics, times.count());
+      values[statistics.size() + 1] = summaries.basisCode(statistics);
+    }
+    for (int i = 0, next = 0; i < statistics.size(); i++) {
+      boolean hasOwn = statistics.get(i).measure().accumulator(plan.kind) != null;
+      values[i] = Digits.round(hasOwn ? accumulators[next++].finish() : value(statistics.get(i)));
+    }
+    values[statistics.size()] = present / (double) times.count();
+    log.append(new Summary(period, times.first(), times.last(), derived, times.drain(), values));
+    if (summaries != null) {
+      summaries.clear();
+    }
+    derived = false;
+    scalars.clear();
+    if (days != null) {
+      days.clear();
+    }
+    if (wind != null) {
+      wind.clear();
+    }
+  }
+
+  private double value(Statistic statistic) {
+    Measure measure = statistic.measure();
+    if (!measure.appliesTo(plan.kind)
+        || measure.isDegreeDays()
+        || measure.is(Measure.Trait.LONG)
+        || (measure == Measure.SUM && (exceedsPeriods || plan.isTemperature))) {
+      return Double.NaN;
+    }
+    if (summaries != null && summaries.means() == 0) {
+      if (measure == Measure.STD || measure == Measure.PERCENTILE || measure.isWind()) {
+        return Double.NaN;
+      }
+    } else if (summaries != null && measure == Measure.COUNT) {
+      return (double) summaries.means();
+    }
+    if (measure == Measure.FIRST_TIME || measure == Measure.LAST_TIME) {
+      return (double) (measure == Measure.FIRST_TIME ? times.first() : times.last());
+    }
+    if (run != null && measure.isRun()) {
+      return (double) (measure == Measure.RUN_START ? run.start() : run.end());
+    }
+    if (wind != null && (measure.isWind() || plan.kind == Subject.Kind.DIRECTION)) {
+      return wind.value(statistic);
+    }
+    if (days != null && measure.isDaily()) {
+      return days.value(measure);
+    }
+    return measure == Measure.COUNT ? (double) times.count() : scalars.value(statistic);
+  }
+
+  @Override
+  public long bytes() {
+    return BYTES + times.bytes() + scalars.bytes() + (wind == null ? 0 : wind.bytes());
+  }
+
+  @Override
+  public boolean hasOnlyExtremes() {
+    return input.holdsMeans && !hasMeans;
+  }
+
+  String storedUnit() {
+    return plan.column.unit();
+  }
+
+  @Override
+  public String unit() {
+    return plan.unit;
+  }
+
+  @Override
+  public Supplier<@Nullable PeriodResult> finish() {
+    close();
+    Supplier<@Nullable Summary> finished = log.read();
+    return () -> {
+      Summary next = finished.get();
+      return next == null ? null : result(next);
+    };
+  }
+
+  private PeriodResult result(Summary summary) {
+    var gaps = new Gaps(summary.timing());
+    long cadence = times.cadence(gaps, periods.recordedInterval(summary.last()));
+    TimeRange closed = periods.closed(summary.period(), summary.first(), summary.last() + cadence);
+    double coverage = coverage(periods, closed, summary.first(), summary.last(), gaps, cadence);
+    int width = summary.values().length - 2;
+    String basis = SummaryExtremes.basis((int) summary.values()[width + 1]);
+    return new PeriodResult(
+        closed,
+        Arrays.copyOf(summary.values(), width),
+        Digits.share(coverage * summary.values()[width]),
+        summary.derived() ? ("derived " + basis).strip() : basis);
+  }
+
+  /** The share of a period that the values from one time to another cover. */
+  static double coverage(
+      Periods periods, TimeRange period, long first, long last, Gaps gaps, long cadence) {
+    long covered = last - first + cadence - gaps.uncovered(cadence);
+    long length = periods.elapsed(period, last + cadence, 0);
+    // Less than half an interval is jitter or a clock change, and no missing report.
+    return 2 * (length - covered) < cadence ? 1 : (double) covered / length;
+  }
+}

@@ -1,0 +1,104 @@
+package org.mesohub.weather.statistics.time;
+
+import java.time.ZoneId;
+import java.time.ZoneOffset;
+import java.util.ArrayDeque;
+import java.util.List;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeExpression;
+import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.notice.Severity;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.storage.scan.Suggestions;
+
+/**
+ * Which time zone a station's periods are in: the first of these that it has.
+ *
+ * @param listed that of its station list
+ * @param solar the whole hours nearest to its longitude
+ */
+public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) {
+  public static final ZoneChoice UTC = new ZoneChoice(false, false, ZoneId.of("UTC"));
+
+  /** Parses {@code station}, {@code solar} and a zone, or several in this order. */
+  public static ZoneChoice parse(String text) {
+    if (text.equals("UTC")) {
+      return UTC;
+    }
+    var parts = new ArrayDeque<>(List.of(text.strip().split(" *, *", -1)));
+    boolean listed = "station".equals(parts.peek()) && parts.remove("station");
+    boolean solar = "solar".equals(parts.peek()) && parts.remove("solar");
+    return new ZoneChoice(listed, solar, parts.isEmpty() ? null : zone(String.join(",", parts)));
+  }
+
+  /** Parses one zone for all stations. */
+  public static ZoneId parseFixed(String name) {
+    return TimeExpression.zone(name).orElseThrow(() -> unknown(name, " or UTC"));
+  }
+
+  private static ZoneId zone(String name) {
+    return TimeExpression.zone(name).orElseThrow(() -> unknown(name, ", UTC, station or solar"));
+  }
+
+  private static InvalidQueryException unknown(String name, String otherValues) {
+    List<String> known = ZoneId.getAvailableZoneIds().stream().sorted().toList();
+    String city = "/" + name.toLowerCase(Locale.ROOT).replace(' ', '_');
+    String nearest =
+        known.stream()
+            .filter(id -> id.toLowerCase(Locale.ROOT).endsWith(city))
+            .findFirst()
+            .orElseGet(
+                () ->
+                    name.contains("/")
+                        ? Suggestions.nearest(name, known).get(0)
+                        : "America/Denver");
+    return new InvalidQueryException(
+        "zone: '%s' is not a time zone; use a name such as %s, an offset such as -07:00%s"
+            .formatted(name, nearest, otherValues));
+  }
+
+  /** Whether a text begins with {@code station} or {@code solar}; it may still be invalid. */
+  public static boolean dependsOnStation(String text) {
+    return text.strip().matches("(station|solar)( *,.*)?");
+  }
+
+  public boolean dependsOnStation() {
+    return listed || solar;
+  }
+
+  /**
+   * Throws {@link InvalidQueryException} if none applies.
+   *
+   * @param listedZone empty if unknown
+   * @param longitude NaN if unknown
+   */
+  public ZoneId of(StationKey station, String listedZone, double longitude) {
+    ZoneId own = listed ? valid(listedZone) : null;
+    if (own != null) {
+      return own;
+    }
+    if (solar && Math.abs(longitude) <= 180) {
+      return ZoneOffset.ofHours((int) Math.round(longitude / 15));
+    }
+    if (fixed == null) {
+      String text =
+          "station %s has no %s; put a station list that has it, or add a fallback as in station,America/Denver or station,solar,UTC"
+              .formatted(station, solar ? "longitude" : "time zone");
+      throw new InvalidQueryException(Notice.plain(Severity.ERROR, text).at("zone"));
+    }
+    return fixed;
+  }
+
+  /** Whether {@link #of} gives the fixed zone because the station has none of its own. */
+  public boolean fallsBack(String listedZone, double longitude) {
+    return dependsOnStation()
+        && !(listed && valid(listedZone) != null)
+        && !(solar && Math.abs(longitude) <= 180);
+  }
+
+  private static @Nullable ZoneId valid(String name) {
+    return name.isEmpty() ? null : TimeExpression.zone(name).orElse(null);
+  }
+}

@@ -1,5 +1,0 @@
-/** OGC API EDR 1.1: requests, collection metadata, and results as CoverageJSON and GeoJSON. */
-@NullMarked
-package org.mesohub.web.edr;
-
-import org.jspecify.annotations.NullMarked;

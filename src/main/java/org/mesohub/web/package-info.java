@@ -1,5 +1,0 @@
-/** Pure request parsing and response rendering for {@code http}, a package per interface. */
-@NullMarked
-package org.mesohub.web;
-
-import org.jspecify.annotations.NullMarked;

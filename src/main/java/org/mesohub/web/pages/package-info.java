@@ -1,5 +1,0 @@
-/** The web pages' data: a map at an instant ({@link Field}), a station's series and plot. */
-@NullMarked
-package org.mesohub.web.pages;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Clients' regular expressions, in Java's dialect at bounded cost. See {@link TextPattern}. */
-@NullMarked
-package org.mesohub.web.pattern;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Parses the URL of a climate report, and renders the report as a page or a workbook. */
-@NullMarked
-package org.mesohub.web.report;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/** Sorts and aggregates result rows as tables, and writes them. See {@link TableWriter}. */
-@NullMarked
-package org.mesohub.web.table;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,189 @@
+package org.mesohub.http.wire.mesonet;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.mesohub.http.wire.mesonet.LatestValuesHeap.KEYS;
+import static org.mesohub.http.wire.mesonet.LatestValuesHeap.STATIONS;
+
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import java.io.BufferedReader;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.mesohub.ChildJvm;
+import org.mesohub.format.ByteBuilder;
+import org.mesohub.http.wire.mesonet.MesonetRequest.Kind;
+import org.mesohub.http.wire.table.RowFunction;
+import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnBuilder;
+import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.ValueKind;
+
+class MesonetAnswerTest {
+  private static final long MARCH = 18_322 * Times.DAY; // 1 March 2020
+  private static final Column GAUGE = Column.decimal("precipitation_gauge_total", 0, "mm");
+
+  @Test
+  void longTextsCountForManyCellsWhileTheyAreHeld() {
+    Column reports = new Column("raw_report", "", 0, 0, "", ValueKind.TEXT);
+    MesonetRequest request =
+        MesonetRequest.parse(
+            Kind.NEAREST, MesonetRequest.params("attime=201803162200&vars=metar"), 0);
+    var answer = new MesonetAnswer(request, List.of());
+    answer.begin(List.of(reports), false);
+    answer.rows(
+        new ObservationBatch(
+            1,
+            List.of(new StationKey("1", "KSLC")),
+            new int[1],
+            new long[1],
+            List.of(
+                new ColumnVector.Texts(
+                    reports, 1, new byte[1], new int[1], new String[] {"X".repeat(32_000)}))),
+        0,
+        row -> List.of(),
+        new ByteBuilder(1_000),
+        Integer.MAX_VALUE);
+    // The arrays of the time and the sensor count as three rows.
+    assertThat(answer.cells()).isEqualTo(3 * 2 + 1_000);
+  }
+
+  @Test
+  @Tag("long")
+  void latestValuesOfManyVariablesTakeNoMoreMemoryThanIsCounted() throws Exception {
+    MesonetAnswer answer = LatestValuesHeap.emptyAnswer();
+    var out = new ByteBuilder(1_000);
+    LatestValuesHeap.fill(answer, out);
+    long chargedBytes = answer.cells() * RowFunction.CELL_BYTES;
+    assertThat(answer.cells()).isEqualTo(2L * STATIONS * LatestValuesHeap.VARIABLES.size());
+    assertThat(heldBytesInOwnJvm()).isPositive().isLessThan(2 * chargedBytes);
+    answer.tail(out, Map.of());
+    assertThat(answer.objects()).isEqualTo(STATIONS);
+  }
+
+  private static long heldBytesInOwnJvm() throws Exception {
+    Process jvm =
+        ChildJvm.withClassPath("-XX:+UseSerialGC", "-Xmx256m", LatestValuesHeap.class.getName())
+            .redirectError(ProcessBuilder.Redirect.INHERIT)
+            .start();
+    try (BufferedReader output = jvm.inputReader(StandardCharsets.UTF_8)) {
+      return Long.parseLong(output.readLine());
+    } finally {
+      jvm.destroyForcibly().waitFor();
+    }
+  }
+
+  @Test
+  void theRainOfAWeekExcludesTheReturnOfAGaugeFromAnOutage() {
+    String week = "start=202003110000&end=202003180000";
+    assertThat(afterOutage(request(Kind.PRECIPITATION, week)).getDouble("total_precip_value_1"))
+        .isEqualTo(3);
+    assertThat(
+            afterOutage(request(Kind.TIMESERIES, week + "&precip=1"))
+                .getJsonArray("precip_accumulated_set_1d"))
+        .last()
+        .isEqualTo(3.0);
+  }
+
+  /** The observations of a gauge that reads zero from 6 to 11 March, and gains 3 mm on the 15th. */
+  private static JsonObject afterOutage(MesonetRequest request) {
+    long lastAboveZero = MARCH + 5 * Times.DAY - Times.HOUR;
+    long[] times =
+        hours(30 * 24)
+            .filter(time -> request.readRange().contains(time) || time == lastAboveZero)
+            .toArray();
+    var levels = new ColumnBuilder(GAUGE, times.length);
+    for (int row = 0; row < times.length; row++) {
+      long day = 1 + (times[row] - MARCH) / Times.DAY;
+      levels.decimal(row, day < 6 ? 40 : day < 12 ? 0 : day < 15 ? 40 : 43, 0);
+    }
+    JsonArray found =
+        stations(request, List.of(batch(0, times, List.of(levels.vector(times.length)))));
+    return found.getJsonObject(0).getJsonObject("OBSERVATIONS");
+  }
+
+  @Test
+  void aStationHasTheSameResultsAloneAndAfterOthers() {
+    var random = new Random(1);
+    List<ObservationBatch> all =
+        IntStream.range(0, 8).mapToObj(i -> randomRows(i, random)).toList();
+    String range = "start=202003010000&end=202003100000";
+    for (MesonetRequest request :
+        List.of(
+            request(Kind.PRECIPITATION, range + "&pmode=intervals&all_reports=1"),
+            request(Kind.PRECIPITATION, "pmode=last&accum_hours=6,48&end=202003030000"),
+            request(Kind.STATISTICS, range + "&type=all"),
+            request(
+                Kind.STATISTICS,
+                "start=20200301&end=20200310&period=day&vars=wind_speed,wind_direction"))) {
+      var alone = new JsonArray();
+      all.forEach(one -> alone.addAll(stations(request, List.of(one))));
+      assertThat(stations(request, all)).hasSize(all.size()).isEqualTo(alone);
+    }
+  }
+
+  @Test
+  void climatologySkipsNoRowThatItNeeds() {
+    long[] times = hours(5 * 366 * 24).toArray();
+    for (int first : new int[] {1_01_0000, 1_31_2355, 2_29_0000, 3_01_0005, 12_31_2355}) {
+      var product = new Climatology(first, first);
+      for (int row = times.length - 1, next = times.length; row >= 0; row--) {
+        next = product.find(true, times, row, row + 1) == row ? row : next;
+        if (row % 97 == 0) {
+          assertThat(product.find(true, times, row, times.length)).isEqualTo(next);
+        }
+      }
+    }
+  }
+
+  private static MesonetRequest request(Kind kind, String query) {
+    return MesonetRequest.parse(
+        kind, MesonetRequest.params("network=1&" + query), MARCH + 99 * Times.DAY);
+  }
+
+  private static LongStream hours(int count) {
+    return LongStream.range(0, count).map(hour -> MARCH + hour * Times.HOUR);
+  }
+
+  private static ObservationBatch randomRows(int station, Random random) {
+    long[] times = hours(50 + random.nextInt(150)).toArray();
+    var vectors = new ArrayList<ColumnVector>();
+    for (Column column :
+        List.of(
+            GAUGE,
+            Column.decimal(PlainNames.PRECIPITATION, 3_600, "mm"),
+            Column.decimal("wind_speed", 0, "m/s"),
+            Column.decimal("wind_from_direction", 0, "deg"))) {
+      var cells = new ColumnBuilder(column, times.length);
+      for (int row = 0; row < times.length; row += 1 + random.nextInt(9) / 8) {
+        cells.decimal(row, random.nextInt(20), random.nextInt(2));
+      }
+      vectors.add(cells.vector(times.length));
+    }
+    return batch(station, times, vectors);
+  }
+
+  private static ObservationBatch batch(int station, long[] times, List<ColumnVector> vectors) {
+    return new ObservationBatch(
+        times.length, List.of(KEYS.get(station)), new int[times.length], times, vectors);
+  }
+
+  private static JsonArray stations(MesonetRequest request, List<ObservationBatch> batches) {
+    var answer = new MesonetAnswer(request, List.of());
+    var out = new ByteBuilder(1_000);
+    answer.head(out);
+    answer.begin(batches.get(0).columns().stream().map(ColumnVector::column).toList(), true);
+    batches.forEach(batch -> answer.rows(batch, 0, row -> List.of(), out, Integer.MAX_VALUE));
+    answer.tail(out, Map.of());
+    return new JsonObject(out.toString()).getJsonArray("STATION");
+  }
+}

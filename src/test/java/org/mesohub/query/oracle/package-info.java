@@ -1,2 +1,0 @@
-/** What queries must return, computed row by row and without any class of the product. */
-package org.mesohub.query.oracle;
