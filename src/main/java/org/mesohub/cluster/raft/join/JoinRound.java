@@ -137,11 +137,12 @@ final class JoinRound {
     FeatureLevels levels = membership.levels();
     responses.forEach((id, response) -> levels.told(id, response.getFeatureLevel()));
     List<String> older =
-        responses.keySet().stream()
-            .filter(id -> responses.get(id).getFeatureLevel() < FeatureLevels.MINIMUM)
+        responses.entrySet().stream()
+            .filter(one -> one.getValue().getFeatureLevel() < FeatureLevels.MINIMUM)
+            .map(Map.Entry::getKey)
             .toList();
     if (2 * older.size() >= membership.now().all().size()
-        || older.stream().anyMatch(id -> responses.get(id).getCurrent())) {
+        || older.stream().map(responses::get).anyMatch(GreetingAnswer::getCurrent)) {
       levels.refusal(older.get(0)).ifPresent(onOlderCluster);
     }
     older.forEach(responses::remove);
