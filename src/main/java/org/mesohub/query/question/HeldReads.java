@@ -37,10 +37,8 @@ import org.mesohub.weather.statistics.precipitation.Reports;
 
 /** Reads in which the values of a sender that reports only changes hold until their next one. */
 final class HeldReads {
-  /**
-   * How far the search for the values before a read goes back, step by step; then without limit.
-   */
-  private static final List<Long> LOOKBACK_MICROS = List.of(Day.MICROS, 32 * Day.MICROS);
+  /** Each step of the search for the values before a read is this much longer than the last. */
+  private static final int STEP_GROWTH = 16;
 
   private HeldReads() {}
 
@@ -67,7 +65,11 @@ final class HeldReads {
               TimeRange range = query.selection().range();
               boolean readsLatest = latest && where.isEmpty();
               return before(
-                      context, input, held, readsLatest ? range.toMicros() : range.fromMicros(), 0)
+                      context,
+                      input,
+                      new HeldValues(held),
+                      readsLatest ? range.toMicros() : range.fromMicros(),
+                      Day.MICROS)
                   .compose(
                       values ->
                           context
@@ -128,34 +130,34 @@ final class HeldReads {
         && (!Subject.isAmount(id) || Reports.hasCounter(List.of(id)));
   }
 
-  /** The last values before a time. */
+  /**
+   * Adds the last values before a time. It goes back step by step, and reads only the stations that
+   * still lack one.
+   */
   private static Future<HeldValues> before(
-      ReadContext context, Query query, Map<StationKey, Set<Column>> held, long micros, int step) {
-    var values = new HeldValues(held);
-    if (micros <= TimeRange.TIME_MIN_MICROS) {
+      ReadContext context, Query query, HeldValues values, long micros, long stepMicros) {
+    Map<StationKey, Set<Column>> lacking = values.lacking();
+    if (lacking.isEmpty() || micros <= TimeRange.TIME_MIN_MICROS) {
       return Future.succeededFuture(values);
     }
-    boolean isLast = step == LOOKBACK_MICROS.size();
-    long from =
-        isLast
-            ? TimeRange.TIME_MIN_MICROS
-            : Math.max(TimeRange.TIME_MIN_MICROS, micros - LOOKBACK_MICROS.get(step));
+    long from = micros - Math.min(stepMicros, micros - TimeRange.TIME_MIN_MICROS);
     Selection earlier =
         Selection.ALL
             .withRange(new TimeRange(from, micros))
             .withStations(
-                held.keySet().stream()
+                lacking.keySet().stream()
                     .map(key -> new StationSelector(key.network(), key.station()))
                     .toList());
+    var found = new HeldValues(lacking);
     return context
         .local()
         .query(query.toBuilder().selection(earlier).hint(ScanHint.BY_STATION).build())
-        .compose(result -> ResultDrain.into(result, batch -> values.begin(batch.rows())))
+        .compose(result -> ResultDrain.into(result, batch -> found.begin(batch.rows())))
         .compose(
-            done ->
-                isLast || !values.lacksValues()
-                    ? Future.succeededFuture(values)
-                    : before(context, query, held, micros, step + 1));
+            done -> {
+              values.addAll(found);
+              return before(context, query, values, from, (micros - from) * STEP_GROWTH);
+            });
   }
 
   /**

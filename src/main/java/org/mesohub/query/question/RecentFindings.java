@@ -16,6 +16,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
+import org.mesohub.support.concurrent.Futures;
 import org.mesohub.weather.check.Event;
 
 /**
@@ -58,15 +59,30 @@ final class RecentFindings {
   static Future<List<Event>> of(
       ReadContext context, Selection rows, String variant, Supplier<Future<List<Event>>> check) {
     Context eventLoop = Vertx.currentContext();
-    return key(context, rows, variant)
-        .compose(
-            key -> {
-              CompletableFuture<List<Event>> shared =
-                  CHECKS.computeIfAbsent(
-                      key, absent -> check.get().toCompletionStage().toCompletableFuture());
-              return Future.fromCompletionStage(shared, eventLoop)
-                  .onSuccess(events -> CHECKS.replace(key, shared, shared)) // weighs it again
-                  .onFailure(e -> CHECKS.remove(key, shared));
+    return key(context, rows, variant).compose(key -> shared(key, check, eventLoop));
+  }
+
+  /**
+   * A check reads through the request that began it, and ends with that request. So whoever has
+   * joined a check that fails runs its own.
+   */
+  static Future<List<Event>> shared(
+      String key, Supplier<Future<List<Event>>> check, Context eventLoop) {
+    var own = new CompletableFuture<List<Event>>();
+    CompletableFuture<List<Event>> running = CHECKS.putIfAbsent(key, own);
+    if (running != null) {
+      return Future.fromCompletionStage(running, eventLoop).recover(failure -> check.get());
+    }
+    return Futures.attempt(check::get)
+        .andThen(
+            events -> {
+              if (events.succeeded()) {
+                own.complete(events.result());
+                CHECKS.replace(key, own, own); // weighs it again
+              } else {
+                CHECKS.remove(key, own);
+                own.completeExceptionally(events.cause());
+              }
             });
   }
 

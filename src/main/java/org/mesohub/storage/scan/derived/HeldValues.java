@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
@@ -143,9 +144,24 @@ public final class HeldValues {
     }
   }
 
-  /** Whether a column that holds has no value yet. */
-  public boolean lacksValues() {
-    return stations.values().stream().anyMatch(one -> one.last.size() < one.quantities.size());
+  /** By station, the columns that hold and have no value yet, without their units. */
+  public Map<StationKey, Set<Column>> lacking() {
+    var lacking = new TreeMap<StationKey, Set<Column>>();
+    stations.forEach(
+        (key, station) -> {
+          var quantities = new HashSet<>(station.quantities);
+          quantities.removeAll(station.last.keySet());
+          if (!quantities.isEmpty()) {
+            lacking.put(key, quantities);
+          }
+        });
+    return lacking;
+  }
+
+  /** Takes the values that a search for the {@link #lacking} ones has found. */
+  public void addAll(HeldValues found) {
+    found.stations.forEach(
+        (key, station) -> Objects.requireNonNull(stations.get(key)).last.putAll(station.last));
   }
 
   /** A text that changes with the values that hold. */
