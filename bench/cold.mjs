@@ -26,10 +26,15 @@ process.on("exit", () => {
 for (const signal of ["SIGINT", "SIGTERM"]) process.on(signal, () => process.exit(1));
 
 const now = () => performance.now();
+/** @type {(...cells: unknown[]) => void} */
 const row = (...cells) => console.log(`| ${cells.join(" | ")} |`);
+/** @type {(...cells: string[]) => void} */
 const heading = (...cells) => console.log(`\n| ${cells.join(" | ")} |\n${"|---".repeat(cells.length)}|`);
 const load = () => os.loadavg()[0].toFixed(1);
 
+/** @typedef {{child: import("node:child_process").ChildProcess, port: number, log: string}} Node */
+
+/** @type {(jar: string, isBare: boolean, port: number, yaml: string) => Node} */
 function serve(jar, isBare, port, yaml) {
   const config = `${work}/${port}.yaml`;
   fs.writeFileSync(config, `data: ${work}/data/${port}\nlisten: 127.0.0.1:${port}\n${yaml}`);
@@ -42,10 +47,12 @@ function serve(jar, isBare, port, yaml) {
   return { child, port, log };
 }
 
+/** @type {(node: Node, signal?: NodeJS.Signals) => Promise<void>} */
 async function stop({ child }, signal = "SIGKILL") {
   if (child.kill(signal)) await once(child, "exit");
 }
 
+/** @type {(node: Node, target: string, options?: RequestInit) => Promise<string>} */
 async function ask({ port }, target, options) {
   const response = await fetch(`http://127.0.0.1:${port}${target}`, options);
   const text = await response.text();
@@ -53,6 +60,7 @@ async function ask({ port }, target, options) {
   return text;
 }
 
+/** @param {Node} node */
 async function ready(node) {
   const end = now() + 120_000;
   while ((await ask(node, "/health/ready").catch(() => null)) === null) {
@@ -61,7 +69,7 @@ async function ready(node) {
   }
 }
 
-/** Waits until the nodes together use less than half a core, which their warm-ups exceed. */
+/** @type {(nodes: Node[]) => Promise<void>} Waits until the nodes together use less than half a core, which their warm-ups exceed. */
 async function idle(nodes) {
   const ticks = () =>
     nodes
@@ -74,6 +82,7 @@ async function idle(nodes) {
   }
 }
 
+/** @param {keyof typeof jars} name */
 async function failover(name) {
   fs.rmSync(`${work}/data`, { recursive: true, force: true });
   const numbers = [1, 2, 3];
@@ -88,7 +97,8 @@ async function failover(name) {
   await idle(nodes);
   const metrics = await Promise.all(nodes.map((node) => ask(node, "/metrics")));
   const leader = nodes[metrics.findIndex((text) => /^mesohub_raft_is_leader\S* 1/m.test(text))];
-  const follower = nodes.find((node) => node !== leader);
+  const [follower] = nodes.filter((node) => node !== leader);
+  /** @type {{begin: number, end: number}[]} */
   const puts = [];
   let isWriting = true;
   const writers = Array.from({ length: 8 }, async (_, writer) => {
@@ -102,6 +112,7 @@ async function failover(name) {
       );
     }
   });
+  /** @param {number} after */
   const awaitPut = async (after) => {
     while (!puts.some((put) => put.end > after)) {
       if (now() - after > 60_000) throw new Error("no put has succeeded for a minute");
@@ -135,6 +146,7 @@ const QUESTIONS = [
   "/v2/stations/latest?network=demo",
 ].map((target) => (target.startsWith("/stats") ? `${target}&from=2024-06-01&to=2025-06-01` : target));
 
+/** @param {Node} node */
 async function pass(node) {
   const begin = now();
   for (const target of QUESTIONS) await ask(node, target, { headers: { "cache-control": "no-cache" } });
@@ -143,6 +155,7 @@ async function pass(node) {
 
 async function storeSample() {
   fs.rmSync(`${work}/data`, { recursive: true, force: true });
+  /** @param {string[]} args */
   const mesohub = (...args) => execFileSync("java", ["-XX:TieredStopAtLevel=1", "-jar", jars.old, ...args], { stdio: "pipe" });
   const node = serve(jars.old, true, base, "tuning: {warmUp: false}");
   mesohub("generate", "--mesonet", "--to", "2025-06-01", "-o", `${work}/files`);
@@ -155,6 +168,7 @@ async function storeSample() {
   fs.renameSync(`${work}/data`, `${work}/sample`);
 }
 
+/** @type {(name: keyof typeof jars, isBare: boolean) => Promise<void>} */
 async function queries(name, isBare) {
   fs.rmSync(`${work}/data`, { recursive: true, force: true });
   fs.cpSync(`${work}/sample`, `${work}/data`, { recursive: true });
@@ -162,7 +176,7 @@ async function queries(name, isBare) {
   const node = serve(jars[name], isBare, base, "");
   await ready(node);
   const start = now() - begin;
-  const rss = /VmRSS:\s+(\d+)/.exec(fs.readFileSync(`/proc/${node.child.pid}/status`, "utf8"))[1] / 1024;
+  const rss = Number(/VmRSS:\s+(\d+)/.exec(fs.readFileSync(`/proc/${node.child.pid}/status`, "utf8"))?.[1]) / 1024;
   const first = await pass(node);
   let next = 0;
   for (let i = 0; i < 10; i++) next += await pass(node);
@@ -172,7 +186,10 @@ async function queries(name, isBare) {
 
 if (only !== "queries") {
   heading("jar", "kill to first put, ms", "slowest put, ms", "puts in 3 s", "load");
-  for (let round = 0; round < rounds; round++) for (const name of ["old", "new"]) await failover(name);
+  for (let round = 0; round < rounds; round++) {
+ await failover("old");
+ await failover("new");
+}
 }
 if (only !== "failover") {
   await storeSample();

@@ -26,7 +26,7 @@ class TestReportTest {
   private boolean accepts(String tests, boolean strict, String... expected) throws Exception {
     Files.writeString(
         folder.resolve("TEST-a.xml"),
-        "<testsuite name='org.mesohub.query.cache.CacheIT' time='1.5'>" + tests + "</testsuite>");
+        "<testsuite name='org.mesohub.cache.CacheIT' time='1.5'>" + tests + "</testsuite>");
     var report = new TestReport();
     report.read(folder);
     return report.print(new PrintStream(printed, true, UTF_8), List.of(expected), strict);

@@ -96,7 +96,7 @@ final class PrivateParts {
     // rows.
     boolean isDeletable = held.size() == variables && !grants.contains(Grant.JOINT);
     return Optional.of(
-        "the copy of %1$s at %2$s holds private parts (%3$s), which release 0.5.0 lets its users read: %4$saccept that with mesohub peer share %2$s %1$s --allow %5$s"
+        "the copy of %1$s at %2$s holds private parts (%3$s), which its users can read if it runs 0.5.0: %4$saccept that with mesohub peer share %2$s %1$s --allow %5$s"
             .formatted(
                 network,
                 partner,

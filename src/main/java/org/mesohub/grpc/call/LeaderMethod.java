@@ -105,6 +105,7 @@ public record LeaderMethod(@Nullable Right right, boolean changes, int staleness
           change(V1 + "SettingsService/Copy", Right.ADMIN),
           change(V1 + "SettingsService/CreateToken", Right.ADMIN),
           change(V1 + "SettingsService/Publish", Right.ADMIN),
+          change(V1 + "SettingsService/Disclose", Right.ADMIN),
           change(V1 + "SettingsService/SetSite", Right.ADMIN),
           change(V1 + "SettingsService/ResumeAccess", Right.ADMIN),
           change(V1 + "SettingsService/Reclaim", Right.ADMIN),

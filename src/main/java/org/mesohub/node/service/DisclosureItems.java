@@ -57,6 +57,10 @@ record DisclosureItems(NetworkContents contents, Function<String, List<String>> 
                       .variables().stream()
                           .filter(one -> Sensitivity.of(one) == Sensitivity.WEATHER))
               .forEach(one -> set(withheld, one, !shows));
+          if (!shows) {
+            // A logger's values may also be stored under their heading.
+            shown.removeIf(own -> headings.apply(own).stream().anyMatch(withheld::contains));
+          }
           continue;
         }
         if (kind == Sensitivity.INDOOR && indoor && !shows) {

@@ -130,13 +130,13 @@ public class ObservationApiIT {
     FakeNode.Put put = port.node.puts.get(0);
     assertThat(put.options)
         .isEqualTo(
-            PutOptions.builder("f.gz")
+            PutOptions.builder("anonymous")
+                .source("f.gz")
                 .token(new PutOptions.Token("c", 4))
                 .licence("CC0-1.0")
                 .defaultNetwork("8")
                 .format("mesowest")
                 .dryRun(true)
-                .principal("anonymous")
                 .build()
                 .toBuilder()
                 .caller("127.0.0.1")

@@ -149,7 +149,7 @@ public final class IngestWorld implements ChunkStore, ReplicatedLog, RejectStore
   }
 
   public static PutInfo info(PutOptions.@Nullable Token token, String source, String content) {
-    var options = PutOptions.builder(source).token(token).principal("somebody").build();
+    var options = PutOptions.builder("somebody").source(source).token(token).build();
     ChunkId hash = ChunkId.of(content.getBytes(java.nio.charset.StandardCharsets.UTF_8));
     return new PutInfo(
         "P".repeat(26),

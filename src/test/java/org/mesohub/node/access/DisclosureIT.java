@@ -521,4 +521,26 @@ class DisclosureIT {
 
     assertThat(visitor(ops).ok("get")).contains("15.6").doesNotContain("T01890156", "18.9", "21.1");
   }
+
+  @Test
+  void a_withheld_variable_takes_the_column_of_its_heading_with_it() throws Exception {
+    Client ops = start("lab", OPS);
+    ops.ok(
+        "put - --network=farm --zone=UTC --accept",
+        """
+        "TOA5","MAST","CR1000","1","Std.22","CPU:mast.CR1","1","Table"
+        "TIMESTAMP","RECORD","T2m","Pond"
+        "TS","RN","Deg C",""
+        "","","Avg","Avg"
+        "2016-01-09 15:30:00",0,0.711,42.5
+        "2016-01-09 15:40:00",1,0.812,42.6
+        """);
+    ops.ok("access publish farm");
+    ops.ok("access show farm unknown");
+    assertThat(visitor(ops).ok("get")).contains("air_temperature", "T2m", "0.711");
+
+    ops.ok("access withhold farm air_temperature");
+
+    assertThat(visitor(ops).ok("get")).contains("42.5").doesNotContain("0.711");
+  }
 }

@@ -28,7 +28,7 @@ class ArchivingPutSessionTest {
     var objects =
         fake(ObjectApi.class, arguments -> kept.add(((ObjectApi.Wanted) arguments[0]).id()));
     var rows = fake(PutSession.class, arguments -> {});
-    var options = PutOptions.builder("evening feed").principal("me").build();
+    var options = PutOptions.builder("me").source("evening feed").build();
     var put =
         new ArchivingPutSession(
             objects,
@@ -57,7 +57,7 @@ class ArchivingPutSessionTest {
     var rows = answering(PutSession.class, (method, arguments) -> outcome.future());
     var put =
         new ArchivingPutSession(
-            objects, PutOptions.builder("s").token(token).principal("me").build(), named -> rows);
+            objects, PutOptions.builder("me").source("s").token(token).build(), named -> rows);
     put.bytes(new byte[1], 0, 1);
     Future<PutOutcome> told = put.finish();
     if (clientGoes) {

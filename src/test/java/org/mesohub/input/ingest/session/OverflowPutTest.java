@@ -141,7 +141,7 @@ class OverflowPutTest implements Overflow {
   }
 
   private static PutOptions options(PutOptions.@Nullable Token token, boolean passedOn) {
-    return PutOptions.builder("").token(token).principal("somebody").passedOn(passedOn).build();
+    return PutOptions.builder("somebody").token(token).passedOn(passedOn).build();
   }
 
   /** Rows of one station, one a minute, ascending. */

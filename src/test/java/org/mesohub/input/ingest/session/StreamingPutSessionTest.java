@@ -48,10 +48,7 @@ class StreamingPutSessionTest {
   private static final int SPILLED_ROWS = 100_000;
   private static final Duration LONG = Duration.ofMinutes(1);
   private static final PutOptions WITH_TOKEN =
-      PutOptions.builder("s")
-          .token(new PutOptions.Token("client", 1))
-          .principal("somebody")
-          .build();
+      PutOptions.builder("somebody").source("s").token(new PutOptions.Token("client", 1)).build();
 
   /** Too many to be read without a worker. */
   private static final ObservationBatch ROWS =

@@ -488,7 +488,7 @@ class WithdrawalTest {
     var hints =
         new PutOptions.Hints(
             DATE, null, "", new ReadSettings("", "", "", 0, 0, replace, "", replace));
-    return PutOptions.builder(source).dryRun(dryRun).principal("somebody").hints(hints).build();
+    return PutOptions.builder("somebody").source(source).dryRun(dryRun).hints(hints).build();
   }
 
   private PutOutcome put(String source, String text) throws Exception {

@@ -53,9 +53,9 @@ class SharedSourcesTest {
     List<CompletableFuture<PutOutcome>> outcomes = new ArrayList<>();
     for (Put put : puts) {
       PutOptions options =
-          PutOptions.builder(put.source)
+          PutOptions.builder(put.principal)
+              .source(put.source)
               .licence(put.licence)
-              .principal(put.principal)
               .build()
               .toBuilder()
               .series(put.source.equals(OF_SERIES) ? new PutOptions.Series() : null)

@@ -103,7 +103,7 @@ final class UndoWorld implements AutoCloseable {
   }
 
   private PutInfo info(String source, String format) {
-    var options = PutOptions.builder(source).principal("feed").build();
+    var options = PutOptions.builder("feed").source(source).build();
     return new PutInfo(
         "P" + ++puts,
         options,

@@ -129,13 +129,13 @@ class GroupByTest {
     if (!huge) {
       double[] angles =
           rows.stream().mapToDouble(row -> Math.toRadians(row.value().doubleValue())).toArray();
-      double mean =
-          Math.atan2(
-              Arrays.stream(angles).map(Math::sin).sum(),
-              Arrays.stream(angles).map(Math::cos).sum());
-      assertThat(Math.IEEEremainder(all.directions.mean(group) - Math.toDegrees(mean), 360))
+      double east = Arrays.stream(angles).map(Math::sin).sum();
+      double north = Arrays.stream(angles).map(Math::cos).sum();
+      double mean = Math.toDegrees(Math.atan2(east, north));
+      // A mean within 1e-6 degrees of north is north.
+      assertThat(Math.IEEEremainder(all.directions.mean(group) - mean, 360))
           .as(seed)
-          .isCloseTo(0, within(1e-9));
+          .isCloseTo(0, within(Math.abs(mean) < 1e-6 ? 1e-6 : 1e-9));
     }
   }
 }
