@@ -302,7 +302,12 @@ public final class Principals implements Authenticator {
    * @param token null when none was sent
    */
   public String demand(@Nullable String token, Right right) {
-    Principal principal = authorize(header(token), right);
+    Principal principal = authenticate(header(token));
+    if (principal.isAnonymous()) {
+      authorize(header(token), right);
+    } else {
+      demand(principal, right);
+    }
     return principal.isAnonymous() ? "" : principal.name();
   }
 

@@ -110,7 +110,8 @@ class LeakCheckIT {
     }
 
     assertThat(unchecked)
-        .as("without LeakCheck; only nodes that crash, fail to start or are stubs are exempt")
+        .as(
+            "without LeakCheck; only nodes that crash, fail to start, are stubs or of a release are exempt")
         .containsOnly(
             "DeploymentIT",
             "DiskFailureIT",
@@ -118,6 +119,7 @@ class LeakCheckIT {
             "HaltingNode",
             "PutIT",
             "RecoveryRig",
+            "Site",
             "StartFailuresIT");
   }
 

@@ -100,7 +100,7 @@ class RetentionIT {
   private static double counted(NodeFixture node, String what) {
     return node.page("/metrics")
         .lines()
-        .filter(line -> line.startsWith("mesohub_upkeep_" + what + "_total"))
+        .filter(line -> line.startsWith("mesohub_maintenance_" + what + "_total"))
         .mapToDouble(line -> Double.parseDouble(line.substring(line.lastIndexOf(' ') + 1)))
         .sum();
   }

@@ -54,9 +54,7 @@ record DisclosedEdits(StationEdits edits, Disclosures disclosures) implements St
   /** False for a rule whose variables are all withheld. */
   private boolean coversShown(Edit edit) {
     return !(edit.change() instanceof Change.Rule rule)
-        || Target.of(rule).variables().stream()
-            .anyMatch(
-                id -> id.equals(Target.ALL) || disclosures.shows(edit.station().network(), id));
+        || Target.of(rule).coversAny(disclosures.of(edit.station().network())::shows);
   }
 
   /** The text of a withdrawn edit is no longer public. */

@@ -30,6 +30,8 @@ import org.mesohub.observation.station.Disclosure;
 import org.mesohub.observation.station.Disclosures;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.AnswerHeader;
+import org.mesohub.storage.scan.GaugeCell;
+import org.mesohub.storage.scan.GaugeRules;
 import org.mesohub.storage.scan.HistoryColumns;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.ScanHint;
@@ -49,6 +51,7 @@ final class DisclosedResult extends ForwardingResult {
   private final AnswerHeader header;
   private final Map<Disclosure, Withheld> byDisclosure = new ConcurrentHashMap<>();
   private final Withheld everything;
+  private final Map<List<String>, String> gaugeCells = new ConcurrentHashMap<>();
 
   /** The columns that a network withholds. */
   private static final class Withheld {
@@ -110,6 +113,7 @@ final class DisclosedResult extends ForwardingResult {
   private static boolean hasValues(Column column) {
     return !ScanHint.Sums.isSum(column)
         && !MARKS.contains(column)
+        && !column.equals(GaugeRules.COLUMN)
         && !column.equals(HistoryColumns.DELETED);
   }
 
@@ -188,7 +192,7 @@ final class DisclosedResult extends ForwardingResult {
             .distinct()
             .flatMap(one -> one.columns.stream())
             .collect(Collectors.toSet());
-    if (affected.isEmpty() && kept.size() == all.size()) {
+    if (affected.isEmpty() && kept.size() == all.size() && !kept.contains(GaugeRules.COLUMN)) {
       return batch;
     }
     IntFunction<Withheld> ofRow = row -> byStation.get(rows.station()[row]);
@@ -199,6 +203,13 @@ final class DisclosedResult extends ForwardingResult {
       if (MARKS.contains(column) && cells instanceof ColumnVector.Texts marks) {
         boolean[] withheld = where(rows, row -> !ofRow.apply(row).columns.isEmpty());
         columns.add(rewrite(marks, withheld, (row, text) -> ofRow.apply(row).without(text)));
+      } else if (column.equals(GaugeRules.COLUMN) && cells instanceof ColumnVector.Texts rules) {
+        IntFunction<String> network = row -> rows.stationAt(row).network();
+        columns.add(
+            rewrite(
+                rules,
+                where(rows, rules::isPresent),
+                (row, text) -> shownRules(network.apply(row), text)));
       } else if (kept.contains(column)) {
         columns.add(
             affected.contains(column)
@@ -208,6 +219,16 @@ final class DisclosedResult extends ForwardingResult {
     }
     return new AnswerBatch(
         rows.withColumns(columns), batch.flags(), batch.origins(), batch.origin(), batch.sources());
+  }
+
+  /** Totals need the rules and the instrument of a gauge, but no rule of a withheld variable. */
+  private String shownRules(String network, String cell) {
+    return blank.contains(network)
+        ? ""
+        : gaugeCells.computeIfAbsent(
+            List.of(network, cell),
+            key ->
+                GaugeCell.only(cell, target -> target.coversAny(disclosures.of(network)::shows)));
   }
 
   private static boolean[] where(ObservationBatch rows, IntPredicate test) {

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -217,6 +218,11 @@ public record Target(
                     || (includes(id) && VariableDictionary.variable(id).isPresent()))
         .distinct()
         .toList();
+  }
+
+  /** Whether one of its variables passes a test. {@link #ALL} always does. */
+  public boolean coversAny(Predicate<String> test) {
+    return variable.equals(ALL) || variables().stream().anyMatch(test);
   }
 
   private boolean includes(String other) {

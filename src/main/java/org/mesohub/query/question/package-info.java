@@ -1,4 +1,4 @@
-/** Reads that compute from another read: {@link DerivedReads} and {@link StatisticsPlan}. */
+/** Questions, their division among owners, and the reads that answer them. See {@link Answerer}. */
 @NullMarked
 package org.mesohub.query.question;
 

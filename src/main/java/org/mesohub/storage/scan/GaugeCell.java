@@ -5,6 +5,8 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.rules.Target;
@@ -76,6 +78,13 @@ public record GaugeCell(List<Rule> rules, @Nullable Instrument instrument) {
       }
     }
     return new GaugeCell(List.copyOf(rules), instrument);
+  }
+
+  /** The text of a cell with only the rules for some targets. */
+  public static String only(String text, Predicate<Target> kept) {
+    return text.lines()
+        .filter(line -> line.startsWith(INSTRUMENT) || kept.test(rule(line).target()))
+        .collect(Collectors.joining("\n"));
   }
 
   private static Rule rule(String line) {

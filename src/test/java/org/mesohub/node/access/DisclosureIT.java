@@ -543,4 +543,25 @@ class DisclosureIT {
 
     assertThat(visitor(ops).ok("get")).contains("42.5").doesNotContain("0.711");
   }
+
+  @Test
+  void totals_of_rain_apply_the_rules_of_their_gauge_for_every_reader() throws Exception {
+    Client ops = start("lab", OPS);
+    ops.ok(
+        "put - --network=farm",
+        """
+        station,time,precipitation_since_0000_utc[mm],private_pump[mm]
+        A,2024-05-01T01:00Z,0,1
+        A,2024-05-01T02:00Z,2,1
+        A,2024-05-01T03:00Z,9,1
+        A,2024-05-01T04:00Z,10,1
+        """);
+    ops.ok("adjust -s farm/A -v rain --gain=3 --reason=funnel --from=2024-05-01T03:00Z");
+    ops.ok("adjust -s farm/A -v private_pump --gain=2 --reason=pump");
+    ops.ok("access publish farm");
+
+    String total =
+        "stats -v precipitation --every=day --zone=UTC -f csv --from=2024-05-01 --to=2024-05-02";
+    assertThat(visitor(ops).ok(total)).contains("farm,A").isEqualTo(ops.ok(total));
+  }
 }

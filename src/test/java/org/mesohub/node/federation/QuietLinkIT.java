@@ -87,7 +87,7 @@ class QuietLinkIT {
     assertThat(all.run("farm", "peer status")).contains("quiet, ").doesNotContain("out of date");
     assertThat(all.run("farm", "status")).doesNotContain("behind hub");
     assertThat(new HttpProbe(all.node("farm").port()).get("/metrics").text())
-        .containsPattern("mesohub_peers?_current\\{.*hub.*} 1");
+        .containsPattern("mesohub_peer_digest_fresh\\{.*hub.*} 1");
   }
 
   @ParameterizedTest

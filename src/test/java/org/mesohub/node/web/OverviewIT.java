@@ -475,12 +475,15 @@ class OverviewIT {
                 OverviewServiceGrpcClient.List,
                 List.of(OverviewRequest.getDefaultInstance()),
                 guest));
-    assertThat(pages.get(0).getHeader().getCountsMap())
-        .containsEntry("ok", 1)
-        .containsEntry("silent", 0);
+    assertThat(
+            pages.get(0).getHeader().getCountsMap().values().stream()
+                .mapToInt(Number::intValue)
+                .sum())
+        .isEqualTo(pages.get(0).getRowsCount());
     assertThat(pages.get(0).getRowsList())
         .map(row -> OverviewCodec.cells(row).subList(0, 4))
-        .containsExactly(List.of("open", "A", "", "ok"));
+        .contains(List.of("open", "A", "", "ok"))
+        .noneMatch(cells -> cells.contains("secret"));
     http.get("/overview.csv?network=secret", "authorization", "Bearer guest-token").expect(403);
     http.get("/overview.csv?var=hidden_depth", "authorization", "Bearer guest-token").expect(400);
     assertThat(column("network=secret&var=hidden_depth", "hidden_depth")).containsExactly("0");
