@@ -302,12 +302,8 @@ public final class Principals implements Authenticator {
    * @param token null when none was sent
    */
   public String demand(@Nullable String token, Right right) {
-    Principal principal = authenticate(header(token));
-    if (principal.isAnonymous()) {
-      authorize(header(token), right);
-    } else {
-      demand(principal, right);
-    }
+    Principal principal = authorize(header(token), right);
+    demand(authenticate(header(token)), right); // the token's own, not that of a visitor
     return principal.isAnonymous() ? "" : principal.name();
   }
 
