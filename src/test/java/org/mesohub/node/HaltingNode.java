@@ -1,5 +1,6 @@
 package org.mesohub.node;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.vertx.core.Future;
 import java.nio.file.Path;
 import java.util.Collection;
@@ -9,6 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cluster.raft.ReplicatedLog;
 import org.mesohub.node.host.SystemClock;
+import org.mesohub.proto.internal.v1.Entry;
 import org.mesohub.storage.segment.ChunkId;
 import org.mesohub.storage.store.ChunkStore;
 
@@ -77,10 +79,22 @@ final class HaltingNode {
     return step.onComplete(done -> halt());
   }
 
+  /** A node also writes entries of its own, at times that a test cannot know. */
+  private static boolean isPut(byte[] entry) {
+    try {
+      return Entry.parseFrom(entry).hasCommitRows();
+    } catch (InvalidProtocolBufferException e) {
+      throw new IllegalArgumentException(e);
+    }
+  }
+
   private ReplicatedLog log(ReplicatedLog log) {
     return new ReplicatedLog() {
       @Override
       public Future<byte[]> submit(byte[] entry) {
+        if (!isPut(entry)) {
+          return log.submit(entry);
+        }
         if (isNow(Moment.BEFORE_ENTRY)) {
           halt();
         }
