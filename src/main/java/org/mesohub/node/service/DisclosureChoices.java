@@ -25,7 +25,7 @@ import org.mesohub.storage.scan.Selection;
  * Chooses what networks show outside the organisation. Blocks; call it on the leader.
  *
  * @param federated lists the stations of partners too
- * @param onReview is told the names of a network whose choices an administrator has seen
+ * @param onReview receives the names of a network whose choices an administrator has seen
  */
 public record DisclosureChoices(
     Settings settings,

@@ -9,8 +9,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * How much of the catalogue the releases of other nodes can read, as each has told last. A level
- * holds while its node is away: a release changes only with a start, at which it is told anew.
- * Thread-safe.
+ * holds while its node is away: a release changes only with a start, at which the level is reported
+ * again. Thread-safe.
  */
 public final class FeatureLevels {
   private static final Logger LOG = LoggerFactory.getLogger(FeatureLevels.class);

@@ -4,7 +4,7 @@ import java.util.BitSet;
 import org.mesohub.observation.ColumnVector;
 
 /**
- * What the header says of a block without decoding it, and its parts, each decoded anew at every
+ * What the header says of a block without decoding it, and its parts, each decoded again at every
  * call.
  */
 public interface Block {

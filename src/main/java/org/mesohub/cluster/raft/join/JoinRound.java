@@ -44,7 +44,7 @@ final class JoinRound {
   private volatile String lastError = "";
 
   /**
-   * @param onOlderCluster is told the refusal if a round finds that the cluster depends on members
+   * @param onOlderCluster receives the refusal if a round finds that the cluster depends on members
    *     whose release is too old
    */
   JoinRound(
