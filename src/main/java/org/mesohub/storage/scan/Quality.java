@@ -24,6 +24,11 @@ public enum Quality {
    */
   public static final Column ADJUSTED = Column.text("adjusted");
 
+  /** The quality of a client's read that names none: the reviewed record, unless it is raw. */
+  public static Quality byDefault(boolean raw) {
+    return raw ? KEEP : REMOVE;
+  }
+
   /** Whether the result of a query for these variables has {@link #FAILED_CHECKS}. */
   public boolean marks(List<String> variables) {
     return this == MARK || (this == REMOVE && variables.contains(FAILED_CHECKS.variable()));

@@ -17,6 +17,9 @@ public final class StationZones {
   /** The option {@code zone} that chooses as {@link #recordedOrUtc} does. */
   public static final String RECORDED_OR_UTC = "station,UTC";
 
+  /** The option {@code zone} that gives each station its own days. */
+  public static final String OWN = ZoneChoice.OWN;
+
   /** The word in the basis of a station whose zone changed in the range. */
   public static final String ASSUMED = "zone_assumed";
 

@@ -22,10 +22,16 @@ import org.mesohub.storage.scan.Suggestions;
 public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) {
   public static final ZoneChoice UTC = new ZoneChoice(false, false, ZoneId.of("UTC"));
 
+  /** The option {@code zone} that gives each station its own days. */
+  public static final String OWN = "station";
+
   /** Parses {@code station}, {@code solar} and a zone, or several in this order. */
   public static ZoneChoice parse(String text) {
     if (text.equals("UTC")) {
       return UTC;
+    }
+    if (text.strip().equals(OWN)) {
+      return new ZoneChoice(true, true, UTC.fixed);
     }
     var parts = new ArrayDeque<>(List.of(text.strip().split(" *, *", -1)));
     boolean listed = "station".equals(parts.peek()) && parts.remove("station");
