@@ -154,7 +154,6 @@ class ArchitectureTest {
           "node.upkeep.damage",
           "storage.scan.aggregate",
           "storage.scan.derived",
-          "storage.scan.grid",
           "weather.statistics.index",
           "weather.statistics.precipitation",
           "weather.statistics.time");
@@ -211,7 +210,6 @@ class ArchitectureTest {
           "LocalNode.peerVersions/1",
           "LocalNode.reaching/1",
           "LocalNode.redirecting/0",
-          "LocalNode.split/1",
           "LocalNode.withoutEarlierValues/1",
 
           // The count of the local rows is not that of the whole result, which is unknown.

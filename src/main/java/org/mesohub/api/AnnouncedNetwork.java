@@ -5,6 +5,7 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.routing.Grant;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Disclosure;
 import org.mesohub.observation.station.NetworkDescription;
 
@@ -15,6 +16,8 @@ import org.mesohub.observation.station.NetworkDescription;
  * @param peer the peer that announces it, which may be a hub
  * @param former the names that it had before its owner renamed it
  * @param disclosure what every reader outside the organisation gets; null if the peer has not said
+ * @param ruled contains the days for which the peer, or a cluster behind it, has flags or
+ *     adjustments but no rows; null for none
  */
 public record AnnouncedNetwork(
     String network,
@@ -22,7 +25,8 @@ public record AnnouncedNetwork(
     Set<Grant> grants,
     NetworkDescription description,
     List<String> former,
-    @Nullable Disclosure disclosure) {
+    @Nullable Disclosure disclosure,
+    @Nullable TimeRange ruled) {
   public AnnouncedNetwork {
     // The stored announcements of 0.4.0 have none.
     former = Objects.requireNonNullElse(former, List.of());

@@ -101,14 +101,6 @@ public interface FederationApi {
   Future<AnswerStream> answer(RelayedQuery query, @Nullable String caller, Reach reach);
 
   /**
-   * Plans a peer's query for statistics, within the networks that it may read. Fails as {@link
-   * #answer}, and as INVALID unless each network's rows are at one cluster.
-   */
-  default Future<SplitRead> split(RelayedQuery query, @Nullable String caller, Reach reach) {
-    return Future.failedFuture(ApiException.invalid("statistics: query the rows instead"));
-  }
-
-  /**
    * Returns a text that changes with anything that can change a peer's read of a selection, here or
    * at a cluster behind this one. Only its hash may leave the node. Fails as {@link #answer}, and
    * as UNAVAILABLE if such a cluster has no tag.

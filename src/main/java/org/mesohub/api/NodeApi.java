@@ -5,7 +5,6 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
@@ -114,11 +113,6 @@ public interface NodeApi {
   /** Whether the current digests would route a query of this selection to a peer. */
   default Future<Boolean> asksPeers(Selection selection) {
     return Future.succeededFuture(false);
-  }
-
-  /** Plans a query that needs peers; empty unless each network's rows are at one cluster. */
-  default Future<Optional<SplitRead>> split(Query query) {
-    return Future.succeededFuture(Optional.empty());
   }
 
   /** The selected networks of which the caller gets no values of earlier versions or commits. */

@@ -22,6 +22,9 @@ public interface Validator {
   /** Keeps the result out of the cache, because it depends on more than the tag covers. */
   void discard();
 
+  /** Takes the outcomes of a result that was made without beginning the read. */
+  default void observe(List<PeerOutcome> outcomes) {}
+
   /** One tag for several; empty if one of them is. */
   static Future<String> join(List<Future<String>> tags) {
     return Future.all(tags)

@@ -8,7 +8,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
@@ -35,7 +34,6 @@ import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutSession;
 import org.mesohub.api.Reach;
 import org.mesohub.api.ResultDrain;
-import org.mesohub.api.SplitRead;
 import org.mesohub.api.StationEdits;
 import org.mesohub.api.access.NetworkView;
 import org.mesohub.api.routing.Scope;
@@ -357,18 +355,6 @@ record FederatedNode(
             .confirmDigests(reach.deadlineNanos())
             .map(passed -> federation.reads().peerVersions())
         : Future.succeededFuture(federation.reads().peerVersions());
-  }
-
-  @Override
-  public Future<Optional<SplitRead>> split(Query query) {
-    return query.history() || query.asOfCommit() != 0 || redirects || reach.scope() == Scope.LOCAL
-        ? Future.succeededFuture(Optional.empty())
-        : resolved(query)
-            .compose(
-                meant ->
-                    warnings(meant.selection()).needRows()
-                        ? Future.succeededFuture(Optional.empty())
-                        : federation.reads().split(local, meant, reach, observer));
   }
 
   @Override

@@ -44,7 +44,6 @@ import org.mesohub.api.RelayedList;
 import org.mesohub.api.RelayedObject;
 import org.mesohub.api.RelayedObjects;
 import org.mesohub.api.RelayedQuery;
-import org.mesohub.api.SplitRead;
 import org.mesohub.api.routing.About;
 import org.mesohub.api.routing.AccessRules;
 import org.mesohub.api.routing.Choice;
@@ -605,12 +604,6 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
   @Override
   public Future<AnswerStream> answer(RelayedQuery relayed, @Nullable String caller, Reach reach) {
     return queryHandler.serve(
-        relayed, caller, reach, reads().forwarder(), started(publisher)::filter);
-  }
-
-  @Override
-  public Future<SplitRead> split(RelayedQuery relayed, @Nullable String caller, Reach reach) {
-    return queryHandler.split(
         relayed, caller, reach, reads().forwarder(), started(publisher)::filter);
   }
 

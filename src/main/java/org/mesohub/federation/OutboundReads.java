@@ -3,7 +3,6 @@ package org.mesohub.federation;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -14,7 +13,6 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.Reach;
-import org.mesohub.api.SplitRead;
 import org.mesohub.api.routing.PeerView;
 import org.mesohub.api.routing.Ticket;
 import org.mesohub.federation.digest.DigestBarrier;
@@ -99,17 +97,6 @@ record OutboundReads(
   Future<PreparedRead> prepare(
       NodeApi from, Query query, Order order, Reach reach, Consumer<FanOutPlan> observer) {
     return plan(from, query, order, reach.cancelledBy(action -> {}), observer);
-  }
-
-  /** See {@link NodeApi#split}. */
-  Future<Optional<SplitRead>> split(
-      NodeApi from, Query query, Reach reach, Consumer<FanOutPlan> observer) {
-    return endQuiet(query.selection(), reach)
-        .compose(
-            fresh ->
-                forwarder.split(
-                    newRequest(from, query, Order.KEYS, reach), publisher::filter, observer))
-        .map(split -> split.filter(one -> !one.peerNetworks().isEmpty()));
   }
 
   private Future<PreparedRead> plan(

@@ -6,6 +6,7 @@ import java.util.List;
 import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.settings.Partner;
 import org.mesohub.api.settings.StoredDisclosures;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Disclosure;
 import org.mesohub.observation.station.NetworkDescription;
 import org.mesohub.proto.v1.Announcement;
@@ -21,6 +22,14 @@ public final class AnnouncementCodec {
       message.addShares(Partner.share(one.network(), one.grants()));
       one.former()
           .forEach(name -> message.addFormerNamesBuilder().setName(name).setNetwork(one.network()));
+      TimeRange ruled = one.ruled();
+      if (ruled != null) {
+        message
+            .addRuledBuilder()
+            .setNetwork(one.network())
+            .setFromUs(ruled.fromMicros())
+            .setToUs(ruled.toMicros());
+      }
       Disclosure disclosure = one.disclosure();
       if (disclosure != null) {
         message.addDisclosures(StoredDisclosures.write(one.network(), disclosure));
@@ -39,6 +48,10 @@ public final class AnnouncementCodec {
     message
         .getDisclosuresList()
         .forEach(one -> disclosures.put(one.getNetwork(), StoredDisclosures.read(one)));
+    var ruled = new HashMap<String, TimeRange>();
+    message.getRuledList().stream()
+        .filter(one -> one.getFromUs() < one.getToUs())
+        .forEach(one -> ruled.put(one.getNetwork(), new TimeRange(one.getFromUs(), one.getToUs())));
     var former = new HashMap<String, List<String>>();
     message
         .getFormerNamesList()
@@ -56,7 +69,8 @@ public final class AnnouncementCodec {
                     Partner.grants(share),
                     descriptions.getOrDefault(share.getNetwork(), NetworkDescription.NONE),
                     former.getOrDefault(share.getNetwork(), List.of()),
-                    disclosures.get(share.getNetwork())))
+                    disclosures.get(share.getNetwork()),
+                    ruled.get(share.getNetwork())))
         .toList();
   }
 

@@ -9,7 +9,6 @@ import java.util.Collections;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Copied;
@@ -28,7 +27,6 @@ import org.mesohub.api.routing.Digest;
 import org.mesohub.api.routing.RequestId;
 import org.mesohub.api.routing.Ticket;
 import org.mesohub.grpc.wire.RequestCodec;
-import org.mesohub.observation.Column;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.CopiedRows;
@@ -39,7 +37,6 @@ import org.mesohub.storage.scan.Condition;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.RuleMode;
 import org.mesohub.storage.scan.Selection;
-import org.mesohub.storage.scan.SumGrid;
 import org.mesohub.storage.scan.VersionRead;
 
 /**
@@ -184,13 +181,7 @@ public final class FederationCodec {
           .setQuery(write(VersionRead.fallback(query, query.selection().bbox())))
           .setVersions(VersionCodec.write(versions, query.selection()));
     }
-    SumGrid sums = forwarded.sums();
-    if (sums != null) {
-      message
-          .getSumsBuilder()
-          .addAllQuantities(BatchCodec.columnsOf(sums.quantities()))
-          .setStepUs(sums.stepMicros());
-    }
+
     forwarded.parts().forEach(part -> message.addParts(write(part)));
     return message.build();
   }
@@ -265,8 +256,7 @@ public final class FederationCodec {
         message.getLatest(),
         parts(message.getPartsList()),
         Math.max(0, message.getPatienceMs()),
-        message.getAlone(),
-        sums(message));
+        message.getAlone());
   }
 
   private static RuleMode rules(org.mesohub.proto.v1.RelayedQuery message) {
@@ -277,19 +267,6 @@ public final class FederationCodec {
       case UNRECOGNIZED ->
           throw invalid("rules: the mode is of a newer release; upgrade this cluster");
     };
-  }
-
-  /**
-   * Returns the requested partial sums; null if there are none or this release cannot compute them,
-   * since the caller also accepts plain rows.
-   */
-  private static @Nullable SumGrid sums(org.mesohub.proto.v1.RelayedQuery message) {
-    if (message.getLatest() || message.hasVersions() || message.getQuery().getLimit() != 0) {
-      return null;
-    }
-    List<Column> quantities = BatchCodec.columns(message.getSums().getQuantitiesList());
-    long stepMicros = message.getSums().getStepUs();
-    return SumGrid.isValid(quantities, stepMicros) ? new SumGrid(quantities, stepMicros) : null;
   }
 
   private static List<DaysPart> parts(List<org.mesohub.proto.v1.DaysPart> messages) {

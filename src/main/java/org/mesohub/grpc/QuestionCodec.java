@@ -21,6 +21,7 @@ import org.mesohub.storage.scan.RuleMode;
 import org.mesohub.weather.overview.OverviewRequest;
 import org.mesohub.weather.report.ReportRequest;
 import org.mesohub.weather.statistics.StatisticsOptions;
+import org.mesohub.weather.statistics.StatisticsRequest;
 
 /**
  * Converts questions to and from the requests of {@code mesohub.v1}, which are their serialized
@@ -145,7 +146,7 @@ public final class QuestionCodec {
 
   /** A question for the owner of its networks, without routing header and readable networks. */
   public static RelayedQuestion.Builder relayed(Question question) {
-    var message = RelayedQuestion.newBuilder();
+    var message = RelayedQuestion.newBuilder().setRevision(StatisticsRequest.REVISION);
     Message request = write(question);
     if (question instanceof Question.Statistics statistics) {
       return message.setStatistics((StatsRequest) request).setNowUs(statistics.nowMicros());
@@ -157,11 +158,16 @@ public final class QuestionCodec {
       return message.setWorkbook((WorkbookRequest) request).setNowUs(workbook.nowMicros());
     } else if (question instanceof Question.Check check) {
       return message.setCheck((CheckRequest) request).setNowUs(check.request().nowMicros());
+    } else if (question instanceof Question.Table table) {
+      return message.setTable(TableQuestionCodec.write(table.query(), (QueryRequest) request));
     }
     return message.setOverview((org.mesohub.proto.v1.OverviewRequest) request);
   }
 
   public static Question read(RelayedQuestion message) {
+    if (message.hasStatistics() && message.getRevision() != StatisticsRequest.REVISION) {
+      throw Owners.declined("this release computes statistics by other methods or defaults");
+    }
     long now = message.getNowUs();
     Question question =
         switch (message.getQuestionCase()) {
@@ -170,6 +176,7 @@ public final class QuestionCodec {
           case WORKBOOK -> read(message.getWorkbook(), now);
           case CHECK -> read(message.getCheck(), now);
           case OVERVIEW -> read(message.getOverview());
+          case TABLE -> TableQuestionCodec.read(message.getTable());
           case QUESTION_NOT_SET -> throw Owners.declined("this release does not know its kind");
         };
     if (question.asOfCommit() != 0) {

@@ -18,6 +18,7 @@ import org.mesohub.proto.v1.StatisticsLayout;
 import org.mesohub.proto.v1.SuspectSpan;
 import org.mesohub.query.question.StationResults;
 import org.mesohub.query.question.StatisticsPage;
+import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.weather.check.Event;
 import org.mesohub.weather.report.SuspectTimes;
 
@@ -37,7 +38,8 @@ public final class ResultsCodec {
       message
           .getLayoutBuilder()
           .addAllVariables(results.layout.variables())
-          .addAllColumns(results.layout.columns());
+          .addAllColumns(results.layout.columns())
+          .setRevision(results.layout.revision());
     }
     for (StatisticsPage page : results.statistics) {
       message
@@ -57,6 +59,11 @@ public final class ResultsCodec {
           .setFromUs(span.fromMicros())
           .setToUs(span.toMicros());
     }
+    message.addAllColumns(BatchCodec.columnsOf(results.columns));
+    for (AnswerBatch batch : results.rows) {
+      BatchCodec.queryResponses(batch.alignedWith(results.columns))
+          .forEach(bytes -> message.addRows(ByteString.copyFrom(bytes.getBytes())));
+    }
     return message.addAllCounts(counts(results)).build();
   }
 
@@ -73,7 +80,8 @@ public final class ResultsCodec {
   }
 
   /**
-   * Reads all but the sources and the outcomes. Throws for a malformed message.
+   * Reads all but the sources and the outcomes. Rows keep the names of the sender. Throws for a
+   * malformed message.
    *
    * @param sender the name of the cluster that has sent it
    */
@@ -88,7 +96,9 @@ public final class ResultsCodec {
     if (message.hasLayout()) {
       results.layout =
           new StationResults.Layout(
-              List.copyOf(layout.getVariablesList()), List.copyOf(layout.getColumnsList()));
+              List.copyOf(layout.getVariablesList()),
+              List.copyOf(layout.getColumnsList()),
+              layout.getRevision());
     }
     for (PackedStatistics packed : message.getStatisticsList()) {
       results.statistics.add(
@@ -112,6 +122,10 @@ public final class ResultsCodec {
               span.getToUs()));
     }
     message.getCountsList().forEach(counts -> add(counts, results));
+    results.columns = BatchCodec.columns(message.getColumnsList());
+    for (ByteString rows : message.getRowsList()) {
+      results.rows.add(AnswerMessage.read(rows.toByteArray()).batch(results.columns));
+    }
     return results;
   }
 

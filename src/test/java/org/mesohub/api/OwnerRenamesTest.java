@@ -13,7 +13,7 @@ class OwnerRenamesTest {
 
   private static AnnouncedNetwork at(String peer, String network, String... former) {
     return new AnnouncedNetwork(
-        network, peer, Set.of(), NetworkDescription.NONE, List.of(former), null);
+        network, peer, Set.of(), NetworkDescription.NONE, List.of(former), null, null);
   }
 
   private static OwnerRenames of(Map<String, String> followed, AnnouncedNetwork... announced) {

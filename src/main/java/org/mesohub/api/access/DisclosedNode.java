@@ -7,7 +7,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -28,7 +27,6 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutSession;
 import org.mesohub.api.Reach;
-import org.mesohub.api.SplitRead;
 import org.mesohub.api.StationEdits;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
@@ -141,14 +139,6 @@ public record DisclosedNode(
                         others ->
                             Stream.concat(own.stream(), others.stream())
                                 .collect(Collectors.toSet())));
-  }
-
-  @Override
-  public Future<Optional<SplitRead>> split(Query query) {
-    // Peers would compute statistics of all their values.
-    return reads().namesWithheld(query)
-        ? Future.succeededFuture(Optional.empty())
-        : node.split(query);
   }
 
   @Override

@@ -4,7 +4,6 @@ import io.vertx.core.Future;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -27,7 +26,6 @@ import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PutOptions;
 import org.mesohub.api.PutSession;
 import org.mesohub.api.Reach;
-import org.mesohub.api.SplitRead;
 import org.mesohub.api.StationEdits;
 import org.mesohub.api.routing.Scope;
 import org.mesohub.observation.Day;
@@ -276,11 +274,6 @@ public final class ScopedNode implements NodeApi {
                 !selection.namedNetworks().isEmpty() || view().candidates().isEmpty()
                     ? selection
                     : view().select(selection, view().candidates()));
-  }
-
-  @Override
-  public Future<Optional<SplitRead>> split(Query query) {
-    return read(query, node::split, planned -> {});
   }
 
   @Override

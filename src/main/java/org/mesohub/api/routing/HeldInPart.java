@@ -53,7 +53,7 @@ public record HeldInPart(
   }
 
   /** Whether this cluster provably holds all that a peer has of a network's day. */
-  boolean mirrors(String peer, int epochDay, String network) {
+  public boolean mirrors(String peer, int epochDay, String network) {
     Choice choice = whole.get(peer);
     return choice != null
         && choice.has(epochDay, network)

@@ -88,7 +88,7 @@ public final class DigestPublisher {
 
     /** The networks to announce to a subscriber, from those that are held here and its routes. */
     default List<AnnouncedNetwork> offered(
-        String subscriber, Set<String> held, List<Reachable> routes) {
+        String subscriber, CatalogueState state, Set<String> held, List<Reachable> routes) {
       return List.of();
     }
 
@@ -403,7 +403,7 @@ public final class DigestPublisher {
     HeartbeatPace pace = listener.pace;
     Digest own = digest(listener.access, state, completeToMicros);
     List<Reachable> routes = routes(listener, nanos);
-    List<AnnouncedNetwork> networks = downstream.offered(subscriber, own.networks(), routes);
+    List<AnnouncedNetwork> networks = downstream.offered(subscriber, state, own.networks(), routes);
     Told sent = listener.sent;
     boolean isOnlyCommit =
         listener.version >= 0

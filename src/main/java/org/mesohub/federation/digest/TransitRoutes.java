@@ -7,6 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.function.Consumer;
@@ -44,6 +45,7 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
   private final Supplier<List<Puller>> pullers;
   private final Consumer<List<PeerTracker>> keepFresh;
   private final DigestUnion unions = new DigestUnion();
+  private final RuledTimes ruledTimes = new RuledTimes();
   private volatile Supplier<Map<String, NetworkDescription>> descriptions = Map::of;
 
   /**
@@ -95,7 +97,7 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
   public List<AnnouncedNetwork> offered(String subscriber, CatalogueState state) {
     var held = new HashSet<String>();
     state.days().values().forEach(day -> held.addAll(day.present()));
-    return offered(subscriber, held, at(subscriber, System.nanoTime()));
+    return offered(subscriber, state, held, at(subscriber, System.nanoTime()));
   }
 
   /** Removes from some clusters those of which a partner must not learn. */
@@ -109,7 +111,7 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
 
   @Override
   public List<AnnouncedNetwork> offered(
-      String subscriber, Set<String> held, List<Reachable> routes) {
+      String subscriber, CatalogueState state, Set<String> held, List<Reachable> routes) {
     AccessRules shares = policies.now();
     var own = new HashSet<>(held);
     own.addAll(shares.granted(subscriber));
@@ -118,10 +120,14 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
         .flatMap(route -> Stream.ofNullable(route.digest()))
         .forEach(digest -> networks.addAll(digest.networks()));
     var passedOn = new HashMap<String, AnnouncedNetwork>();
+    var ruled = new HashMap<>(ruledTimes.of(state));
+    ruled.keySet().retainAll(own);
     for (PeerTracker source : policies.sources(List.of(subscriber))) {
       for (AnnouncedNetwork one : source.announced()) {
         if (one.grants().contains(Grant.FORWARD)) {
           passedOn.putIfAbsent(one.network(), one);
+          Optional.ofNullable(one.ruled())
+              .ifPresent(times -> ruled.merge(one.network(), times, RuledTimes::hull));
           // Otherwise only the digests count: an announcement could circulate among hubs for ever.
           if (shares.isForeign(one.network()) || source.view().digest() == null) {
             networks.add(one.network());
@@ -157,9 +163,19 @@ public final class TransitRoutes implements DigestPublisher.Downstream {
                   shares.isPartner(subscriber)
                       ? shares.chosen().of(network)
                       : source == null ? null : source.disclosure();
+              // The owner of a network gets every query of it.
+              boolean isJoint =
+                  !shares.isForeign(network)
+                      && (!shares.isPartner(subscriber) || grants.contains(Grant.JOINT));
               offered.add(
                   new AnnouncedNetwork(
-                      network, settings.cluster(), grants, description, former, disclosure));
+                      network,
+                      settings.cluster(),
+                      grants,
+                      description,
+                      former,
+                      disclosure,
+                      isJoint ? ruled.get(network) : null));
             });
     return offered;
   }

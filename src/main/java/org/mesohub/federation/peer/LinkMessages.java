@@ -35,7 +35,7 @@ public final class LinkMessages {
   static final Map<String, List<String>> FIELDS =
       """
       About owned?
-      Announcement shares? descriptions? former_names? disclosures?
+      Announcement shares? descriptions? former_names? disclosures? ruled?
       CheckRequest selection
       ClosedNetwork network
       CopiedRows networks gaps?
@@ -57,28 +57,27 @@ public final class LinkMessages {
       PassedEdits edits?
       PassedPolicies networks? closed?
       PassedRows closed? edits
-      PeerStatistics header
       QueryEnd licences?
       QueryHeader versions
       QueryRequest selection
-      QueryResponse header end statistics
+      QueryResponse header end
       Reachable about
       ReadableNetwork network
       RelayedList ticket selection
-      RelayedQuery ticket query parts versions statistics
-      RelayedQuestion ticket readable statistics report workbook check overview rules?
-      RelayedStatistics station_hashes?
+      RelayedQuery ticket query parts versions
+      RelayedQuestion ticket readable statistics report workbook check overview table rules?
       ReportRequest station
       RevertedVersions selection
       RowDeletion selection reverted
+      RuledTimes network
       Selection stations networks
       Station network
       StationEdit network
-      StationHashesEntry key
       StationHistory notes?
       StationInfo station history
       StationsResponse stations?
       StatsRequest selection
+      TableQuestion query
       VersionContext deletions? listed? edits? moved?
       VersionRequest unfiltered?
       WorkbookRequest networks stations

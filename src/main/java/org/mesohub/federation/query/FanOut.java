@@ -44,11 +44,9 @@ import org.mesohub.storage.scan.RowMerge;
 import org.mesohub.storage.scan.RuleMode;
 import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.Selection;
-import org.mesohub.storage.scan.SumGrid;
 import org.mesohub.storage.scan.VariableNames;
 import org.mesohub.storage.scan.VersionMerge;
 import org.mesohub.storage.scan.VersionRead;
-import org.mesohub.storage.scan.grid.GridMerge;
 import org.mesohub.storage.segment.Origin;
 import org.mesohub.storage.segment.Tombstone;
 
@@ -166,13 +164,12 @@ public final class FanOut {
   /** Prepares a read in which each cluster runs {@code part}. */
   private Future<PreparedRead> prepare(Request request, FanOutPlan plan, Query part, Pass pass) {
     String name =
-        "%s %s %d %b %s %s %s"
+        "%s %s %d %b %s %s"
             .formatted(
                 request.ticket().origin(),
                 plan.name(),
                 request.query().limit(),
                 request.query().stamped(),
-                sums(request.order(), part),
                 request.query().rules(),
                 plan.edits().union().all().stream().map(Edit::id).toList());
     PeerTags.Read validator = tags.new Read(request, plan, "");
@@ -196,20 +193,9 @@ public final class FanOut {
                             .andThen(
                                 begun -> {
                                   if (begun.succeeded()) {
-                                    validator.observe(begun.result()::peers);
+                                    validator.follow(begun.result()::peers);
                                   }
                                 })));
-  }
-
-  /** The partial sums that clusters may contribute; null if their rows have to be merged first. */
-  private static @Nullable SumGrid sums(Order order, Query part) {
-    boolean disjoint = order == Order.KEYS && part.versions() == null;
-    return part.hint() instanceof ScanHint.Sums hint
-            && disjoint
-            && !part.stamped()
-            && part.limit() == 0
-        ? hint.grid()
-        : null;
   }
 
   private Future<AnswerStream> queryPeers(
@@ -317,11 +303,7 @@ public final class FanOut {
     var headers = new ArrayList<>(List.of(local.header().columns()));
     subqueries.stream().filter(PeerSubquery::hasRows).forEach(sub -> headers.add(sub.columns()));
     Query query = request.query();
-    SumGrid sums = sums(request.order(), query);
-    RowMerge merge =
-        sums == null
-            ? new AnswerMerge(request.order(), headers, query.variables(), plan.owned(), 0)
-            : new GridMerge(sums, headers, query.selection().range());
+    RowMerge merge = new AnswerMerge(request.order(), headers, query.variables(), plan.owned(), 0);
     return new FederatedResult(
         local,
         settings.cluster(),
@@ -532,7 +514,6 @@ public final class FanOut {
             request.timeout(),
             alone,
             sources,
-            sums(request.order(), part),
             plan.commit());
     List<PeerSubquery> subqueries = new ArrayList<>();
     for (Share share : shares) {

@@ -19,7 +19,6 @@ import org.mesohub.storage.scan.AnswerMerge;
 import org.mesohub.storage.scan.AnswerSources;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.RowMerge;
-import org.mesohub.storage.scan.grid.GridMerge;
 
 /**
  * Merges the result streams of this cluster and of others, fetching rows in parallel and on demand.
@@ -142,7 +141,7 @@ final class FederatedResult implements AnswerStream {
             });
   }
 
-  /** Any other encoder may block, and other merges apply rules or add sums. */
+  /** Any other encoder may block, and other merges apply rules. */
   private boolean isQuick(Function<AnswerBatch, ?> encode) {
     return encode.equals(Function.identity())
         && merge instanceof AnswerMerge
@@ -150,9 +149,7 @@ final class FederatedResult implements AnswerStream {
   }
 
   private static Throwable translated(Throwable e) {
-    if (e instanceof GridMerge.OverlapException) {
-      return ApiException.unavailable(String.valueOf(e.getMessage()));
-    }
+
     return e instanceof InapplicableRuleException
         ? ApiException.invalid(String.valueOf(e.getMessage()))
         : e;

@@ -17,7 +17,6 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.Reach;
 import org.mesohub.api.RelayedList;
 import org.mesohub.api.RelayedQuery;
-import org.mesohub.api.SplitRead;
 import org.mesohub.api.access.DisclosedReads;
 import org.mesohub.api.routing.DaysPart;
 import org.mesohub.api.routing.Digest;
@@ -37,7 +36,6 @@ import org.mesohub.observation.station.Disclosures;
 import org.mesohub.storage.scan.AnswerMerge.Order;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
-import org.mesohub.storage.scan.SumGrid;
 
 /**
  * Serves queries forwarded by other clusters: each once, with back-pressure, and restricted to what
@@ -80,15 +78,13 @@ public record ForwardedQueryHandler(
         local
             .calledBy(new Caller(ticket.caller(), reach.deadlineNanos()))
             .relayed(ticket.clusters());
-    SumGrid sums = relayed.sums();
+
     // The query covers what the caller wants from this cluster and from those behind it.
     boolean forwards =
         (settings.transit() || !sources.isEmpty()) && verdict == Visits.Verdict.FIRST;
     Duration timeout = settings.patience(relayed.patienceMillis());
     // Rows without stamps are cheaper and can come from tiles.
-    if (order == Order.KEYS
-        && query.versions() == null
-        && (relayed.alone() || (sums != null && !forwards))) {
+    if (order == Order.KEYS && query.versions() == null && relayed.alone()) {
       query = query.toBuilder().stamped(false).build();
     }
     Function<Query, Future<AnswerStream>> whole =
@@ -115,60 +111,8 @@ public record ForwardedQueryHandler(
       result =
           result.map(rows -> new FilteredResult(rows, order, allParts ? List.of() : parts, access));
     }
-    result =
-        withEdits(
-            result, query.of(during(query.selection(), days), 0), access, disclosures, forwarder);
-    TimeRange range = query.selection().range();
-    Future<AnswerStream> opened = result;
-    return sums == null
-        ? opened
-        : opened
-            .<AnswerStream>map(rows -> new SummedResult(rows, sums, range))
-            .onFailure(e -> opened.onSuccess(AnswerStream::close));
-  }
-
-  /** Implements {@link org.mesohub.api.FederationApi#split}. */
-  public Future<SplitRead> split(
-      RelayedQuery relayed,
-      @Nullable String caller,
-      Reach reach,
-      Forwarder forwarder,
-      OwnFilter filter) {
-    Ticket ticket = guard.admit(relayed.ticket(), caller);
-    guard.deduplicate(ticket, List.of(), reach.deadlineNanos());
-    Selection requested = local.relayed(ticket.clusters()).canonical(relayed.query().selection());
-    requireDecided(ticket, requested);
-    policies.requireCurrentNames(ticket, requested.namedNetworks());
-    SortedSet<String> networks = policies.now().along(ticket.path()).among(requested.networks());
-    List<PeerTracker> sources = policies.sources(ticket.path());
-    if (networks.isEmpty()) {
-      throw SplitRead.declined("the query names no network that the caller may read");
-    }
-    var permitted =
-        new Selection(
-            requested.range(), requested.stations(), networks, requested.bbox(), requested.where());
-    if (new DisclosedReads(local, policies.now().disclosedAlong(ticket.path()))
-        .namesWithheld(relayed.query().selecting(permitted))) {
-      throw SplitRead.declined("the query names a variable that is withheld from the caller");
-    }
-    var request =
-        new Request(
-            local
-                .calledBy(new Caller(ticket.caller(), reach.deadlineNanos()))
-                .relayed(ticket.clusters()),
-            relayed.query().of(permitted, 0),
-            Order.KEYS,
-            sources.isEmpty() ? Scope.LOCAL : Scope.ALL,
-            ticket,
-            settings.patience(relayed.patienceMillis()),
-            reach);
-    return forwarder
-        .among(sources)
-        .split(request, filter, RouteCounts.UNCOUNTED)
-        .map(
-            split ->
-                split.orElseThrow(
-                    () -> SplitRead.declined("the rows of several clusters have to be merged")));
+    return withEdits(
+        result, query.of(during(query.selection(), days), 0), access, disclosures, forwarder);
   }
 
   /** Implements {@link org.mesohub.api.FederationApi#state}. */

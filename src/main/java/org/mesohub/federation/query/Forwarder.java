@@ -16,7 +16,6 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PreparedRead;
-import org.mesohub.api.SplitRead;
 import org.mesohub.api.routing.DayFilter;
 import org.mesohub.api.routing.PeerView;
 import org.mesohub.api.routing.Routes;
@@ -46,7 +45,6 @@ public final class Forwarder {
   private final Map<String, PeerClient> clients = new HashMap<>();
   private final FanOut fanOut;
   private final PeerTags tags;
-  private final ReadSplitter splitter;
 
   /** The clients are keyed by cluster id. */
   public Forwarder(
@@ -71,7 +69,6 @@ public final class Forwarder {
             tags,
             request -> execute(request, commit -> null),
             request -> skippingUnaffected(request).map(Request::ticket));
-    this.splitter = new ReadSplitter(vertx, planner, tags, this::peer, this::client);
   }
 
   private Forwarder(Forwarder all, List<PeerTracker> peers) {
@@ -80,7 +77,6 @@ public final class Forwarder {
     this.peers = peers;
     this.fanOut = all.fanOut;
     this.tags = all.tags;
-    this.splitter = all.splitter;
   }
 
   /** A forwarder that queries only some of the peers. */
@@ -133,19 +129,6 @@ public final class Forwarder {
                             plan.shares().isEmpty()
                                 ? routed.prepareLocal(routed.query())
                                 : fanOut.prepare(routed, plan)));
-  }
-
-  /** Plans as {@link #prepare}; empty unless each network's rows are at one cluster. */
-  public Future<Optional<SplitRead>> split(
-      Request request, OwnFilter filter, Consumer<FanOutPlan> observer) {
-    Wanted wanted = wanted(request.query().selection(), request.scope());
-    return wanted == null || request.scope() == Scope.LOCAL
-        ? splitter.split(request, FanOutPlan.NO_PEERS)
-        : skippingUnaffected(request)
-            .compose(
-                routed ->
-                    plan(routed, wanted, filter, observer)
-                        .compose(plan -> splitter.split(routed, plan)));
   }
 
   /** The tag of the peers that a request would query, and of their parts; empty if one has none. */

@@ -42,7 +42,6 @@ import org.mesohub.storage.scan.AnswerSources;
 import org.mesohub.storage.scan.AnswerSources.Licensed;
 import org.mesohub.storage.scan.AnswerSources.Source;
 import org.mesohub.storage.scan.RowSources;
-import org.mesohub.storage.scan.SumGrid;
 import org.mesohub.storage.scan.VersionRead;
 import org.mesohub.storage.segment.Origin;
 import org.mesohub.support.heap.HeapPlan;
@@ -105,7 +104,6 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   /** Whether the peer has ended the call, so that there is nothing to cancel. */
   private boolean callEnded;
 
-  private boolean summed;
   private boolean complete;
   private boolean closed;
 
@@ -157,11 +155,6 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
         .await(responding.future(), "it has not started to respond")
         .compose(started -> nextMessage())
         .map(this::header)
-        .andThen(
-            header -> {
-              SumGrid sums = query.sums();
-              summed = sums != null && columns.equals(sums.columns());
-            })
         .mapEmpty();
   }
 
@@ -313,7 +306,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   /** Time spent on unrequested rows is charged to the budget, or a peer could send them forever. */
   private void decode(AnswerMessage message, Promise<@Nullable AnswerBatch> promise) {
     long began = System.nanoTime();
-    var singleRows = new AtomicInteger();
+    var accepted = new AtomicInteger();
     Supplier<@Nullable AnswerBatch> decode =
         () -> {
           AnswerBatch wanted = check.wanted(qualify(message.batch(columns)));
@@ -321,7 +314,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
           if (batch != null) {
             requireFollowed(batch);
 
-            singleRows.set(summed ? SumGrid.singleRows(batch.rows()) : batch.rows().rows());
+            accepted.set(batch.rows().rows());
             reorder.add(batch);
           }
           return reorder.next();
@@ -331,7 +324,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
     Work.run(workers, quick, decode)
         .onComplete(
             batch -> {
-              budget.creditRows(singleRows.get());
+              budget.creditRows(accepted.get());
               if (!heap.growTo(reorder.heldBytes())) {
                 String text = HeapPlan.POOL.exceededBy("sorting its rows", "name one network");
                 promise.tryFail(new PeerFailure(State.PARTIAL, text, false));

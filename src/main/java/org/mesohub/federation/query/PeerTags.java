@@ -79,8 +79,13 @@ final class PeerTags {
     }
 
     /** Registers the outcomes of the read, once it has begun. */
-    void observe(Supplier<List<PeerOutcome>> current) {
+    void follow(Supplier<List<PeerOutcome>> current) {
       outcomes = current;
+    }
+
+    @Override
+    public void observe(List<PeerOutcome> ofResult) {
+      outcomes = () -> ofResult;
     }
 
     @Override

@@ -198,6 +198,7 @@ public record RoutePlanner(
     // A follower knows of overflowed rows only after its read barrier.
     return overflow.now().isEmpty()
         && peers.stream().noneMatch(peer -> peer.peer().overflow())
+        && (wanted.scope() == Scope.LOCAL || !RulingPeers.anyOf(peers, wanted))
         && !Forwarding.mayHold(wanted, views, System.nanoTime());
   }
 
@@ -279,6 +280,9 @@ public record RoutePlanner(
     NotedDays localDays = LocalDigest.stored(state, wanted);
     var held = new Held(filter.of(state.commit()), localDays.days());
     List<Share> shares = Forwarding.plan(wanted, held, views, relation, System.nanoTime()).shares();
+    if (wanted.scope() != Scope.LOCAL && RulingPeers.anyOf(peers, wanted)) {
+      shares = RulingPeers.add(shares, peers, wanted, relation);
+    }
     if (shares.isEmpty()) {
       return FanOutPlan.NO_PEERS;
     }
@@ -302,13 +306,6 @@ public record RoutePlanner(
         && (state.edits().commit() > commit
             || state.daysBetween(new Day(wanted.firstDay()), new Day(wanted.lastDay())).stream()
                 .anyMatch(day -> day.getValue().version() > commit));
-  }
-
-  /** The networks in which this cluster has deleted rows of a range; a new, mutable set. */
-  Set<String> deletedNetworks(TimeRange range) {
-    var networks = new HashSet<String>();
-    SharedRows.deleted(commits.now(), range).values().forEach(networks::addAll);
-    return networks;
   }
 
   /** The edits of this cluster that can change the result of a query. */

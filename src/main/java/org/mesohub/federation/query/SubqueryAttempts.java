@@ -32,7 +32,6 @@ import org.mesohub.storage.scan.AnswerMerge.Order;
 import org.mesohub.storage.scan.AnswerSources;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
-import org.mesohub.storage.scan.SumGrid;
 import org.mesohub.storage.scan.VersionRead;
 import org.mesohub.storage.segment.RowKey;
 
@@ -69,7 +68,6 @@ public record SubqueryAttempts(
       Duration timeout,
       boolean alone,
       AnswerSources sources,
-      @Nullable SumGrid sums,
       long commit) {}
 
   Vertx vertx() {
@@ -150,8 +148,7 @@ public record SubqueryAttempts(
             template.order() == Order.STATIONS,
             share.parts(),
             template.timeout().toMillis(),
-            template.alone(),
-            template.sums());
+            template.alone());
     return new Attempt(
         rows,
         () ->

@@ -1,5 +1,6 @@
 package org.mesohub.federation.question;
 
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -9,11 +10,13 @@ import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.federation.peer.PeerTracker;
 import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Disclosure;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Ledger;
-import org.mesohub.storage.catalog.Edits;
+import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.catalog.SharedRows;
 
 /**
  * What this cluster has of the networks that a selection concerns, which their owners cannot know.
@@ -21,11 +24,12 @@ import org.mesohub.storage.catalog.Edits;
  *
  * @param networks all that have rows here
  * @param named the stations that the selection names
- * @param found those of them that have rows or records here
+ * @param found those of them that have rows or records here; without any named, the stations of the
+ *     joint networks of peers
  */
 record LocalPart(
     Set<String> networks,
-    Edits edits,
+    CatalogueState state,
     List<StationSelector> named,
     List<StationInfo> found,
     List<PeerTracker> peers) {
@@ -37,7 +41,7 @@ record LocalPart(
 
   /** The networks for which this cluster has made edits that cannot travel with a question. */
   Set<String> recorded() {
-    Ledger ledger = edits.ledger();
+    Ledger ledger = state.edits().ledger();
     Stream<Edit> records =
         ledger.inForce().stream()
             .filter(edit -> isOwn(edit) && !(edit.change() instanceof Change.Rule));
@@ -50,9 +54,29 @@ record LocalPart(
         .collect(Collectors.toSet());
   }
 
+  /**
+   * Those of some joint networks that have listed stations, deletions or edits here, which their
+   * holder may lack.
+   *
+   * @param sendsRules whether the rules that were made here travel with the question
+   */
+  Set<String> withTraces(Set<String> joint, boolean sendsRules) {
+    if (joint.isEmpty()) {
+      return joint;
+    }
+    var traced = new HashSet<String>();
+    found.forEach(station -> traced.add(station.key().network()));
+    SharedRows.deleted(state, TimeRange.ALL).values().forEach(traced::addAll);
+    state.edits().ledger().inForce().stream()
+        .filter(edit -> !(sendsRules && isOwn(edit)))
+        .forEach(edit -> traced.add(edit.station().network()));
+    traced.retainAll(joint);
+    return traced;
+  }
+
   /** The flags and adjustments in force that were made here, of any network. */
   List<Edit> rules(boolean forVisitor) {
-    return edits.ledger().inForce().stream()
+    return state.edits().ledger().inForce().stream()
         .filter(edit -> isOwn(edit) && edit.change() instanceof Change.Rule)
         .map(rule -> forVisitor ? Disclosure.withoutPrivateText(rule) : rule)
         .toList();

@@ -4,11 +4,13 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.UnaryOperator;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.routing.LinkNames;
+import org.mesohub.federation.peer.LinkMessages;
 import org.mesohub.federation.query.PeerRows;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.ResultsCodec;
@@ -19,6 +21,8 @@ import org.mesohub.proto.v1.OwnerResults;
 import org.mesohub.proto.v1.PackedStatistics;
 import org.mesohub.query.question.Owners;
 import org.mesohub.query.question.StationResults;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.RowSources;
 import org.mesohub.weather.report.Report;
 
 /**
@@ -52,6 +56,7 @@ record OwnerCheck(
         throw Owners.declined("cluster " + peer + " has sent the report of another network");
       }
     }
+    results.rows.replaceAll(this::inLocalNames);
     results.peers.add(new PeerOutcome(peer, PeerOutcome.State.OK, results.items(), ""));
     results.peers.addAll(FederationCodec.outcomes(message.getEnd().getPeersList()));
     if (results.peers.stream().anyMatch(PeerOutcome::isIncomplete)) {
@@ -59,6 +64,15 @@ record OwnerCheck(
     }
     PeerRows.credit(message.getEnd(), peer, results.sources);
     return results;
+  }
+
+  private AnswerBatch inLocalNames(AnswerBatch batch) {
+    batch.rows().stations().forEach(station -> toLocal(station.network()));
+    RowSources sources = batch.sources();
+    var credited =
+        new AnswerBatch(
+            batch.rows(), null, List.of(), null, sources == null ? null : sources.named(peer));
+    return Objects.requireNonNull(LinkMessages.toLocal(names, credited), "a batch has no rows");
   }
 
   /** Renames the networks at any depth, so that a new kind of result needs no rule of its own. */

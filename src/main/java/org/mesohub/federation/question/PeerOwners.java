@@ -1,6 +1,7 @@
 package org.mesohub.federation.question;
 
 import io.vertx.core.Future;
+import java.io.Reader;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -13,11 +14,8 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.api.AnnouncedNetwork;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.Reach;
-import org.mesohub.api.routing.AccessRules;
-import org.mesohub.api.routing.LinkNames;
 import org.mesohub.api.routing.NetworkAccess;
 import org.mesohub.api.routing.Routes;
 import org.mesohub.api.routing.Scope;
@@ -29,15 +27,16 @@ import org.mesohub.federation.peer.PeerRoutes;
 import org.mesohub.federation.peer.PeerTracker;
 import org.mesohub.federation.peer.RequestIds;
 import org.mesohub.grpc.GuestRules;
-import org.mesohub.observation.QualifiedName;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.query.question.Owners;
+import org.mesohub.query.question.Owners.Owner;
+import org.mesohub.query.question.Plan;
 import org.mesohub.storage.scan.Selection;
 
 /**
- * Finds the peers that answer a question. A network with a qualified name has one owner and is read
- * by one link, so that owner's result is the whole result, unless this cluster has a copy or
- * records of the network. Its flags and adjustments travel with the question. Thread-safe.
+ * Assigns networks to the peers that answer a question. If one cluster alone has the rows and
+ * records of a network, its result is the whole result. The flags and adjustments of the asking
+ * cluster travel with the question. Thread-safe.
  *
  * @param current supplies the links to the current peers
  * @param relayed the routing header of a peer's question; null for a client's
@@ -47,9 +46,6 @@ public record PeerOwners(
     Supplier<? extends Links> current, @Nullable Ticket relayed, List<Edit> relayedRules)
     implements Owners {
   private static final long CLOCK_OFFSET_MICROS_MAX = 60_000_000;
-
-  /** The readable networks of a peer, and the rules that the asking cluster has for them. */
-  private record Part(Set<String> networks, List<Edit> rules) {}
 
   /** What it uses of the federation. */
   public interface Links {
@@ -85,10 +81,11 @@ public record PeerOwners(
   }
 
   @Override
-  public Future<List<Owner>> of(Selection rows, Predicate<String> readable, Reach reach) {
+  public Future<Plan> plan(Selection rows, Reader reader) {
     Links links = current.get();
     ListFanOut lister = links.lister();
     FederationSettings settings = lister.settings();
+    Reach reach = reader.reach();
     Ticket header =
         relayed == null
             ? Ticket.issue(
@@ -100,47 +97,44 @@ public record PeerOwners(
     List<PeerTracker> candidates =
         sources.stream().filter(peer -> peer.mayContribute(rows)).toList();
     if (candidates.isEmpty() && relayed == null) {
-      return Future.succeededFuture(List.of());
+      return Future.succeededFuture(Plan.ROWS);
     }
     if (links.hasWarnings(rows, reach)) {
       throw Owners.declined("its result needs a warning");
     }
-    Set<String> named = rows.namedNetworks();
-    Predicate<String> selected =
-        readable.and(network -> named.isEmpty() || named.contains(network));
-    NodeApi local = links.local();
     long commit = lister.planner().commits().now().commit();
     return lister
-        .queried(local, rows, relayed == null ? reach.scope() : Scope.ALL, candidates, ticket)
+        .queried(
+            links.local(), rows, relayed == null ? reach.scope() : Scope.ALL, candidates, ticket)
         .compose(
-            peers ->
-                peers.isEmpty() && relayed == null
-                    ? Future.succeededFuture(List.of())
-                    : localPart(links, rows, candidates)
-                        .compose(
-                            here ->
-                                lister
-                                    .workers()
-                                    .executeBlocking(
-                                        () -> {
-                                          requireSoleHolder(here.stored(), selected, candidates);
-                                          Map<PeerTracker, Part> parts =
-                                              networks(
-                                                  lister, peers, ticket, readable, selected, here);
-                                          requireFollowed(peers, commit);
-                                          return parts;
-                                        },
-                                        false))
-                        .map(networks -> owners(links, networks, ticket, reach)));
+            queried -> {
+              if (queried.isEmpty() && relayed == null) {
+                return Future.succeededFuture(Plan.ROWS);
+              }
+              queried.forEach(peer -> requireKnown(peer, ticket.routes(), commit));
+              var holders = Holders.of(candidates, ticket.routes(), reader.readable());
+              return localPart(links, rows, candidates, holders)
+                  .compose(
+                      here ->
+                          lister
+                              .workers()
+                              .executeBlocking(
+                                  () -> assign(links, rows, reader, ticket, queried, holders, here),
+                                  false));
+            });
   }
 
-  private Future<LocalPart> localPart(Links links, Selection rows, List<PeerTracker> peers) {
+  private static Future<LocalPart> localPart(
+      Links links, Selection rows, List<PeerTracker> peers, Holders holders) {
     NodeApi local = links.local();
-    Future<List<NodeApi.StationInfo>> named =
+    // A list of stations may describe a joint network that has no rows here.
+    Selection keys =
         rows.stations().isEmpty()
-            ? Future.succeededFuture(List.of())
-            : local.stations(Selection.ALL.withStations(rows.stations()));
-    return named.compose(
+            ? Selection.ALL.withNetworks(holders.joint())
+            : Selection.ALL.withStations(rows.stations());
+    Future<List<NodeApi.StationInfo>> listed =
+        keys.equals(Selection.ALL) ? Future.succeededFuture(List.of()) : local.stations(keys);
+    return listed.compose(
         stations ->
             local
                 .networks()
@@ -148,128 +142,126 @@ public record PeerOwners(
                     stored ->
                         new LocalPart(
                             stored,
-                            links.lister().planner().commits().now().edits(),
+                            links.lister().planner().commits().now(),
                             rows.stations(),
                             stations,
                             peers)));
   }
 
-  /**
-   * This cluster answers alone for the networks that it stores. A peer that has only other days of
-   * one may still have its records, or the earlier level of a rain gauge.
-   */
-  private static void requireSoleHolder(
-      Set<String> stored, Predicate<String> selected, List<PeerTracker> peers) {
-    for (PeerTracker peer : peers) {
-      if (peer.remembered().networks().stream().anyMatch(selected.and(stored::contains))) {
-        throw Owners.declined(
-            "cluster " + peer.cluster() + " has rows of a network that is stored here");
-      }
+  /** Otherwise the read of rows has to report or to bypass the peer. */
+  private static void requireKnown(PeerTracker peer, Routes routes, long commit) {
+    // The networks of a cluster that a hub cannot reach may be missing from its digests.
+    if (peer.isLegacy()
+        || !peer.isStreaming()
+        || peer.holdings(routes).stream().anyMatch(one -> one.isDown() || one.networks() == null)) {
+      throw Owners.declined(
+          "the networks of cluster " + peer.cluster() + " or of one behind it are unknown");
     }
-  }
-
-  private static void requireFollowed(List<PeerTracker> peers, long commit) {
-    if (peers.stream().anyMatch(peer -> peer.awaitsRename(commit))) {
+    if (peer.awaitsRename(commit)) {
       throw Owners.declined("the rules or the copy here have not followed the rename of a network");
     }
   }
 
-  /** The readable networks of each peer that has a selected one. */
-  private Map<PeerTracker, Part> networks(
-      ListFanOut lister,
-      List<PeerTracker> peers,
+  /**
+   * @param queried the peers that may have selected rows
+   */
+  private Plan assign(
+      Links links,
+      Selection rows,
+      Reader reader,
       Ticket ticket,
-      Predicate<String> readable,
-      Predicate<String> selected,
+      List<PeerTracker> queried,
+      Holders holders,
       LocalPart here) {
-    Routes routes = ticket.routes();
-    var taken = new HashSet<>(here.stored());
-    // The rules and records of a hub count for its own readers only.
-    if (relayed == null) {
-      taken.addAll(here.recorded());
-    }
-    List<Edit> rules =
-        relayed == null ? here.rules(ticket.origin().equals(Ticket.ANONYMOUS)) : relayedRules;
-    AccessRules shares = lister.policies().now();
-    if (relayed != null && taken.stream().anyMatch(selected.and(shares::isForeign))) {
+    ListFanOut lister = links.lister();
+    Set<String> named = rows.namedNetworks();
+    Predicate<String> selected =
+        reader.readable().and(network -> named.isEmpty() || named.contains(network));
+    Set<String> stored = here.stored();
+    if (relayed != null
+        && stored.stream().anyMatch(selected.and(lister.policies().now()::isForeign))) {
       throw Owners.declined("this hub has a copy of another cluster's network");
     }
-    var networks = new LinkedHashMap<PeerTracker, Part>();
-    for (PeerTracker peer : peers) {
-      requireAvailable(peer, routes);
-      LinkNames names = peer.names(routes);
-      Set<String> offered = offered(peer, readable.and(network -> names.toRemote(network) != null));
-      for (String network : offered) {
-        if (selected.test(network) && !(isOwnedThere(peer, network) && taken.add(network))) {
-          throw Owners.declined("several clusters have rows or records of " + network);
-        }
+    var concerned = new HashSet<>(stored);
+    // A hub's records of a partner's network count for its own readers only.
+    here.recorded().stream()
+        .filter(network -> relayed == null || holders.joint().contains(network))
+        .forEach(concerned::add);
+    concerned.addAll(here.withTraces(holders.joint(), relayed == null));
+    concerned.addAll(lister.settings().claimed());
+    List<Edit> rules =
+        relayed == null ? here.rules(ticket.origin().equals(Ticket.ANONYMOUS)) : relayedRules;
+
+    var parts = new LinkedHashMap<PeerTracker, Set<String>>();
+    for (PeerTracker peer : queried) {
+      Set<String> networks = holders.onlyAt(peer);
+      networks.removeIf(
+          network -> concerned.contains(network) || !mayAsk(reader, network, holders));
+      if (networks.stream().anyMatch(selected) && canAnswer(peer, rulesOf(networks, rules))) {
+        parts.put(peer, networks);
       }
-      if (offered.stream().anyMatch(selected)) {
-        List<Edit> ofPeer =
-            rules.stream().filter(rule -> offered.contains(rule.station().network())).toList();
-        if (ofPeer.size() > GuestRules.RULES_MAX) {
-          throw Owners.declined("too many rules would have to travel with it");
-        }
-        networks.put(peer, new Part(offered, ofPeer));
-      }
     }
-    return networks;
-  }
-
-  private static void requireAvailable(PeerTracker peer, Routes routes) {
-    if (!peer.names().isPartner() || peer.isLegacy()) {
-      throw Owners.declined("cluster " + peer.cluster() + " answers no questions");
+    if (parts.size() > ticket.fanOutMax()) {
+      throw Owners.declined("the hop limit is reached");
     }
-
-    // An owner judges the present by its own clock.
-    if (Math.abs(peer.identityLog().clockAheadMicros()) > CLOCK_OFFSET_MICROS_MAX) {
-      throw Owners.declined("the clock of cluster " + peer.cluster() + " differs");
-    }
-    // The networks of a cluster that a hub cannot reach may be missing from its announcement.
-    if (!peer.isStreaming()
-        || peer.holdings(routes).stream().anyMatch(one -> one.isDown() || one.networks() == null)) {
-      throw Owners.declined("cluster " + peer.cluster() + " or one behind it is down");
-    }
-  }
-
-  private static Set<String> offered(PeerTracker peer, Predicate<String> readable) {
-    return peer.announced().stream()
-        .map(AnnouncedNetwork::network)
-        .filter(readable)
-        .collect(Collectors.toCollection(TreeSet::new));
+    // The other peers have no selected rows of the networks that they alone hold.
+    Set<String> fetched =
+        holders.networks().stream()
+            .filter(selected)
+            .filter(
+                network ->
+                    stored.contains(network)
+                        || queried.stream().anyMatch(peer -> holders.has(peer, network)))
+            .filter(network -> parts.values().stream().noneMatch(part -> part.contains(network)))
+            .collect(Collectors.toCollection(TreeSet::new));
+    Set<String> local =
+        stored.stream()
+            .filter(selected.and(network -> !fetched.contains(network)))
+            .collect(Collectors.toCollection(TreeSet::new));
+    return new Plan(owners(links, parts, rules, ticket, reader.reach()), local, fetched);
   }
 
   /** A request cannot name the stations of a network that has a slash in its name. */
-  private static boolean isOwnedThere(PeerTracker peer, String network) {
-    return QualifiedName.isQualified(network)
-        && !Objects.requireNonNull(peer.peer().joint()).contains(network)
-        && !network.contains("/");
+  private static boolean mayAsk(Reader reader, String network, Holders holders) {
+    return !network.contains("/")
+        && (holders.joint().contains(network) ? reader.ofPeer() : reader.ofPartner()).test(network);
+  }
+
+  /** An owner judges the present by its own clock. */
+  private static boolean canAnswer(PeerTracker peer, List<Edit> rules) {
+    return Math.abs(peer.identityLog().clockAheadMicros()) <= CLOCK_OFFSET_MICROS_MAX
+        && rules.size() <= GuestRules.RULES_MAX;
+  }
+
+  private static List<Edit> rulesOf(Set<String> networks, List<Edit> rules) {
+    return rules.stream().filter(rule -> networks.contains(rule.station().network())).toList();
   }
 
   private static List<Owner> owners(
-      Links links, Map<PeerTracker, Part> networks, Ticket ticket, Reach reach) {
-    if (networks.isEmpty()) {
+      Links links,
+      Map<PeerTracker, Set<String>> parts,
+      List<Edit> rules,
+      Ticket ticket,
+      Reach reach) {
+    if (parts.isEmpty()) {
       return List.of();
-    }
-    if (networks.size() > ticket.fanOutMax()) {
-      throw Owners.declined("the hop limit is reached");
     }
     ListFanOut lister = links.lister();
     Ticket passed =
         ticket.passedOn(
             lister.settings().cluster(),
-            networks.keySet().stream().map(PeerTracker::cluster).toList());
+            parts.keySet().stream().map(PeerTracker::cluster).toList());
     var owners = new ArrayList<Owner>();
-    networks.forEach(
-        (peer, part) ->
+    parts.forEach(
+        (peer, networks) ->
             owners.add(
                 new OwnerCall(
                     lister.vertx(),
                     lister.workers(),
                     peer,
                     Objects.requireNonNull(links.clients().get(peer.cluster())),
-                    part.networks(),
-                    part.rules(),
+                    networks,
+                    rulesOf(networks, rules),
                     passed,
                     reach.deadlineNanos())));
     return owners;

@@ -15,7 +15,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.function.BiConsumer;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.Caller;
 import org.mesohub.api.FederationApi;
 import org.mesohub.api.FederationApi.Overflowing;
 import org.mesohub.api.FederationApi.Passed;
@@ -27,15 +26,12 @@ import org.mesohub.api.Reach;
 import org.mesohub.api.RelayedQuery;
 import org.mesohub.api.Right;
 import org.mesohub.api.SharedPeers;
-import org.mesohub.api.StatisticsTask;
-import org.mesohub.api.access.DisclosedNode;
 import org.mesohub.api.routing.Digest;
 import org.mesohub.api.routing.Scope;
 import org.mesohub.api.routing.Sharing;
 import org.mesohub.grpc.FederationCodec;
 import org.mesohub.grpc.PassedCodec;
 import org.mesohub.grpc.PeerEditCodec;
-import org.mesohub.grpc.PeerStatisticsCodec;
 import org.mesohub.grpc.Principal;
 import org.mesohub.grpc.Principals;
 import org.mesohub.grpc.VersionCodec;
@@ -46,7 +42,6 @@ import org.mesohub.grpc.call.ServiceContext;
 import org.mesohub.grpc.service.ObservationReads;
 import org.mesohub.http.WebGuard;
 import org.mesohub.observation.notice.Notice;
-import org.mesohub.observation.station.Disclosures;
 import org.mesohub.proto.v1.AddPeerRequest;
 import org.mesohub.proto.v1.ClusterBehind;
 import org.mesohub.proto.v1.ConfirmedVersions;
@@ -71,9 +66,6 @@ import org.mesohub.proto.v1.ReturnEditsRequest;
 import org.mesohub.proto.v1.StateTag;
 import org.mesohub.proto.v1.TakenDeletions;
 import org.mesohub.proto.v1.TakenRows;
-import org.mesohub.query.context.Notices;
-import org.mesohub.query.context.ReadContext;
-import org.mesohub.query.question.MergedStatistics;
 import org.mesohub.storage.segment.Tombstone;
 import org.mesohub.support.hash.Sha256;
 
@@ -266,10 +258,7 @@ public final class FederationService {
         federation,
         query.ticket().path(),
         node.relayed(1).canonical(query.query().selection()).namedNetworks());
-    if (message.hasStatistics()) {
-      statistics(call, query, PeerStatisticsCodec.read(message.getStatistics()));
-      return;
-    }
+
     federation
         .answer(query, call.principal().authenticatedName(), reach(call))
         .onComplete(
@@ -283,27 +272,6 @@ public final class FederationService {
     List<String> networks =
         message.getReadableList().stream().map(ReadableNetwork::getNetwork).toList();
     PeerScope.endOnRevocation(call, federation, message.getTicket().getPathList(), networks);
-  }
-
-  private void statistics(Call call, RelayedQuery query, StatisticsTask task) {
-    Reach reach = reach(call);
-    String caller = query.ticket().caller();
-    NodeApi local =
-        node.calledBy(new Caller(caller, reach.deadlineNanos())).relayed(query.ticket().clusters());
-    Disclosures disclosures = federation.shares().disclosedAlong(query.ticket().path());
-    federation
-        .split(query, call.principal().authenticatedName(), reach)
-        .map(
-            split ->
-                new MergedStatistics(
-                    call.vertx(),
-                    ReadContext.of(
-                        new DisclosedNode(local, () -> disclosures), Notices.acceptingFailures()),
-                    split,
-                    task,
-                    () -> guard.workspace(caller)))
-        .onComplete(
-            statistics -> ForwardedStatistics.write(call, statistics, disclosures), call::fail);
   }
 
   private void stations(Call call, RelayedList request) {

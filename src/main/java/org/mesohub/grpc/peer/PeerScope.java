@@ -68,8 +68,7 @@ final class PeerScope {
         requested.latest(),
         requested.parts(),
         requested.patienceMillis(),
-        requested.alone(),
-        requested.sums());
+        requested.alone());
   }
 
   Listed<StationInfo> stations(Listed<StationInfo> all, Disclosures disclosures) {

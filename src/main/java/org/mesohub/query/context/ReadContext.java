@@ -5,7 +5,6 @@ import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.function.Consumer;
@@ -32,7 +31,6 @@ import org.mesohub.api.PeerRules;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.Reach;
-import org.mesohub.api.SplitRead;
 import org.mesohub.api.StationEdits;
 import org.mesohub.api.access.NetworkView;
 import org.mesohub.api.routing.Scope;
@@ -379,11 +377,6 @@ public final class ReadContext {
   private List<PeerOutcome> recorded(List<PeerOutcome> outcomes) {
     record(outcomes);
     return notices.with(outcomes);
-  }
-
-  /** See {@link NodeApi#split}. The caller records the outcomes of its parts. */
-  public Future<Optional<SplitRead>> split(Query query) {
-    return read(node -> node.split(query));
   }
 
   /** See {@link PeerRules#adjustments}, which fails for a missing peer. */

@@ -25,8 +25,7 @@ import org.mesohub.storage.scan.Conditions;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.weather.overview.Overview;
 import org.mesohub.weather.overview.OverviewRequest;
-import org.mesohub.weather.statistics.StatisticsOption;
-import org.mesohub.weather.statistics.StatisticsOptions;
+import org.mesohub.weather.overview.StationStatus;
 import org.mesohub.weather.statistics.Workspace;
 
 /**
@@ -114,18 +113,25 @@ public record Answerer(
   public Future<PreparedRead> table(Question.Table question) {
     return query(question)
         .compose(
-            query -> DerivedReads.prepare(context, query, question.latest(), question.derived()));
+            query -> {
+              Supplier<Future<PreparedRead>> fromRows =
+                  () -> DerivedReads.prepare(context, query, question.latest(), question.derived());
+              var confined = new Question.Table(query, question.latest(), question.derived());
+              return confined.isReducible()
+                  ? Gathering.forClient(
+                      this, confined, divided -> OwnersTable.of(divided, query, fromRows), fromRows)
+                  : fromRows.get();
+            });
   }
 
   /** See {@link Gathering#answer}. */
-  private <T> Future<Optional<T>> gather(
-      Question question, CompletableFuture<?> done, Function<StationResults, T> finish) {
-    return Gathering.forClient(this, question)
-        .compose(
-            divided ->
-                divided.isEmpty()
-                    ? Future.succeededFuture(Optional.empty())
-                    : divided.get().answer(done, finish));
+  private <T> Future<T> gather(
+      Question question,
+      CompletableFuture<?> done,
+      Function<StationResults, T> finish,
+      Supplier<Future<T>> fromRows) {
+    return Gathering.forClient(
+        this, question, divided -> divided.answer(done, finish, fromRows), fromRows);
   }
 
   /** Completes when the client is known to have gone. */
@@ -135,30 +141,22 @@ public record Answerer(
     return gone;
   }
 
-  private static <T> Future<T> orElse(Future<Optional<T>> gathered, Supplier<Future<T>> fromRows) {
-    return gathered.compose(answer -> answer.map(Future::succeededFuture).orElseGet(fromRows));
-  }
-
   public Future<StatisticsAnswer> statistics(Question.Statistics asked) {
     return select(asked)
         .compose(
             selected -> {
               Question.Statistics question = asked.selecting(selected.selection());
-              // Planning resolves the names in the options, and fills in defaults.
-              StatisticsOptions options = StatisticsOption.copy(question.options());
-              long now = question.nowMicros();
-              Supplier<Future<StatisticsQuery>> fromRows =
+              Supplier<Future<StatisticsAnswer>> fromRows =
                   () ->
-                      StatisticsQuery.of(context, options, now)
-                          .map(query -> query.asked(options, selected.stations(), now));
-              return Gathering.forClient(this, question)
-                  .compose(
-                      divided ->
-                          divided.isEmpty()
-                              ? fromRows.get().map(query -> query)
-                              : Future.succeededFuture(
-                                  new OwnersStatistics(
-                                      question, divided.get(), context.notices(), fromRows)));
+                      StatisticsQuery.of(context, question)
+                          .map(query -> query.asked(selected.stations()));
+              return Gathering.forClient(
+                  this,
+                  question,
+                  divided ->
+                      Future.succeededFuture(
+                          new OwnersStatistics(question, divided, context.notices(), fromRows)),
+                  fromRows);
             });
   }
 
@@ -176,20 +174,17 @@ public record Answerer(
                                   ReportQuery.of(
                                       context, question.request(), listed, networks, workspaces));
               // An owner would describe its network in its own words, and not in this cluster's.
-              Future<Optional<Gathering>> planned =
-                  selected.ownIds().isEmpty() && !networks.describesForeign()
-                      ? Gathering.forClient(this, question)
-                      : Future.succeededFuture(Optional.empty());
-              return planned.compose(
-                  divided ->
-                      divided.isEmpty()
-                          ? fromRows.get().map(query -> query)
-                          : Future.succeededFuture(
-                              new OwnersReport(
-                                  divided.get(),
-                                  List.of(question.request(), networks.key()),
-                                  context.notices(),
-                                  fromRows)));
+              Supplier<Future<ReportAnswer>> read = () -> fromRows.get().map(query -> query);
+              List<?> variant = List.of(question.request(), networks.key());
+              return selected.ownIds().isEmpty() && !networks.describesForeign()
+                  ? Gathering.forClient(
+                      this,
+                      question,
+                      divided ->
+                          Future.succeededFuture(
+                              new OwnersReport(divided, variant, context.notices(), fromRows)),
+                      read)
+                  : read.get();
             });
   }
 
@@ -201,12 +196,10 @@ public record Answerer(
         .map(selected -> asked.selecting(selected.selection()))
         .compose(
             question ->
-                orElse(
-                    gather(
-                        question,
-                        gone(),
-                        results ->
-                            new WorkbookQuery(context, question, results, workspaces, described)),
+                gather(
+                    question,
+                    gone(),
+                    results -> new WorkbookQuery(context, question, results, workspaces, described),
                     () ->
                         Future.succeededFuture(
                             new WorkbookQuery(context, question, null, workspaces, described))));
@@ -220,8 +213,10 @@ public record Answerer(
         .map(selected -> asked.selecting(selected.selection()))
         .compose(
             question ->
-                orElse(
-                        gather(question, done, Answerer::withRows),
+                gather(
+                        question,
+                        done,
+                        Answerer::withRows,
                         () -> question.request().run(context, workspaces, done))
                     .compose(results -> CheckSummary.finish(context, question.request(), results)));
   }
@@ -260,7 +255,11 @@ public record Answerer(
   }
 
   private Future<Overview> federated(OverviewRequest request) {
-    return gather(new Question.Overview(request), gone(), results -> results.states)
+    return gather(
+            new Question.Overview(request),
+            gone(),
+            results -> Optional.of(results.states),
+            () -> Future.succeededFuture(Optional.<List<StationStatus>>empty()))
         .compose(gathered -> context.overview(request, gathered.orElse(null)));
   }
 

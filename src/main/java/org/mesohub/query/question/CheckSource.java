@@ -148,7 +148,8 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
   private void aggregate(StatisticsOptions all, Selection part, Consumer<StatisticsRow> rows) {
     StatisticsOptions options = StatisticsOption.copy(all);
     options.selection = part;
-    StatisticsQuery query = await(() -> StatisticsQuery.of(around, options, nowMicros));
+    StatisticsQuery query =
+        await(() -> StatisticsQuery.of(around, new Question.Statistics(options, nowMicros)));
     Function<PreparedRead, StatisticsResult> compute =
         read ->
             use(

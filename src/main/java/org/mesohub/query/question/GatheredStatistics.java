@@ -6,13 +6,13 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.query.context.Notices;
 import org.mesohub.storage.scan.AnswerSources;
 import org.mesohub.weather.statistics.OverStations;
 import org.mesohub.weather.statistics.Statistic;
-import org.mesohub.weather.statistics.StatisticsOption;
 import org.mesohub.weather.statistics.StatisticsOptions;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.StatisticsRow;
@@ -31,6 +31,12 @@ final class GatheredStatistics implements StatisticsResult {
   private final long bytes;
   private final Workspace memory;
 
+  /** Pools the stations of several clusters; null if the results are final. */
+  private final @Nullable StagedRows pool;
+
+  /** The number of statistics in a row of the results. */
+  private final int values;
+
   /**
    * Throws unless the results have rows, and the columns that this cluster would compute. An empty
    * result is left to the read of rows, which confirms the digests of peers and explains it.
@@ -45,26 +51,40 @@ final class GatheredStatistics implements StatisticsResult {
     if (layout == null || results.statistics.isEmpty()) {
       throw Owners.declined("the owners have no rows");
     }
-    if (!question.poolsNetworks() && results.statistics.get(0).network().isEmpty()) {
+    if (layout.revision() != StatisticsRequest.REVISION) {
+      throw Owners.declined("an owner runs a release with other methods");
+    }
+    boolean isPooled = results.statistics.get(0).network().isEmpty();
+    if (isPooled
+        && (!question.poolsNetworks()
+            || results.statistics.stream().anyMatch(page -> !page.network().isEmpty()))) {
       throw Owners.declined("an owner has sent rows without a network");
     }
-    StatisticsOptions options = StatisticsOption.copy(question.options());
+    StatisticsOptions options = question.options();
     options.variables = layout.variables();
+    OverStations toPool = null;
+    List<Statistic> received;
     if (options.indices.isEmpty()) {
       var request = new StatisticsRequest(options, question.nowMicros());
-      this.columns =
-          OverStations.isRequested(options.by)
-              ? new OverStations(request, options.by).columns()
-              : request.columns();
+      OverStations over =
+          OverStations.isRequested(options.by) ? new OverStations(request, options.by) : null;
+      toPool = question.poolsNetworks() && !isPooled ? over : null;
+      this.columns = over == null ? request.columns() : over.columns();
       this.indexColumns = List.of();
+      received = toPool == null ? columns : request.columns();
     } else {
       var indices = new IndexRequest(options, question.nowMicros());
       this.columns = indices.statisticColumns();
       this.indexColumns = indices.columns();
+      received = columns;
     }
-    if (!layout.columns().equals(names(columns, indexColumns))) {
+    if (!layout.columns().equals(names(received, indexColumns))) {
       throw Owners.declined("an owner has computed other columns");
     }
+    OverStations stage = toPool;
+    this.pool =
+        stage == null ? null : new StagedRows(vertx, (workers, buffer) -> stage, workspaces.get());
+    this.values = received.size();
     this.vertx = vertx;
     this.results = results;
     this.ofRequest = ofRequest;
@@ -73,12 +93,11 @@ final class GatheredStatistics implements StatisticsResult {
     this.memory = workspaces.get();
   }
 
-  /**
-   * @param options with resolved variables
-   */
-  static StationResults.Layout layout(StatisticsOptions options, StatisticsResult result) {
+  static StationResults.Layout layout(StatisticsQuery query, StatisticsResult result) {
     return new StationResults.Layout(
-        List.copyOf(options.variables), names(result.columns(), result.indexColumns()));
+        query.variables(),
+        names(result.columns(), result.indexColumns()),
+        StatisticsRequest.REVISION);
   }
 
   private static List<String> names(List<Statistic> columns, List<IndexColumn> indices) {
@@ -89,10 +108,14 @@ final class GatheredStatistics implements StatisticsResult {
 
   @Override
   public <T> Future<T> next(Function<List<StatisticsRow>, T> encode) {
+    return pool == null ? nextPage(encode) : pool.next(this::nextPage, encode);
+  }
+
+  private <T> Future<T> nextPage(Function<List<StatisticsRow>, T> encode) {
     return vertx.executeBlocking(
         () -> {
           memory.hold(bytes);
-          return encode.apply(pages.hasNext() ? pages.next().rows(columns.size()) : List.of());
+          return encode.apply(pages.hasNext() ? pages.next().rows(values) : List.of());
         },
         false);
   }
@@ -130,5 +153,8 @@ final class GatheredStatistics implements StatisticsResult {
   @Override
   public void close() {
     memory.close();
+    if (pool != null) {
+      pool.close();
+    }
   }
 }

@@ -13,195 +13,161 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.mesohub.api.AnswerStream;
+import org.mesohub.api.ApiException;
+import org.mesohub.api.ForwardingRead;
+import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
-import org.mesohub.api.SplitRead;
-import org.mesohub.api.access.NetworkView;
+import org.mesohub.api.ResultDrain;
+import org.mesohub.api.Validator;
 import org.mesohub.api.routing.Scope;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.ReadCode;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.query.question.Owners.Owner;
-import org.mesohub.storage.scan.Condition;
+import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.support.concurrent.Futures;
 import org.mesohub.weather.check.Unchecked;
-import org.mesohub.weather.overview.OverviewRequest;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A question, divided among the owners of its networks and this cluster. It is the same step at the
- * cluster that the client called and at a hub. Holds no resources.
+ * Carries out the {@link Plan} of a question. It is the same step at the cluster that the client
+ * called and at a hub. Holds no resources.
  */
 public final class Gathering {
+
   private static final Logger LOG = LoggerFactory.getLogger(Gathering.class);
 
   private final Answerer answerer;
   private final Question question;
-  private final List<Owner> owners;
+  private final Plan plan;
+
+  /** What this cluster computes; empty for nothing. */
   private final Optional<Selection> own;
+
   private final UnaryOperator<String> shownAs;
-  private volatile Optional<SplitRead> route = Optional.empty();
+
+  /** Decides whether the answer is cached; null before {@link #read}, and if it cannot be. */
+  private volatile @Nullable Validator validator;
 
   private Gathering(
       Answerer answerer,
       Question question,
-      List<Owner> owners,
+      Plan plan,
       Optional<Selection> own,
       UnaryOperator<String> shownAs) {
-    if (question.poolsNetworks() && owners.size() + own.stream().count() > 1) {
-      throw Owners.declined("the stations of several clusters have to be pooled");
-    }
     this.answerer = answerer;
     this.question = question;
-    this.owners = owners;
+    this.plan = plan;
     this.own = own;
     this.shownAs = shownAs;
   }
 
   /**
-   * Divides a client's question. Empty if it concerns no partner, or if the result has to be
-   * computed from rows, which then also reports any failure.
+   * Plans a client's question, and continues with its owners or without any.
    *
    * @param resolved with its selection resolved
    */
-  static Future<Optional<Gathering>> forClient(Answerer answerer, Question resolved) {
+  static <T> Future<T> forClient(
+      Answerer answerer,
+      Question resolved,
+      Function<Gathering, Future<T>> withOwners,
+      Supplier<Future<T>> fromRows) {
     ReadContext context = answerer.context();
     if (context.scope() == Scope.LOCAL || resolved.asOfCommit() != 0) {
-      return Future.succeededFuture(Optional.empty());
+      return fromRows.get();
     }
-    return orFromRows(
-        context
-            .hasPeers()
-            .compose(
-                any ->
-                    any
-                        ? divide(
-                            answerer, resolved.selecting(context.canonical(resolved.selection())))
-                        : Future.succeededFuture(Optional.empty())));
-  }
-
-  private static Future<Optional<Gathering>> divide(Answerer answerer, Question question) {
-    return owners(answerer, question)
+    return context
+        .hasPeers()
         .compose(
-            owners -> {
-              if (owners.isEmpty()) {
-                return Future.succeededFuture(Optional.empty());
-              }
-              requireNoWithheldColumn(question, owners, answerer.context().view());
-              if (question instanceof Question.Overview) {
-                requireNoRecentRules(owners, answerer.context().nowMicros());
-              }
-              // The table of an overview adds this cluster's stations by itself.
-              Future<Optional<Selection>> own =
-                  question instanceof Question.Overview
-                      ? Future.succeededFuture(Optional.empty())
-                      : ownSelection(answerer.context(), question.selection());
-              return own.map(
-                  rows ->
-                      Optional.of(
-                          new Gathering(answerer, question, owners, rows, network -> network)));
-            });
+            any ->
+                any
+                    ? orFromRows(divide(answerer, resolved), withOwners, fromRows)
+                    : fromRows.get());
+  }
+
+  private static Future<Gathering> divide(Answerer answerer, Question resolved) {
+    return Futures.attempt(
+        () -> {
+          Question question =
+              resolved.selecting(answerer.context().canonical(resolved.selection()));
+          return QuestionPlanner.plan(answerer, question)
+              .compose(
+                  plan ->
+                      plan.owners().isEmpty()
+                          ? Future.failedFuture(
+                              Owners.declined("no peer alone holds a selected network"))
+                          // The table of an overview adds this cluster's stations by itself.
+                          : question instanceof Question.Overview
+                              ? Future.succeededFuture(
+                                  new Gathering(
+                                      answerer, question, plan, Optional.empty(), name -> name))
+                              : of(answerer, question, plan, name -> name));
+        });
   }
 
   /**
-   * An owner may disclose more to this cluster than this cluster does to its caller, and may know
-   * any other name than the dictionary's as the heading of such a column. The states of an overview
-   * are filtered when they arrive.
-   */
-  private static void requireNoWithheldColumn(
-      Question question, List<Owner> owners, NetworkView view) {
-    Stream<String> names =
-        Stream.concat(
-            question.variables().stream(),
-            question.selection().where().stream().map(Condition::variable));
-    boolean namesOwn = names.anyMatch(StoredNames::mayBeOwnColumn);
-    if (owners.stream()
-        .flatMap(one -> one.networks().stream())
-        .filter(network -> !view.showsWhole(network))
-        .anyMatch(
-            network ->
-                namesOwn
-                    || !view.scope().permits(network)
-                    || !view.disclosures().of(network).withheld().isEmpty())) {
-      throw Owners.declined("it may name a column that is withheld from its caller");
-    }
-  }
-
-  /** An owner keeps one overview for all its readers. */
-  private static void requireNoRecentRules(List<Owner> owners, long nowMicros) {
-    TimeRange recent = OverviewRequest.ruledTimes(nowMicros);
-    if (owners.stream()
-        .flatMap(one -> one.rules().stream())
-        .anyMatch(rule -> rule.overlaps(recent))) {
-      throw Owners.declined("this cluster has recent rules for the networks of a partner");
-    }
-  }
-
-  /**
-   * Divides a peer's question. Fails if the result has to be computed from rows.
+   * Plans a peer's question. Fails if rows would have to be fetched.
    *
    * @param question with the stored names of networks
    * @param shownAs the name of each network at the cluster that the client called
    */
   public static Future<Gathering> forPeer(
       Answerer answerer, Question question, UnaryOperator<String> shownAs) {
-    return owners(answerer, question)
+    return QuestionPlanner.plan(answerer, question)
         .compose(
-            owners -> {
-              requireNoWithheldColumn(question, owners, answerer.context().view());
-              return ownSelection(answerer.context(), question.selection())
-                  .map(own -> new Gathering(answerer, question, owners, own, shownAs));
-            });
+            plan ->
+                plan.fetched().isEmpty()
+                    ? of(answerer, question, plan, shownAs)
+                    : Future.failedFuture(
+                        Owners.declined("the rows of " + plan.fetched() + " have to be merged")));
   }
 
-  private static Future<List<Owner>> owners(Answerer answerer, Question question) {
-    ReadContext context = answerer.context();
-    return context
-        .version()
-        .compose(
-            current -> answerer.owners().of(rows(question), context.readable(), context.reach()));
+  private static Future<Gathering> of(
+      Answerer answerer, Question question, Plan plan, UnaryOperator<String> shownAs) {
+    Selection here = question.selection().withNetworks(plan.here());
+    Future<Boolean> hasPart =
+        plan.local().isEmpty() || !plan.fetched().isEmpty() || here.stations().isEmpty()
+            ? Future.succeededFuture(!here.networks().isEmpty())
+            : answerer
+                .context()
+                .aside()
+                .local()
+                .ownStations(
+                    Selection.ALL.withStations(here.stations()).withNetworks(here.networks()))
+                .map(named -> !named.isEmpty());
+    return hasPart.map(
+        any ->
+            new Gathering(
+                answerer, question, plan, any ? Optional.of(here) : Optional.empty(), shownAs));
   }
 
-  /** The selection with the times whose rows the result depends on, for the Bloom filters. */
-  private static Selection rows(Question question) {
-    if (!(question instanceof Question.Statistics statistics)) {
-      return question.selection();
-    }
-    TimeRange range = statistics.requestAsWritten().query().selection().range();
-    return question.selection().withRange(statistics.daily().empty ? TimeRange.ALL : range);
+  /**
+   * The one fallback of all questions. After a refusal or a peer's failure, the ordinary read of
+   * rows gives the result, or the error that the client is to see. A fault of the program fails the
+   * request.
+   */
+  private static <A, T> Future<T> orFromRows(
+      Future<A> attempt, Function<A, Future<T>> next, Supplier<Future<T>> fromRows) {
+    return attempt.compose(
+        next,
+        failure -> {
+          if (!isExpected(failure)) {
+            return Future.failedFuture(failure);
+          }
+          LOG.debug("a question is answered from rows: {}", failure.getMessage());
+          return fromRows.get();
+        });
   }
 
-  private static Selection within(Selection all, Set<String> networks) {
-    var selected = new HashSet<>(networks);
-    if (!all.namedNetworks().isEmpty()) {
-      selected.retainAll(all.namedNetworks());
-    }
-    return all.withNetworks(selected);
-  }
-
-  /** Empty if this cluster has no selected network, or none of the named stations. */
-  private static Future<Optional<Selection>> ownSelection(ReadContext context, Selection all) {
-    ReadContext local = context.aside().local();
-    return local
-        .networks()
-        .map(networks -> within(all, networks))
-        .compose(
-            own -> {
-              if (own.networks().isEmpty()) {
-                return Future.succeededFuture(Optional.empty());
-              }
-
-              return own.stations().isEmpty()
-                  ? Future.succeededFuture(Optional.of(own))
-                  : local
-                      .ownStations(
-                          Selection.ALL.withStations(own.stations()).withNetworks(own.networks()))
-                      .map(listed -> listed.isEmpty() ? Optional.empty() : Optional.of(own));
-            });
+  private static boolean isExpected(Throwable failure) {
+    return failure instanceof InvalidQueryException
+        || (failure instanceof ApiException api && api.reason() != ApiException.Reason.INTERNAL);
   }
 
   /**
@@ -210,17 +176,32 @@ public final class Gathering {
    * @param done the caller must complete it; that cancels the work and releases its memory
    */
   public Future<StationResults> results(CompletableFuture<?> done) {
+    boolean isDivided = plan.owners().size() + own.stream().count() > 1;
+    if (isDivided && question instanceof Question.Statistics all && all.takesUnitsFromAllRows()) {
+      return Future.failedFuture(
+          Owners.declined("the unit of a derived variable depends on all rows"));
+    }
+    Question part =
+        isDivided && question instanceof Question.Statistics all ? all.beforePooling() : question;
     var parts = new ArrayList<Future<StationResults>>();
-    for (Owner owner : owners) {
+    for (Owner owner : plan.owners()) {
       Selection rows = within(question.selection(), owner.networks());
-      parts.add(Futures.attempt(() -> owner.ask(question.selecting(rows), shownAs, done)));
+      parts.add(Futures.attempt(() -> owner.ask(part.selecting(rows), shownAs, done)));
     }
     own.ifPresent(
         rows ->
             parts.add(
                 Futures.attempt(
-                    () -> new OwnResults(answerer, shownAs, done).of(question.selecting(rows)))));
+                    () -> new OwnResults(answerer, plan, shownAs, done).of(part.selecting(rows)))));
     return merged(parts);
+  }
+
+  private static Selection within(Selection all, Set<String> networks) {
+    var selected = new HashSet<>(networks);
+    if (!all.namedNetworks().isEmpty()) {
+      selected.retainAll(all.namedNetworks());
+    }
+    return all.withNetworks(selected);
   }
 
   private static Future<StationResults> merged(List<Future<StationResults>> parts) {
@@ -239,16 +220,18 @@ public final class Gathering {
   }
 
   /**
-   * Makes a client's answer of the results, and records their notices. Empty if it has to be
-   * computed from rows after all.
+   * Makes a client's answer of the results, and records their notices.
    *
    * @param closed cancels the work when it completes
-   * @param finish throws if the results do not suffice
+   * @param finish throws {@link Owners#declined} if the results do not suffice
    */
-  <T> Future<Optional<T>> answer(CompletableFuture<?> closed, Function<StationResults, T> finish) {
+  <T> Future<T> answer(
+      CompletableFuture<?> closed,
+      Function<StationResults, T> finish,
+      Supplier<Future<T>> fromRows) {
     var done = new CompletableFuture<Void>();
     closed.thenRun(() -> done.complete(null));
-    Future<Optional<T>> answer =
+    Future<T> answer =
         results(done)
             .andThen(this::warnOfFailure)
             .map(
@@ -256,62 +239,84 @@ public final class Gathering {
                   T finished = finish.apply(results);
                   answerer.context().record(results.peers);
                   answerer.context().notices().addAll(results.notices);
-                  route.ifPresent(planned -> planned.observe(results.peers));
-                  return Optional.of(finished);
-                });
-    return orFromRows(answer).andThen(answered -> done.complete(null));
+                  Optional.ofNullable(validator).ifPresent(cache -> cache.observe(results.peers));
+                  return finished;
+                })
+            .andThen(answered -> done.complete(null));
+    return orFromRows(
+        answer,
+        Future::succeededFuture,
+        () -> closed.isDone() ? Future.failedFuture(ResultDrain.cancelled()) : fromRows.get());
+  }
+
+  /** The outcomes of all clusters that the request has asked. */
+  List<PeerOutcome> outcomes(StationResults results) {
+    return answerer.context().notices().with(results.peers);
   }
 
   /**
-   * Rows give the same statistics as their owner does, but not the same findings. A question that
-   * is declined is always answered from rows, and needs no warning.
+   * Rows give the same values as their owner does, but not the same findings. A question that is
+   * declined is always answered from rows, and needs no warning.
    */
   private void warnOfFailure(AsyncResult<StationResults> results) {
-    if (results.failed()
-        && !StoredNames.isInvalid(results.cause())
-        && !(question instanceof Question.Statistics)) {
+    boolean hasFindings =
+        !(question instanceof Question.Statistics || question instanceof Question.Table);
+    if (results.failed() && !StoredNames.isInvalid(results.cause()) && hasFindings) {
       answerer
           .context()
           .notices()
-          .add(ReadCode.OWNER_DID_NOT_ANSWER.of(owners.stream().map(Owner::cluster).toList()));
+          .add(
+              ReadCode.OWNER_DID_NOT_ANSWER.of(
+                  plan.owners().stream().map(Owner::cluster).toList()));
     }
   }
 
-  private static <T> Future<Optional<T>> orFromRows(Future<Optional<T>> attempt) {
-    return attempt.otherwise(
-        failure -> {
-          LOG.debug("a question is answered from rows", failure);
-          return Optional.empty();
-        });
-  }
-
   /**
-   * A read that stands for the {@link #answer} in the result cache, where the owners confirm it. An
-   * answer from rows is not stored under its name.
+   * A read that stands for the {@link #answer} in the result cache, where the owners confirm it. It
+   * cannot be begun. An answer from rows is not stored under its name.
    *
    * @param variant all that the answer depends on beside its selection and the clusters' state
    */
   Future<PreparedRead> read(List<?> variant) {
+    Selection rows = QuestionPlanner.rows(question);
+    Query keys = Query.builder(rows.filteredBy(null, List.of())).variables(Query.KEYS_ONLY).build();
     return answerer
         .context()
-        .split(Query.of(rows(question)))
-        .otherwise(Optional.empty())
-        .map(
-            planned -> {
-              route = planned;
-              Supplier<Future<PreparedRead>> none =
-                  () -> Future.failedFuture("the owners send no rows");
-              if (planned.isEmpty()) {
-                return PreparedRead.unnamed(() -> none.get().compose(PreparedRead::begin));
-              }
-              AnswerName routed = planned.get().name();
-              List<Set<String>> networks = owners.stream().map(Owner::networks).toList();
-              String text =
-                  DependentRead.hash(Stream.of("owners", routed.text(), networks, own, variant));
-              return new DeferredRead(
-                  planned.get().commit(),
-                  new AnswerName(text, false, routed.deadlineNanos(), routed.validator()),
-                  none);
-            });
+        .prepare(keys, false)
+        .map(read -> new StandIn(read, name(read, rows, variant)));
+  }
+
+  private @Nullable AnswerName name(PreparedRead read, Selection rows, List<?> variant) {
+    AnswerName ofRows = read.name();
+    if (ofRows == null || ofRows.validator() == null) {
+      return null;
+    }
+    validator = ofRows.validator();
+    List<Set<String>> networks = plan.owners().stream().map(Owner::networks).toList();
+    // The name of the rows does not cover the records of this cluster's stations.
+    long commit = own.isPresent() ? read.commit() : 0;
+    String text =
+        DependentRead.hash(
+            Stream.of("owners", ofRows.text(), rows, networks, own, commit, variant));
+    return new AnswerName(text, false, ofRows.deadlineNanos(), ofRows.validator());
+  }
+
+  private static final class StandIn extends ForwardingRead {
+    private final @Nullable AnswerName name;
+
+    StandIn(PreparedRead rows, @Nullable AnswerName name) {
+      super(rows);
+      this.name = name;
+    }
+
+    @Override
+    public @Nullable AnswerName name() {
+      return name;
+    }
+
+    @Override
+    public Future<AnswerStream> begin() {
+      return Future.failedFuture(new IllegalStateException("the owners send no rows"));
+    }
   }
 }

@@ -3,37 +3,48 @@ package org.mesohub.query.question;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Reduction;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.weather.overview.OverviewRequest;
 import org.mesohub.weather.report.ReportRequest;
-import org.mesohub.weather.statistics.StatisticsOptions;
 import org.mesohub.weather.statistics.Workspace;
 
-/** Answers each kind of question for this cluster's stations. The notices go into the results. */
+/**
+ * Answers each kind of question for the networks that a plan leaves to this cluster. The notices go
+ * into the results.
+ */
 final class OwnResults {
   private final Answerer answerer;
   private final UnaryOperator<String> shownAs;
   private final CompletableFuture<?> done;
 
-  /** Reaches peers only for the neighbours of checks. */
+  /** Reaches peers, also for the neighbours of checks. */
   private final ReadContext context;
 
-  private final ReadContext local;
+  /** Reaches peers only if rows are to be fetched. */
+  private final ReadContext rows;
+
   private final Vertx vertx = Vertx.currentContext().owner();
 
   /** The parameters are those of {@link Gathering}. */
-  OwnResults(Answerer answerer, UnaryOperator<String> shownAs, CompletableFuture<?> done) {
+  OwnResults(
+      Answerer answerer, Plan plan, UnaryOperator<String> shownAs, CompletableFuture<?> done) {
     this.answerer = answerer;
     this.shownAs = shownAs;
     this.done = done;
     this.context = answerer.context().aside(Notices.acceptingFailures());
-    this.local = context.local();
+    this.rows = plan.fetched().isEmpty() ? context.local() : context;
   }
 
   Future<StationResults> of(Question question) {
@@ -48,7 +59,7 @@ final class OwnResults {
 
   private Future<StationResults> compute(Question question) {
     if (question instanceof Question.Statistics statistics) {
-      return statistics(statistics.options(), statistics.nowMicros());
+      return statistics(statistics);
     } else if (question instanceof Question.Report report) {
       return report(report.request());
     } else if (question instanceof Question.Workbook workbook) {
@@ -57,30 +68,25 @@ final class OwnResults {
       return check.request().run(context, answerer.workspaces(), done);
     } else if (question instanceof Question.Overview overview) {
       return overview(overview.request());
+    } else if (question instanceof Question.Table table) {
+      return table(table.query());
     }
     throw Owners.declined("its result is rows");
   }
 
-  private Future<StationResults> statistics(StatisticsOptions options, long nowMicros) {
-    Selection rows = options.selection;
+  private Future<StationResults> statistics(Question.Statistics question) {
+    Selection keys = question.selection();
     Future<List<StationInfo>> named =
-        rows.stations().isEmpty()
+        keys.stations().isEmpty()
             ? Future.succeededFuture(List.of())
-            : local.ownStations(
-                Selection.ALL.withStations(rows.stations()).withNetworks(rows.networks()));
+            : rows.ownStations(
+                Selection.ALL.withStations(keys.stations()).withNetworks(keys.networks()));
     return named
-        .compose(
-            stations ->
-                StatisticsQuery.of(local, options, nowMicros)
-                    .map(query -> query.asked(options, stations, nowMicros)))
-        .compose(query -> collect(query, options, new StationResults()));
+        .compose(stations -> StatisticsQuery.of(rows, question).map(query -> query.asked(stations)))
+        .compose(query -> collect(query, new StationResults()));
   }
 
-  /**
-   * @param options as the query has resolved them
-   */
-  private Future<StationResults> collect(
-      StatisticsQuery query, StatisticsOptions options, StationResults results) {
+  private Future<StationResults> collect(StatisticsQuery query, StationResults results) {
     Workspace memory = answerer.workspaces().get();
     whenDone(memory::close);
     return query
@@ -94,7 +100,7 @@ final class OwnResults {
             })
         .map(
             input -> {
-              results.layout = GatheredStatistics.layout(options, input);
+              results.layout = GatheredStatistics.layout(query, input);
               results.sources.include(input.sources());
               results.removedValues = input.removedValues();
               results.removalNotices.addAll(input.notices());
@@ -109,22 +115,21 @@ final class OwnResults {
   private static Future<Void> drain(StatisticsResult input, StationResults into, Workspace memory) {
     return input
         .next(
-            rows -> {
+            page -> {
               memory.hold(into.statisticsBytes());
-              return into.statistics.addAll(StatisticsPage.of(rows));
+              return into.statistics.addAll(StatisticsPage.of(page));
             })
         .compose(more -> more ? drain(input, into, memory) : Future.succeededFuture());
   }
 
   private Future<StationResults> report(ReportRequest request) {
-    return local
-        .stations(request.selection())
+    return rows.stations(request.selection())
         .compose(
             listed ->
                 listed.isEmpty()
                     ? Future.succeededFuture(new StationResults())
                     : ReportQuery.of(
-                            local, request, listed, answerer.networks(), answerer.workspaces())
+                            rows, request, listed, answerer.networks(), answerer.workspaces())
                         .compose(query -> query.prepare().compose(read -> report(query, read))));
   }
 
@@ -138,17 +143,44 @@ final class OwnResults {
 
   private Future<StationResults> workbook(Question.Workbook question) {
     var reads = new WorkbookReads(context, question, answerer.workspaces(), done);
-    StatisticsOptions daily = reads.daily();
+    var daily = new Question.Statistics(reads.daily(), question.nowMicros());
     var results = new StationResults();
-    return local
-        .stations(question.selection())
+    return rows.stations(question.selection())
         .compose(listed -> reads.describe(listed, results))
-        .compose(described -> StatisticsQuery.of(local, daily, question.nowMicros()))
-        .compose(query -> collect(query, daily, results));
+        .compose(described -> StatisticsQuery.of(rows, daily))
+        .compose(query -> collect(query, results));
   }
 
   private Future<StationResults> overview(OverviewRequest request) {
     var results = new StationResults();
-    return local.states(request, shownAs).map(results.states::addAll).map(results);
+    return rows.states(request, shownAs).map(results.states::addAll).map(results);
+  }
+
+  private Future<StationResults> table(Query asked) {
+    Query query = asked.hinting(Objects.requireNonNull(Reduction.portable(asked.hint())));
+    Workspace memory = answerer.workspaces().get();
+    whenDone(memory::close);
+    return DerivedReads.prepare(rows, query, false, List.of())
+        .compose(read -> read.begin().andThen(begun -> read.close()))
+        .compose(
+            input -> {
+              whenDone(input::close);
+              Reduction reduction = Reduction.of(query.hint(), input.header().columns());
+              Consumer<AnswerBatch> take =
+                  batch -> {
+                    reduction.add(batch);
+                    memory.hold(reduction.bytes());
+                  };
+              return ResultDrain.into(input, take)
+                  .compose(read -> vertx.executeBlocking(reduction::rows, false))
+                  .map(
+                      needed -> {
+                        var results = new StationResults();
+                        results.columns = input.header().columns();
+                        results.rows.addAll(needed);
+                        results.sources.include(input.sources());
+                        return results;
+                      });
+            });
   }
 }

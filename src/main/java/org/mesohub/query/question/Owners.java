@@ -19,8 +19,8 @@ public interface Owners {
   Owners NONE =
       new Owners() {
         @Override
-        public Future<List<Owner>> of(Selection rows, Predicate<String> readable, Reach reach) {
-          return Future.succeededFuture(List.of());
+        public Future<Plan> plan(Selection rows, Reader reader) {
+          return Future.succeededFuture(Plan.ROWS);
         }
 
         @Override
@@ -40,12 +40,26 @@ public interface Owners {
   }
 
   /**
-   * The peers that may hold selected rows. Fails unless each of them alone has the rows and records
-   * of its networks, and can be asked now.
+   * Whom a plan is for.
+   *
+   * @param readable tests whether the reader may read a network
+   * @param ofPartner whether a partner may answer for a network that it owns. A partner leaves out
+   *     its own private parts.
+   * @param ofPeer whether another holder may answer for a network. It leaves out nothing.
+   */
+  record Reader(
+      Reach reach,
+      Predicate<String> readable,
+      Predicate<String> ofPartner,
+      Predicate<String> ofPeer) {}
+
+  /**
+   * Assigns each selected network to the cluster that answers for it. Fails as {@link #declined} if
+   * it is unknown which networks a peer holds.
    *
    * @param rows with the stored names of networks
    */
-  Future<List<Owner>> of(Selection rows, Predicate<String> readable, Reach reach);
+  Future<Plan> plan(Selection rows, Reader reader);
 
   /**
    * Admits the question of a peer, and returns the owners to which it may be passed on. Throws if

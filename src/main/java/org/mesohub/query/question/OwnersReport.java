@@ -8,7 +8,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
-import org.mesohub.api.ResultDrain;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.query.context.Notices;
 import org.mesohub.weather.report.Report;
@@ -50,17 +49,11 @@ final class OwnersReport implements ReportAnswer {
       @Override
       public <T> Future<T> encode(Function<Report, T> encoder) {
         return gathering
-            .answer(closed, OwnersReport.this::only)
-            .compose(
-                report ->
-                    report.isEmpty()
-                        ? readRows(vertx, workspaces, closed)
-                            .compose(result -> result.encode(encoder))
-                        : vertx.executeBlocking(
-                            () ->
-                                encoder.apply(
-                                    report.get().withNotices(Notice.texts(notices.all()))),
-                            false));
+            .<ReportAnswer.Result>answer(
+                closed,
+                results -> finished(vertx, only(results)),
+                () -> readRows(vertx, workspaces, closed))
+            .compose(result -> result.encode(encoder));
       }
 
       @Override
@@ -70,20 +63,31 @@ final class OwnersReport implements ReportAnswer {
     };
   }
 
+  private ReportAnswer.Result finished(Vertx vertx, Report report) {
+    return new ReportAnswer.Result() {
+      @Override
+      public <T> Future<T> encode(Function<Report, T> encoder) {
+        return vertx.executeBlocking(
+            () -> encoder.apply(report.withNotices(Notice.texts(notices.all()))), false);
+      }
+
+      @Override
+      public void close() {}
+    };
+  }
+
   /** The read of rows explains any other number of reports than one. */
   private Report only(StationResults results) {
     if (results.reports.size() != 1) {
       throw Owners.declined("the id is not that of one station");
     }
-    peers = () -> notices.with(results.peers);
+    peers = () -> gathering.outcomes(results);
     return results.reports.get(0);
   }
 
   private Future<ReportAnswer.Result> readRows(
       Vertx vertx, Supplier<Workspace> workspaces, CompletableFuture<Void> closed) {
-    if (closed.isDone()) {
-      return Future.failedFuture(ResultDrain.cancelled());
-    }
+
     return fromRows
         .get()
         .compose(

@@ -10,7 +10,6 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
-import org.mesohub.api.ResultDrain;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.query.context.Notices;
 import org.mesohub.storage.scan.AnswerSources;
@@ -31,7 +30,7 @@ record OwnersStatistics(
     Question.Statistics question,
     Gathering gathering,
     Notices notices,
-    Supplier<Future<StatisticsQuery>> fromRows)
+    Supplier<Future<StatisticsAnswer>> fromRows)
     implements StatisticsAnswer {
 
   @Override
@@ -78,17 +77,14 @@ record OwnersStatistics(
     }
 
     private Future<StatisticsResult> begin() {
-      return gathering
-          .<StatisticsResult>answer(
-              closed,
-              results -> new GatheredStatistics(vertx, question, results, notices, workspaces))
-          .compose(gathered -> gathered.map(Future::succeededFuture).orElseGet(this::readRows));
+      return gathering.answer(
+          closed,
+          results -> new GatheredStatistics(vertx, question, results, notices, workspaces),
+          this::readRows);
     }
 
     private Future<StatisticsResult> readRows() {
-      if (closed.isDone()) {
-        return Future.failedFuture(ResultDrain.cancelled());
-      }
+
       return fromRows
           .get()
           .compose(

@@ -1,11 +1,14 @@
 package org.mesohub.query.question;
 
 import java.util.List;
+import org.mesohub.storage.scan.Conditions;
 import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.Reduction;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.derived.Derived;
 import org.mesohub.weather.overview.OverviewRequest;
 import org.mesohub.weather.report.ReportRequest;
+import org.mesohub.weather.statistics.OverStations;
 import org.mesohub.weather.statistics.StatisticsOption;
 import org.mesohub.weather.statistics.StatisticsOptions;
 import org.mesohub.weather.statistics.StatisticsRequest;
@@ -13,7 +16,7 @@ import org.mesohub.weather.statistics.index.IndexRequest;
 
 /**
  * What a client asks, whatever the protocol. The protocols translate to it, and an {@link Answerer}
- * answers it.
+ * answers it. Immutable.
  */
 public sealed interface Question {
   /** Its stations and networks, as the client named them. */
@@ -29,13 +32,8 @@ public sealed interface Question {
     return List.of();
   }
 
-  /** The same question about other stations and networks. Shares no mutable state with this one. */
+  /** The same question about other stations and networks. */
   Question selecting(Selection other);
-
-  /** Whether a row of its result may be of several networks, so that results cannot be merged. */
-  default boolean poolsNetworks() {
-    return false;
-  }
 
   /** A question that is a query. */
   sealed interface OfRows extends Question {
@@ -91,10 +89,30 @@ public sealed interface Question {
     public Table selecting(Selection other) {
       return new Table(query.selecting(other), latest, derived);
     }
+
+    /** Whether its function needs only a few rows, which each cluster can find among its own. */
+    boolean isReducible() {
+      return !latest
+          && derived.isEmpty()
+          && query.limit() == 0
+          && query.selection().where().stream().allMatch(Conditions::isPortable)
+          && Reduction.portable(query.hint()) != null;
+    }
   }
 
   /** Statistics or indices, which include extremes and totals of rain. */
   record Statistics(StatisticsOptions options, long nowMicros) implements Question {
+
+    public Statistics {
+      options = StatisticsOption.copy(options);
+    }
+
+    /** A copy, which the caller may change. */
+    @Override
+    public StatisticsOptions options() {
+      return StatisticsOption.copy(options);
+    }
+
     @Override
     public Selection selection() {
       return options.selection;
@@ -126,9 +144,28 @@ public sealed interface Question {
           : new IndexRequest(options, nowMicros).statistics();
     }
 
-    @Override
-    public boolean poolsNetworks() {
+    /** Whether a row of its result is of several networks, so that results cannot be merged. */
+    boolean poolsNetworks() {
       return options.by.equals("all");
+    }
+
+    /** Whether it derives a variable in the unit of the stored columns. */
+    boolean takesUnitsFromAllRows() {
+      return options.units.isEmpty()
+          && options.indices.isEmpty()
+          && !OverStations.isRequested(options.by)
+          && !requestAsWritten().derived().isEmpty();
+    }
+
+    /** The question whose results for different networks merge into what this one pools. */
+    Statistics beforePooling() {
+      if (!poolsNetworks()) {
+        return this;
+      }
+      StatisticsOptions ofStations = options();
+      ofStations.by = "";
+      ofStations.units = OverStations.units(options.units);
+      return new Statistics(ofStations, nowMicros);
     }
   }
 
@@ -151,6 +188,17 @@ public sealed interface Question {
    * @param options the selection, dates, zone and units
    */
   record Workbook(StatisticsOptions options, long nowMicros) implements Question {
+
+    public Workbook {
+      options = StatisticsOption.copy(options);
+    }
+
+    /** A copy, which the caller may change. */
+    @Override
+    public StatisticsOptions options() {
+      return StatisticsOption.copy(options);
+    }
+
     @Override
     public List<String> variables() {
       return options.variables;

@@ -27,14 +27,12 @@ import org.mesohub.weather.statistics.precipitation.EarlierReadings;
  * totals, so that an amount is the same in every range.
  */
 public final class RainReads {
-  public static final RainReads NONE = new RainReads(List.of(), false);
+  public static final RainReads NONE = new RainReads(List.of());
 
   private final List<AnswerBatch> earlier;
-  private final boolean hasSearched;
 
-  private RainReads(List<AnswerBatch> earlier, boolean hasSearched) {
+  private RainReads(List<AnswerBatch> earlier) {
     this.earlier = earlier;
-    this.hasSearched = hasSearched;
   }
 
   /** Finds the earlier readings of a query. */
@@ -45,7 +43,7 @@ public final class RainReads {
         .compose(
             searches ->
                 run(context, searches)
-                    .map(done -> searches.isEmpty() ? NONE : new RainReads(readings.rows(), true)));
+                    .map(done -> searches.isEmpty() ? NONE : new RainReads(readings.rows())));
   }
 
   private static Future<?> run(ReadContext context, List<EarlierReadings.Step> steps) {
@@ -57,11 +55,6 @@ public final class RainReads {
                         .latest(step.latest())
                         .compose(result -> ResultDrain.into(result, step.rows())))
             .toList());
-  }
-
-  /** Whether the totals depend on rows from before their query, or on the absence of any. */
-  boolean hasSearched() {
-    return hasSearched;
   }
 
   /** The read of the query, after the earlier readings. Call it on a Vert.x context. */

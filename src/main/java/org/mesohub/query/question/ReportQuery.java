@@ -93,7 +93,7 @@ final class ReportQuery implements ReportAnswer {
         .map(findings -> new Subject(request, site, network, view.key(), findings))
         .compose(
             subject ->
-                StatisticsQuery.of(context, options, request.nowMicros())
+                StatisticsQuery.of(context, new Question.Statistics(options, request.nowMicros()))
                     .map(daily -> new ReportQuery(context, subject, daily)));
   }
 

@@ -8,14 +8,18 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.PeerOutcome;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.notice.Notice;
+import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.AnswerSources;
+import org.mesohub.storage.scan.Reduction;
 import org.mesohub.weather.check.Event;
 import org.mesohub.weather.check.Unchecked;
 import org.mesohub.weather.overview.StationStatus;
 import org.mesohub.weather.report.Report;
 import org.mesohub.weather.report.SuspectTimes;
+import org.mesohub.weather.statistics.StatisticsRequest;
 
 /**
  * The result of a {@link Question} for the stations of some networks, in the form in which it
@@ -28,8 +32,9 @@ public final class StationResults {
    *
    * @param variables those of the request, with everyday names resolved
    * @param columns the name of each statistic; for an index, with its unit
+   * @param revision the {@link StatisticsRequest#REVISION} of the cluster that has computed them
    */
-  public record Layout(List<String> variables, List<String> columns) {}
+  public record Layout(List<String> variables, List<String> columns, int revision) {}
 
   public final List<Notice> notices = new ArrayList<>();
   public final AnswerSources sources = new AnswerSources();
@@ -58,6 +63,12 @@ public final class StationResults {
   public final Map<StationKey, String> names = new TreeMap<>();
   public final SuspectTimes suspects = new SuspectTimes();
 
+  /** The rows for a function of a table, in any order. Each batch has some of the columns. */
+  public final List<AnswerBatch> rows = new ArrayList<>();
+
+  /** The columns of the read of those rows. */
+  public List<Column> columns = List.of();
+
   /** An overview, before it is filtered by state, sorted and limited. */
   public final List<StationStatus> states = new ArrayList<>();
 
@@ -83,14 +94,17 @@ public final class StationResults {
     names.putAll(other.names);
     other.suspects.spans().forEach(suspects::add);
     states.addAll(other.states);
+    rows.addAll(other.rows);
+    columns = columns.isEmpty() ? other.columns : Reduction.union(columns, other.columns);
   }
 
-  /** The rows of statistics, reports, checked stations and rows of an overview. */
+  /** The rows of statistics, reports, checked stations, and rows of an overview or a table. */
   public long items() {
     return statistics.stream().mapToLong(StatisticsPage::size).sum()
         + reports.size()
         + reporting.size()
-        + states.size();
+        + states.size()
+        + rows.stream().mapToLong(batch -> batch.rows().rows()).sum();
   }
 
   /** The heap of the statistics. */

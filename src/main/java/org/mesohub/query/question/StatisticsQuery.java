@@ -3,8 +3,6 @@ package org.mesohub.query.question;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.List;
-import java.util.Optional;
-import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -12,22 +10,12 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
-import org.mesohub.api.PreparedRead.AnswerName;
-import org.mesohub.api.SplitRead;
-import org.mesohub.api.StatisticsPart;
-import org.mesohub.api.StatisticsTask;
-import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.notice.Notice;
-import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.AnswerSources;
-import org.mesohub.storage.scan.Condition;
-import org.mesohub.storage.scan.Conditions;
 import org.mesohub.storage.scan.Query;
-import org.mesohub.storage.scan.derived.Derivation;
-import org.mesohub.storage.scan.derived.Derived;
+import org.mesohub.support.concurrent.Futures;
 import org.mesohub.weather.statistics.Assumptions;
 import org.mesohub.weather.statistics.OverStations;
 import org.mesohub.weather.statistics.Statistic;
@@ -38,19 +26,17 @@ import org.mesohub.weather.statistics.Workspace;
 import org.mesohub.weather.statistics.index.IndexColumn;
 import org.mesohub.weather.statistics.index.IndexRequest;
 
-/**
- * A client's request for statistics. Where each network is at one cluster, the clusters compute
- * their own stations; otherwise, and if that fails, this node aggregates the rows of all.
- */
+/** Statistics or indices that this node aggregates from one read. */
 public final class StatisticsQuery implements StatisticsAnswer {
+
   private final StatisticsReads plan;
   private final Query rows;
-  private final @Nullable Split split;
+
+  /** With the names of its variables resolved, unless it asks for indices. */
+  private final Question.Statistics question;
 
   private final @Nullable Staged staged;
   private boolean isAsked;
-
-  private record Split(SplitRead read, StatisticsTask task) {}
 
   /**
    * What is made of the statistics.
@@ -64,51 +50,53 @@ public final class StatisticsQuery implements StatisticsAnswer {
       String variant) {}
 
   private StatisticsQuery(
-      StatisticsReads plan, Query rows, @Nullable Split split, @Nullable Staged staged) {
-    this.staged = staged;
+      StatisticsReads plan, Query rows, Question.Statistics question, @Nullable Staged staged) {
     this.plan = plan;
     this.rows = rows;
-    this.split = split;
+    this.question = question;
+    this.staged = staged;
   }
 
-  /** Resolves the names of the variables, which changes {@code options}. */
-  public static Future<StatisticsQuery> of(
-      ReadContext context, StatisticsOptions options, long nowMicros) {
+  public static Future<StatisticsQuery> of(ReadContext context, Question.Statistics question) {
+    StatisticsOptions options = question.options();
+    long now = question.nowMicros();
     if (!options.indices.isEmpty()) {
-      return Future.succeededFuture()
-          .compose(start -> indices(context, new IndexRequest(options, nowMicros), nowMicros));
+      return Futures.attempt(() -> indices(context, question));
     }
     if (!OverStations.isRequested(options.by)) {
-      return plain(context, options, nowMicros);
+      return plain(context, options, now);
     }
-    // Stations can be pooled only in one unit.
-    options.units = options.units.isEmpty() ? "metric" : options.units;
-    return plain(context, options, nowMicros)
+    options.units = OverStations.units(options.units);
+    return plain(context, options, now)
         .map(
             query -> {
               Supplier<OverStations> stage = () -> new OverStations(query.request(), options.by);
-              return query.with(
+              var pooled =
                   new Staged(
                       (workers, bytes) -> stage.get(),
                       stage.get().columns(),
                       List.of(),
-                      options.by));
+                      options.by);
+              return new StatisticsQuery(query.plan, query.rows, query.question, pooled);
             });
   }
 
+  /** Resolves the names of the variables, which changes {@code options}. */
   private static Future<StatisticsQuery> plain(
       ReadContext context, StatisticsOptions options, long nowMicros) {
     return StatisticsReads.of(context, options, nowMicros)
         .compose(
             plan ->
-                plan.resolve(plan.request().selection())
-                    .compose(
+                plan.resolve()
+                    .map(
                         rows ->
-                            new StatisticsQuery(plan, rows, null, null).split(options, nowMicros)));
+                            new StatisticsQuery(
+                                plan, rows, new Question.Statistics(options, nowMicros), null)));
   }
 
   private static Future<StatisticsQuery> indices(
-      ReadContext context, IndexRequest request, long nowMicros) {
+      ReadContext context, Question.Statistics question) {
+    var request = new IndexRequest(question.options(), question.nowMicros());
     StatisticsOptions daily = request.statistics();
     return SelectedStations.of(context, daily.selection, daily.asOfCommit)
         .compose(
@@ -132,7 +120,8 @@ public final class StatisticsQuery implements StatisticsAnswer {
                       request.statisticColumns(),
                       request.columns(),
                       variant);
-              return plain(context, daily, nowMicros).map(query -> query.with(staged));
+              return plain(context, daily, question.nowMicros())
+                  .map(query -> new StatisticsQuery(query.plan, query.rows, question, staged));
             });
   }
 
@@ -142,41 +131,14 @@ public final class StatisticsQuery implements StatisticsAnswer {
     return new IndexRequest.Site(info.key(), entry.timeline(), rows, info.variables());
   }
 
-  private StatisticsQuery with(Staged made) {
-    return new StatisticsQuery(plan, rows, split, made);
-  }
-
-  private Future<StatisticsQuery> split(StatisticsOptions options, long nowMicros) {
-    return plan.context()
-        .hasPeers()
-        .compose(hasPeers -> hasPeers ? route() : Future.succeededFuture(Optional.empty()))
-        .compose(
-            read ->
-                read.isEmpty()
-                    ? Future.succeededFuture(this)
-                    : task(options, nowMicros)
-                        .map(
-                            task ->
-                                new StatisticsQuery(plan, rows, new Split(read.get(), task), null)))
-        // The read of the rows reports a failure.
-        .otherwise(this);
-  }
-
-  private Future<Optional<SplitRead>> route() {
-    List<Derived> derived = request().derived();
-    return plan.context().split(derived.isEmpty() ? rows : Derivation.inputQuery(rows, derived));
-  }
-
-  private Future<StatisticsTask> task(StatisticsOptions options, long nowMicros) {
-    boolean untilNow = request().rowsInProgress() != null;
-    String hash = StatisticsHashes.ofRequest(request(), rows);
-    return StatisticsHashes.ofStations(plan, rows.selection(), options.empty)
-        .map(stations -> new StatisticsTask(options, nowMicros, untilNow, hash, stations));
-  }
-
   @Override
   public StatisticsRequest request() {
     return plan.request();
+  }
+
+  /** Those of the question, with everyday names resolved. */
+  List<String> variables() {
+    return question.variables();
   }
 
   /**
@@ -185,9 +147,9 @@ public final class StatisticsQuery implements StatisticsAnswer {
    *
    * @param named the stations that the request names
    */
-  StatisticsQuery asked(
-      StatisticsOptions options, List<NodeApi.StationInfo> named, long nowMicros) {
+  StatisticsQuery asked(List<NodeApi.StationInfo> named) {
     isAsked = true;
+    StatisticsOptions options = question.options();
     var stations =
         Stream.concat(plan.described().stream(), named.stream().map(StatisticsReads::described));
     plan.context()
@@ -195,93 +157,32 @@ public final class StatisticsQuery implements StatisticsAnswer {
         .addAll(
             options.indices.isEmpty()
                 ? Assumptions.of(options, request(), stations.toList())
-                : new IndexRequest(options, nowMicros).assumptions());
+                : new IndexRequest(options, question.nowMicros()).assumptions());
     return this;
   }
 
   @Override
   public Future<PreparedRead> prepare() {
     Staged made = staged;
-    return made == null
-        ? prepareRows()
-        : prepareRows().map(read -> new DependentRead(read, made.variant, null));
-  }
-
-  private Future<PreparedRead> prepareRows() {
-    if (split == null) {
-      return plan.prepare(rows);
-    }
-    AnswerName routed = split.read.name();
-    StatisticsTask task = split.task;
-    String text =
-        DependentRead.hash(
-            Stream.of(routed.text(), task.requestHash(), new TreeMap<>(task.stationHashes())));
-    return Future.succeededFuture(
-        new DeferredRead(
-            split.read.commit(),
-            new AnswerName(text, false, routed.deadlineNanos(), routed.validator()),
-            () -> {
-              AnswerName.discard(routed); // the rows have a plan of their own
-              return plan.prepare(rows);
-            }));
+    return plan.prepare(rows)
+        .map(read -> made == null ? read : new DependentRead(read, made.variant, null));
   }
 
   @Override
   public StatisticsResult open(Vertx vertx, PreparedRead read, Supplier<Workspace> workspaces) {
     return new Result(
         new StatisticsStream(vertx, request(), plan.stations(), read, workspaces.get()),
-        split == null
-            ? null
-            : new MergedStatistics(
-                vertx, plan.context().local(), split.read, split.task, workspaces),
         staged == null ? null : new StagedRows(vertx, staged.stage, workspaces.get()));
   }
 
-  /**
-   * Fails where a read of the rows would do more: it confirms the digests before it finds nothing,
-   * and rejects a variable that it does not find.
-   */
-  private Future<StatisticsPart> confirmed(StatisticsPart all) {
-    for (String name : rows.quality().stored(rows.variables())) {
-      if (VariableDictionary.named(name).isEmpty()
-          && Derived.named(name).isEmpty()
-          && all.columns().stream().noneMatch(column -> column.variable().equals(name))) {
-        throw SplitRead.declined("no cluster has values of " + name);
-      }
-    }
-    if (!all.sources().list().isEmpty()) {
-      return Future.succeededFuture(all);
-    }
-    Optional<AnswerName> planned = Optional.ofNullable(split).map(one -> one.read.name());
-    planned.ifPresent(AnswerName::discard);
-    return plan.context()
-        .peerVersions(true)
-        .compose(versions -> route())
-        .map(
-            again -> {
-              if (!again.map(one -> one.name().text()).equals(planned.map(AnswerName::text))) {
-                throw SplitRead.declined("the digests were stale");
-              }
-              return all;
-            });
-  }
-
   private final class Result implements StatisticsResult {
-    private final StatisticsStream fromRows;
-    private final @Nullable MergedStatistics merged;
+    private final StatisticsStream stream;
     private final @Nullable StagedRows stage;
-
-    /** Completes with the summary of {@link #merged}, or with null to aggregate rows. */
-    private @Nullable Future<@Nullable StatisticsPart> begun;
-
     private volatile boolean hasRecorded;
-    private volatile boolean closed;
 
-    private Result(
-        StatisticsStream fromRows, @Nullable MergedStatistics merged, @Nullable StagedRows stage) {
+    private Result(StatisticsStream stream, @Nullable StagedRows stage) {
+      this.stream = stream;
       this.stage = stage;
-      this.fromRows = fromRows;
-      this.merged = merged;
     }
 
     @Override
@@ -289,57 +190,16 @@ public final class StatisticsQuery implements StatisticsAnswer {
       return stage == null ? nextStatistics(encode) : stage.next(this::nextStatistics, encode);
     }
 
-    /** Runs once all rows are aggregated, and before the first statistics are encoded. */
-    private void record() {
-      hasRecorded = true;
-      StatisticsPart all = summary();
-      if (all != null) {
-        plan.context().record(all.peers());
-      }
-      if (isAsked) {
-        List<Column> columns = all == null ? fromRows.input().header().columns() : all.columns();
-        List<Condition> where = rows.selection().where();
-        Notices ofRequest = plan.context().notices();
-        ofRequest.addAll(notices());
-        ofRequest.addAll(Conditions.unitNotes(where, columns));
-        ofRequest.addAll(Conditions.impliedUnits(where, columns));
-      }
-    }
-
     private <T> Future<T> nextStatistics(Function<List<StatisticsRow>, T> take) {
-      Function<List<StatisticsRow>, T> encode =
+      return stream.next(
           page -> {
-            if (!hasRecorded) {
-              record();
+            // All rows are aggregated before the first statistics are encoded.
+            if (isAsked && !hasRecorded) {
+              hasRecorded = true;
+              plan.context().notices().addAll(notices());
             }
             return take.apply(page);
-          };
-      MergedStatistics parts = merged;
-      if (parts == null) {
-        return fromRows.next(encode);
-      }
-      if (begun == null) {
-        begun = begin(parts);
-      }
-      return begun.compose(all -> all == null ? fromRows.next(encode) : parts.next(encode));
-    }
-
-    private Future<@Nullable StatisticsPart> begin(MergedStatistics parts) {
-      return parts
-          .begin()
-          .compose(done -> confirmed(parts.summary()))
-          .<@Nullable StatisticsPart>transform(
-              all -> {
-                if (all.succeeded()) {
-                  return Future.succeededFuture(all.result());
-                }
-                parts.close();
-                return closed ? Future.failedFuture(all.cause()) : Future.succeededFuture();
-              });
-    }
-
-    private @Nullable StatisticsPart summary() {
-      return begun == null ? null : begun.result();
+          });
     }
 
     @Override
@@ -354,37 +214,29 @@ public final class StatisticsQuery implements StatisticsAnswer {
 
     @Override
     public AnswerSources sources() {
-      StatisticsPart all = summary();
-      return all == null ? fromRows.input().sources() : all.sources();
+      return stream.input().sources();
     }
 
     @Override
     public List<PeerOutcome> peers() {
-      StatisticsPart all = summary();
-      return all == null ? fromRows.input().peers() : plan.context().notices().with(all.peers());
+      return stream.input().peers();
     }
 
     @Override
     public long removedValues() {
-      StatisticsPart all = summary();
-      return all == null ? fromRows.removedValues() : all.removedValues();
+      return stream.removedValues();
     }
 
     @Override
     public List<Notice> notices() {
-      StatisticsPart all = summary();
-      return all == null ? fromRows.notices() : all.notices();
+      return stream.notices();
     }
 
     @Override
     public void close() {
-      closed = true;
-      fromRows.close();
+      stream.close();
       if (stage != null) {
         stage.close();
-      }
-      if (merged != null) {
-        merged.close();
       }
     }
   }

@@ -189,18 +189,11 @@ record StatisticsReads(
         request, station.key(), entry.timeline(), rows, station.variables(), station.history());
   }
 
-  /** The query of the rows to aggregate, for the stations and networks of {@code keys}. */
-  Future<Query> resolve(Selection keys) {
-    Query all = request.query();
+  /** The query of the rows to aggregate. */
+  Future<Query> resolve() {
     // The query also names a possible own column, such as precip, which may not exist.
-    return StoredNames.resolveVariables(
-            context, all.of(narrowed(all.selection(), keys), 0).hinting(all.hint()))
+    return StoredNames.resolveVariables(context, request.query())
         .compose(query -> StoredNames.resolveConditions(context, query, request.derived()));
-  }
-
-  /** A selection with the stations and networks of another. */
-  static Selection narrowed(Selection all, Selection keys) {
-    return new Selection(all.range(), keys.stations(), keys.networks(), all.bbox(), all.where());
   }
 
   /**
@@ -210,7 +203,7 @@ record StatisticsReads(
     return earlier(query).compose(earlier -> prepare(query, earlier));
   }
 
-  Future<RainReads> earlier(Query query) {
+  private Future<RainReads> earlier(Query query) {
     boolean listsNoTotal =
         request.needsStations()
             && context.notices().isComplete()
@@ -221,7 +214,7 @@ record StatisticsReads(
         : RainReads.of(context, query);
   }
 
-  Future<PreparedRead> prepare(Query query, RainReads earlier) {
+  private Future<PreparedRead> prepare(Query query, RainReads earlier) {
     String variant =
         DependentRead.hash(
             Stream.concat(

@@ -42,7 +42,7 @@ public final class StatisticsStream {
   private @Nullable Future<Aggregation> aggregated;
   private @Nullable Future<List<StatisticsRow>> page;
   private volatile @Nullable AnswerStream input;
-  private volatile long progressNanos = System.nanoTime();
+
   private volatile boolean closed;
 
   StatisticsStream(
@@ -87,7 +87,7 @@ public final class StatisticsStream {
         new ForwardingResult(answer) {
           @Override
           public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-            progressNanos = System.nanoTime();
+
             return closed ? Future.failedFuture(ResultDrain.cancelled()) : super.next(encode);
           }
         };
@@ -129,11 +129,6 @@ public final class StatisticsStream {
     public boolean isEmpty(Boolean result) {
       return true;
     }
-  }
-
-  /** When the read last returned anything, or else when this stream was created. */
-  long progressNanos() {
-    return progressNanos;
   }
 
   /** The finished read, for its commit, sources and peers; available from the first rows on. */

@@ -114,7 +114,7 @@ public final class WorkbookQuery {
   }
 
   private Future<StatisticsResult> statistics(long nowMicros) {
-    return StatisticsQuery.of(context, reads.daily(), nowMicros)
+    return StatisticsQuery.of(context, new Question.Statistics(reads.daily(), nowMicros))
         .compose(
             query ->
                 query

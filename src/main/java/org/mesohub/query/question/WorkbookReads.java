@@ -22,7 +22,6 @@ import org.mesohub.weather.check.Event;
 import org.mesohub.weather.check.Finding;
 import org.mesohub.weather.report.DailyWorkbook;
 import org.mesohub.weather.report.SuspectTimes;
-import org.mesohub.weather.statistics.StatisticsOption;
 import org.mesohub.weather.statistics.StatisticsOptions;
 import org.mesohub.weather.statistics.Workspace;
 import org.mesohub.weather.statistics.index.IndexRequest;
@@ -50,7 +49,7 @@ final class WorkbookReads {
       Question.Workbook question,
       Supplier<Workspace> spaces,
       CompletableFuture<?> closed) {
-    StatisticsOptions options = StatisticsOption.copy(question.options());
+    StatisticsOptions options = question.options();
     options.indices = DailyWorkbook.INDICES;
     options.every = "day";
     this.request = new IndexRequest(options, question.nowMicros());

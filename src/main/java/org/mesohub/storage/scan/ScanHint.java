@@ -3,7 +3,6 @@ package org.mesohub.storage.scan;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.IntervalExtremes;
@@ -12,8 +11,8 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.storage.scan.aggregate.TimeKey;
 
 /**
- * The freedom that the consumer of a result gives to the scan. A scan may ignore it. Other clusters
- * get only the {@link Sums#grid}.
+ * The freedom that the consumer of a result gives to the scan. A scan may ignore it. It reaches
+ * another cluster only in a question, and not in a query of rows.
  */
 public sealed interface ScanHint {
   /** All rows, in key order. */
@@ -82,13 +81,11 @@ public sealed interface ScanHint {
   /**
    * Only sums and counts by station and time bucket are needed, in any order. A scan that uses this
    * has {@link #columns} as its header. Each of its rows stands for rows of one station, bucket and
-   * set of sources, and has the time of one of them. The rows of a federated result may be those of
-   * the {@link #grid} instead.
+   * set of sources, and has the time of one of them.
    *
    * @param quantities decimal columns, in the units in which they are summed
    * @param interval identifies the buckets in cache keys
    * @param buckets returns a new key on each call
-   * @param stepMicros of a {@link SumGrid} whose steps each lie within one bucket; 0 for none
    * @param byStation false if the consumer ignores station ids, so that a row may also stand for
    *     other stations of its network
    * @param marksAdjusted whether the consumer reads {@link Quality#ADJUSTED}, which sums lack, and
@@ -98,28 +95,15 @@ public sealed interface ScanHint {
       List<Column> quantities,
       String interval,
       Supplier<TimeKey> buckets,
-      long stepMicros,
       boolean byStation,
       boolean marksAdjusted)
       implements ScanHint {
     /** The variable of all its columns, which their sensor numbers distinguish. */
     private static final String VARIABLE = "(partial sums)";
 
-    public Sums {}
-
-    /** What other clusters may send instead of single rows; null if they may not. */
-    public @Nullable SumGrid grid() {
-      return SumGrid.isValid(quantities, stepMicros) ? new SumGrid(quantities, stepMicros) : null;
-    }
-
-    /** The same for a consumer that needs the exact sources of each row. */
-    public Sums withoutGrid() {
-      return new Sums(quantities, interval, buckets, 0, byStation, marksAdjusted);
-    }
-
     /** A copy with {@link #marksAdjusted}. */
     public Sums markingAdjusted() {
-      return new Sums(quantities, interval, buckets, stepMicros, byStation, true);
+      return new Sums(quantities, interval, buckets, byStation, true);
     }
 
     /** Whether a column is among the {@link #columns} of any sums. */
@@ -129,10 +113,7 @@ public sealed interface ScanHint {
 
     /** For each quantity its sum, then the number of its values. */
     public List<Column> columns() {
-      return columnsOf(quantities);
-    }
 
-    static List<Column> columnsOf(List<Column> quantities) {
       var columns = new ArrayList<Column>();
       for (Column quantity : quantities) {
         columns.add(

@@ -12,8 +12,7 @@
  *       {@link RowSources}, {@link BatchConsumer}, {@link Channels}, {@link HistoryColumns}, {@link
  *       LatestFold}.
  *   <li>Federation: {@link RowMerge}, {@link AnswerMerge}, {@link VersionMerge}, {@link
- *       VersionRead}, {@link AnswerCheck}, {@link AnswerRest}, {@link SumGrid}, {@link
- *       CommittedRows}.
+ *       VersionRead}, {@link AnswerCheck}, {@link AnswerRest}, {@link CommittedRows}.
  *   <li>Stations: {@link StoredStations}, {@link ListedStations}, {@link ChunkStations}, {@link
  *       StationSummary}, {@link StationPlace}, {@link NewestObservations}.
  *   <li>Reads for writes: {@link KeyFilter}, {@link KnownKeys}, {@link HotKeys}, {@link PutKeys},

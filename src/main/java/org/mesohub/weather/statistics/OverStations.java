@@ -110,6 +110,11 @@ public final class OverStations implements Stage {
     StatisticsRequest.requireExtremes(pooled, "by");
   }
 
+  /** The option {@code units} of a pooled result: stations can be pooled only in one unit. */
+  public static String units(String requested) {
+    return requested.isEmpty() ? "metric" : requested;
+  }
+
   /** Whether an option {@code by} asks for this stage. */
   public static boolean isRequested(String by) {
     return !by.isEmpty() && !by.equals("station");

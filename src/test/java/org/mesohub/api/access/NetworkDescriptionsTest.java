@@ -20,7 +20,7 @@ class NetworkDescriptionsTest {
   }
 
   private static AnnouncedNetwork announce(String network, String peer, String institution) {
-    return new AnnouncedNetwork(network, peer, Set.of(), by(institution), List.of(), null);
+    return new AnnouncedNetwork(network, peer, Set.of(), by(institution), List.of(), null, null);
   }
 
   @Test

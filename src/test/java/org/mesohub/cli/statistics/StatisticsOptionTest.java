@@ -11,13 +11,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
-import org.mesohub.grpc.PeerStatisticsCodec;
+import org.mesohub.grpc.QuestionCodec;
 import org.mesohub.grpc.StatisticsCodec;
 import org.mesohub.http.OpenApi;
 import org.mesohub.http.wire.Params;
 import org.mesohub.http.wire.statistics.StatisticsParams;
 import org.mesohub.proto.v1.StatsHeader;
 import org.mesohub.proto.v1.StatsRequest;
+import org.mesohub.query.question.Question;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.weather.statistics.StatisticsOption;
 import org.mesohub.weather.statistics.StatisticsOptions;
@@ -72,7 +73,10 @@ class StatisticsOptionTest {
 
     var read = new StatsRead(null, ofIndices);
     new CommandLine(read).parseArgs("--" + sample(option));
-    for (StatsRequest message : List.of(read.request(), PeerStatisticsCodec.write(fromUrl))) {
+    for (StatsRequest message :
+        List.of(
+            read.request(),
+            QuestionCodec.relayed(new Question.Statistics(fromUrl, 0)).getStatistics())) {
       StatisticsOptions decoded = StatisticsCodec.options(message);
       assertThat(StatisticsOption.given(decoded)).containsExactly(option);
       assertThat(option.get(decoded)).isEqualTo(option.get(fromUrl));

@@ -98,6 +98,7 @@ class HoldingsFileTest {
                 Set.of(Grant.COPY),
                 new NetworkDescription("t", "i", "c", "l", "x", "d"),
                 List.of(),
+                null,
                 null));
   }
 

@@ -307,7 +307,6 @@ class PeerCallsIT {
             patience,
             false,
             new AnswerSources(),
-            null,
             0);
     var ask =
         new PeerSubquery(

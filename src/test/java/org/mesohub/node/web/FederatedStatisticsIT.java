@@ -21,10 +21,10 @@ import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.PeerStatus;
 import org.mesohub.proto.v1.QueryEnd;
-import org.mesohub.proto.v1.RelayedQuery.Rules;
-import org.mesohub.proto.v1.RelayedStatistics;
+import org.mesohub.proto.v1.RelayedQuestion;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatsResponse;
+import org.mesohub.weather.statistics.StatisticsRequest;
 
 /**
  * Statistics at the cluster "here" against one node that has all rows. Its peers are "near" and a
@@ -207,6 +207,51 @@ class FederatedStatisticsIT {
   }
 
   @Test
+  void ownersReduceTheirRowsForTheFunctionsOfATable() {
+    for (int seed = 0; seed < Seeds.count(60, 200); seed++) {
+      var random = new Random(seed * 7_919L);
+      String query =
+          any(
+                  random,
+                  "station,time,air_temperature&orderByMax('station,air_temperature')",
+                  "network,station,time,relative_humidity&orderByMin('relative_humidity')",
+                  "station,time,wind_speed&orderByMinMax('station,time/1month,wind_speed')",
+                  "station,time,wind_speed&wind_speed!=NaN&orderByDescending('wind_speed')&orderByLimit('7')",
+                  "station,time,air_temperature&orderByClosest('station,time/7days')",
+                  "station,time,air_temperature&orderByLimit('station,2')",
+                  "station,time,air_temperature,relative_humidity&orderByMean('station,time/1month')",
+                  "time,wind_speed&orderByMean('time/7days')",
+                  "network,air_temperature&orderByCount('network')",
+                  "network,station&distinct()")
+              + any(random, "", "&relative_humidity>60", "&station=~'[ABD][12]'", "&network='d'")
+              + any(random, "", "&.qc=keep", "&.qc=remove", "&.units=english")
+              + "&time<2001-03-01&network=~'[a-e]'";
+      String path =
+          "/erddap/tabledap/observations.csv?"
+              + query
+                  .replace("'", "%22")
+                  .replace(">", "%3E")
+                  .replace("<", "%3C")
+                  .replace("[", "%5B")
+                  .replace("]", "%5D");
+      long before = rowsReceived();
+
+      String result = new HttpProbe(here.port()).get(path, "cache-control", "no-cache").text();
+
+      long received = rowsReceived() - before;
+      assertThat(result)
+          .as("seed %d: %s", seed, query)
+          .doesNotContain("Error")
+          .isEqualTo(new NodeClient(all.port()).get(path));
+      assertThat(new NodeClient(here.port()).get(path))
+          .as("through the cache: %s", query)
+          .isEqualTo(result);
+      // Each station has 900 rows.
+      assertThat(received).as("seed %d: %s", seed, query).isLessThan(800);
+    }
+  }
+
+  @Test
   void theUnitOfADerivedVariableIsTheSameForAllClusters() {
     assertThat(isComputedByPeers("station=A1,D2&var=DWPF&derive")).isFalse();
   }
@@ -240,33 +285,85 @@ class FederatedStatisticsIT {
     edit(near, "station rename f/F4 F5");
     settle();
     edit(here, "flag -s f/F1 -v TMPF --from 2001-01-05 --to 2001-01-09 --as bad --reason ice");
-    edit(here, "station set f/F2 --time-zone Asia/Tokyo --elevation 3000");
+    assertThat(isComputedByPeers("station=F1,F4&" + DAILY)).as("its rules travel").isTrue();
+    assertThat(isComputedByPeers("station=F1&raw&" + DAILY)).isTrue();
 
-    assertThat(isComputedByPeers("station=F1&" + DAILY)).isFalse();
+    // Both clusters make the same adjustment, which counts once.
+    String adjust = "adjust -s f/F3 -v TMPF --offset 2F --from 2001-01-10T00:00Z --reason drift";
+    edit(near, adjust);
+    new NodeClient(here.port()).mesohub(adjust.split(" ", -1));
+    assertThat(isComputedByPeers("station=F3&" + DAILY)).isTrue();
+
+    edit(here, "station set f/F2 --time-zone Asia/Tokyo --elevation 3000");
     assertThat(isComputedByPeers("station=F2&zone=station,UTC&" + DAILY)).isFalse();
     assertThat(isComputedByPeers("station=F2&var=wet_bulb_temperature")).isFalse();
-    assertThat(isComputedByPeers("station=F1&raw&" + DAILY)).isTrue();
-    assertThat(isComputedByPeers("station=F2,F3,F4&" + DAILY)).isTrue();
   }
 
   @Test
-  void aSharedNetworkIsLeftToAPeerOnlyForStationsWithoutRowsHere() {
-    assertThat(isComputedByPeers("station=theirs&var=TMPF&from=2003")).isTrue();
+  void aListOfStationsHereCountsForAPeersRows() throws Exception {
+    put(near, "g", "TMPF", "G1");
+    settle();
+    byte[] list =
+        "network,station,latitude,longitude,time_zone\ng,G1,35,139,Asia/Tokyo\n".getBytes(UTF_8);
+    all.put(list);
+    here.put(list);
+
+    assertThat(isComputedByPeers("network=g&zone=station,UTC&" + DAILY)).isFalse();
+    assertThat(csv(here, "station=G1&zone=station,UTC&" + DAILY)).contains("Asia/Tokyo");
+  }
+
+  @Test
+  void aRuleCountsOnDaysThatOnlyAnotherClusterHolds() throws Exception {
+    String heading = "network,station,time,air_temperature[Cel]\n";
+    for (NodeFixture ruling : List.of(near, far)) {
+      String network = ruling.equals(near) ? "nearby" : "distant";
+      ruling.put((heading + network + ",FAR,2024-03-01T12:00Z,5\n").getBytes(UTF_8));
+      here.put(
+          (heading
+                  + "%1$s,FAR,2024-07-02T11:00Z,12\n%1$s,FAR,2024-07-02T12:00Z,44\n"
+                      .formatted(network))
+              .getBytes(UTF_8));
+      String flag =
+          "flag -s %s/FAR -v temp --from 2024-07-02T12:00Z --to 2024-07-02T13:00Z --as bad --reason test";
+      new NodeClient(ruling.port()).mesohub(flag.formatted(network).split(" ", -1));
+
+      for (String from : List.of("2024-07-02", "2024-03-01")) {
+        String highest =
+            "var=temp&stat=max&zone=UTC&to=2024-07-03&network=%s&from=%s".formatted(network, from);
+        NodeFixture.eventually(
+            "the flag counts",
+            () ->
+                assertThat(csv(here, highest))
+                    .containsPattern("2024-07-02,.*,12.0,")
+                    .doesNotContain(",44.0,"));
+      }
+    }
+  }
+
+  @Test
+  void theRowsOfASharedNetworkAreFetched() {
     assertThat(isComputedByPeers("station=both&var=TMPF&from=2003")).isFalse();
     assertThat(isComputedByPeers("network=shared&var=TMPF")).isFalse();
+
+    long before = rowsReceived();
+    isComputedByPeers("network=shared&var=TMPF&every=all");
+    long shared = rowsReceived() - before;
+    isComputedByPeers("network=shared,a,d&var=TMPF&every=all");
+    assertThat(rowsReceived() - before - shared)
+        .as("the other networks are left to their owners")
+        .isLessThan(shared + 4 * LISTED_MAX);
   }
 
   @Test
   void aPeerComputesNothingFromNetworksThatItWithholds() {
-    var task = RelayedStatistics.newBuilder();
-    task.getRequestBuilder().addVariables("TMPF");
-    var query =
-        org.mesohub.proto.v1.RelayedQuery.newBuilder()
-            .setKnowsMoves(true)
-            .setRules(Rules.APPLY)
-            .setStatistics(task);
-    query.getQueryBuilder().getSelectionBuilder().addNetworks("secret");
-    query
+    var question = RelayedQuestion.newBuilder().setRevision(StatisticsRequest.REVISION);
+    question
+        .getStatisticsBuilder()
+        .addVariables("TMPF")
+        .getSelectionBuilder()
+        .addNetworks("secret");
+    question.addReadableBuilder().setNetwork("secret").setShownAs("secret");
+    question
         .getTicketBuilder()
         .setRequestId(ByteString.copyFrom(new byte[16]))
         .setOrigin("here")
@@ -275,8 +372,8 @@ class FederatedStatisticsIT {
     assertThatThrownBy(
             () ->
                 NodeFixture.await(
-                    near.call(FederationServiceGrpcClient.Query, List.of(query.build()))))
-        .hasMessageContaining("no network that the caller may read");
+                    near.call(FederationServiceGrpcClient.Ask, List.of(question.build()))))
+        .hasMessageContaining("a network that its path may not read");
     assertThat(csv(here, "station=A1&" + DAILY)).doesNotContain("secret").contains("a,A1");
   }
 

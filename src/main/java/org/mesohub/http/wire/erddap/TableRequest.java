@@ -346,18 +346,11 @@ public record TableRequest(
   /** As {@link #query}, for a {@link TableAnswer}: the result may consist of partial sums. */
   public Query tableQuery() {
     ScanHint.Sums sums = ScanHints.partialSums(this);
-    return sums == null ? query() : query().hinting(ScanTests.filtering(this, sums.withoutGrid()));
+    return sums == null ? query() : query().hinting(ScanTests.filtering(this, sums));
   }
 
-  /**
-   * The same, and other clusters may send sums too if the response has all groups: their sources
-   * are not exact by group.
-   */
+  /** The same for a writer, which may need the sources of each row. */
   public Query tableQuery(TableWriter writer) {
-    ScanHint.Sums sums = ScanHints.partialSums(this);
-    if (sums != null && !writer.dropsRows() && !dropsRows()) {
-      return query().hinting(ScanTests.filtering(this, sums));
-    }
     Query rows = tableQuery();
     return writer.dropsRows() && rows.hint().unfiltered() instanceof ScanHint.Distinct
         ? rows.hinting(ScanTests.filtering(this, ScanHint.BY_STATION))

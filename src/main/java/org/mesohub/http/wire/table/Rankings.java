@@ -89,7 +89,7 @@ public final class Rankings {
       if (source == Source.VALUE || (source == Source.TIME && buckets != null)) {
         return null;
       } else if (source == Source.TIME) {
-        buckets = new Ranking.Buckets(group, () -> Grouping.timeKey(key.rounding()));
+        buckets = new Ranking.Buckets(group, Rounding.timeKeys(group));
         seconds = key.rounding() == null ? 0 : key.rounding().step();
       } else if (stations != Ranking.Groups.STATION) {
         stations = source == Source.STATION ? Ranking.Groups.STATION : Ranking.Groups.NETWORK;

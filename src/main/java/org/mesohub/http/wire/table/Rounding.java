@@ -5,9 +5,11 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.Locale;
 import java.util.function.DoubleUnaryOperator;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.storage.scan.aggregate.TimeKey;
 
 /**
  * How values of a column fall into groups: {@code time/1day}, {@code time/2months}, {@code
@@ -100,20 +102,6 @@ public record Rounding(DoubleUnaryOperator floor, double step) {
     return Math.abs(steps - nearest) <= error ? nearest : Math.floor(steps);
   }
 
-  /**
-   * For times: the most hours that divide a UTC day into steps which each lie within one group; 0
-   * if groups do not begin on the hour.
-   */
-  int gridHours() {
-    for (int hours = 24; hours > 0; hours--) {
-      double seconds = hours * 3_600.0;
-      if (24 % hours == 0 && step % seconds == 0 && floor.applyAsDouble(0) % seconds == 0) {
-        return hours;
-      }
-    }
-    return 0;
-  }
-
   /** The start of the group after that of a value. */
   double next(double value) {
     return floor.applyAsDouble(floor.applyAsDouble(value) + 1.5 * step);
@@ -163,5 +151,19 @@ public record Rounding(DoubleUnaryOperator floor, double step) {
               .toEpochSecond(ZoneOffset.UTC);
         },
         step * MONTH);
+  }
+
+  /**
+   * The groups of times that an argument of a function names. Throws {@link InvalidQueryException}.
+   *
+   * @param argument such as {@code time/1day} or {@code time}; empty for one group of all times
+   */
+  public static Supplier<TimeKey> timeKeys(String argument) {
+    if (argument.isEmpty()) {
+      return () -> new TimeKey(any -> 0, any -> Long.MAX_VALUE);
+    }
+    int slash = argument.indexOf('/');
+    Rounding rounding = slash < 0 ? null : parse("interval", argument.substring(slash + 1), true);
+    return () -> Grouping.timeKey(rounding);
   }
 }

@@ -7,10 +7,8 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.http.wire.table.Grouping.Key;
 import org.mesohub.http.wire.table.TableColumn.Source;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.Day;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.ScanHint;
-import org.mesohub.storage.scan.aggregate.TimeKey;
 
 /** Functions by name, with arguments as {@code station,time/1day}. */
 public final class RowFunctions {
@@ -122,19 +120,12 @@ public final class RowFunctions {
             : new ScanHint.Sums(
                 quantities,
                 arguments.get(i),
-                () -> Grouping.timeKey(key.rounding()),
-                key.rounding() == null ? 0 : key.rounding().gridHours() * HOUR_MICROS,
+                Rounding.timeKeys(arguments.get(i)),
                 byStation,
                 false);
       }
     }
-    return new ScanHint.Sums(
-        quantities,
-        "",
-        () -> new TimeKey(any -> 0, any -> Long.MAX_VALUE),
-        Day.MICROS,
-        byStation,
-        false);
+    return new ScanHint.Sums(quantities, "", Rounding.timeKeys(""), byStation, false);
   }
 
   /**
