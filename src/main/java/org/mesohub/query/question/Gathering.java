@@ -177,10 +177,7 @@ public final class Gathering {
    */
   public Future<StationResults> results(CompletableFuture<?> done) {
     boolean isDivided = plan.owners().size() + own.stream().count() > 1;
-    if (isDivided && question instanceof Question.Statistics all && all.takesUnitsFromAllRows()) {
-      return Future.failedFuture(
-          Owners.declined("the unit of a derived variable depends on all rows"));
-    }
+
     Question part =
         isDivided && question instanceof Question.Statistics all ? all.beforePooling() : question;
     var parts = new ArrayList<Future<StationResults>>();
@@ -204,10 +201,15 @@ public final class Gathering {
     return all.withNetworks(selected);
   }
 
-  private static Future<StationResults> merged(List<Future<StationResults>> parts) {
+  private Future<StationResults> merged(List<Future<StationResults>> parts) {
     return Future.all(parts)
         .map(
             all -> {
+              if (question instanceof Question.Statistics statistics
+                  && parts.stream().filter(part -> !part.result().statistics.isEmpty()).count() > 1
+                  && statistics.takesUnitsFromAllRows()) {
+                throw Owners.declined("the unit of a derived variable depends on all rows");
+              }
               var merged = new StationResults();
               parts.forEach(part -> merged.add(part.result()));
               // The sorts are stable, and no two parts have the same network.

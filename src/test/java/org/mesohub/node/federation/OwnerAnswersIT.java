@@ -41,6 +41,7 @@ import org.mesohub.node.StationCalls;
 import org.mesohub.proto.v1.FederationServiceGrpcClient;
 import org.mesohub.proto.v1.RelayedQuestion;
 import org.mesohub.proto.v1.ShowResponse;
+import org.mesohub.weather.statistics.StatisticsRequest;
 
 /**
  * Every kind of question gives the same result at a partner, through a hub and from a copy as in
@@ -431,7 +432,7 @@ class OwnerAnswersIT {
   }
 
   private static Future<?> ask(String readable, String selected, String path) {
-    var question = RelayedQuestion.newBuilder();
+    var question = RelayedQuestion.newBuilder().setRevision(StatisticsRequest.REVISION);
     List<String> clusters = List.of(path.split(" "));
     question
         .getTicketBuilder()

@@ -36,6 +36,9 @@ class FederatedStatisticsIT {
   private static final String HEADING = "network,station,time,%s,RELH,SKNT,DRCT,P01I,door\n";
   private static final String DAILY = "var=TMPF&stat=min,max,mean&to=2001-03-01";
 
+  /** For the networks that tests add. */
+  private static final String SPRING = "var=TMPF&stat=min,max,mean&from=2001-03-15&to=2001-06-01";
+
   /** More than all stations, and far fewer than the observations of one. */
   private static final int LISTED_MAX = 50;
 
@@ -87,7 +90,12 @@ class FederatedStatisticsIT {
   }
 
   private static void put(NodeFixture holder, String network, String heading, String... stations) {
-    byte[] file = rows(network, heading, 0, stations);
+    put(holder, network, heading, 0, stations);
+  }
+
+  private static void put(
+      NodeFixture holder, String network, String heading, int firstDay, String... stations) {
+    byte[] file = rows(network, heading, firstDay, stations);
     all.putFrom(network + ".csv", file);
     holder.putFrom(network + ".csv", file);
   }
@@ -264,8 +272,10 @@ class FederatedStatisticsIT {
     List<StatsResponse> actual = stats(here, request);
 
     assertThat(actual.get(0).getHeader().getRemovedValues()).isPositive();
-    assertThat(actual.subList(0, 2)).isEqualTo(expected.subList(0, 2));
-    QueryEnd end = actual.get(2).getEnd();
+    assertThat(actual.get(0)).isEqualTo(expected.get(0));
+    assertThat(actual.stream().flatMap(one -> one.getRows().getRowsList().stream()))
+        .isEqualTo(expected.get(1).getRows().getRowsList());
+    QueryEnd end = actual.get(actual.size() - 1).getEnd();
     assertThat(end.getSourcesList())
         .extracting(source -> source.getCluster() + ":" + source.getSource())
         .containsExactly(":b.csv", "far:d.csv", "near:a.csv");
@@ -281,35 +291,35 @@ class FederatedStatisticsIT {
 
   @Test
   void rulesAndRecordsOfThisClusterCountForAPeersStations() throws Exception {
-    put(near, "f", "TMPF", "F1", "F2", "F3", "F4");
+    put(near, "f", "TMPF", 80, "F1", "F2", "F3", "F4");
     edit(near, "station rename f/F4 F5");
     settle();
-    edit(here, "flag -s f/F1 -v TMPF --from 2001-01-05 --to 2001-01-09 --as bad --reason ice");
-    assertThat(isComputedByPeers("station=F1,F4&" + DAILY)).as("its rules travel").isTrue();
-    assertThat(isComputedByPeers("station=F1&raw&" + DAILY)).isTrue();
+    edit(here, "flag -s f/F1 -v TMPF --from 2001-04-05 --to 2001-04-09 --as bad --reason ice");
+    assertThat(isComputedByPeers("station=F1,F4&" + SPRING)).as("its rules travel").isTrue();
+    assertThat(isComputedByPeers("station=F1&raw&" + SPRING)).isTrue();
 
     // Both clusters make the same adjustment, which counts once.
-    String adjust = "adjust -s f/F3 -v TMPF --offset 2F --from 2001-01-10T00:00Z --reason drift";
+    String adjust = "adjust -s f/F3 -v TMPF --offset 2F --from 2001-04-10T00:00Z --reason drift";
     edit(near, adjust);
     new NodeClient(here.port()).mesohub(adjust.split(" ", -1));
-    assertThat(isComputedByPeers("station=F3&" + DAILY)).isTrue();
+    assertThat(isComputedByPeers("station=F3&" + SPRING)).isTrue();
 
     edit(here, "station set f/F2 --time-zone Asia/Tokyo --elevation 3000");
-    assertThat(isComputedByPeers("station=F2&zone=station,UTC&" + DAILY)).isFalse();
+    assertThat(isComputedByPeers("station=F2&zone=station,UTC&" + SPRING)).isFalse();
     assertThat(isComputedByPeers("station=F2&var=wet_bulb_temperature")).isFalse();
   }
 
   @Test
   void aListOfStationsHereCountsForAPeersRows() throws Exception {
-    put(near, "g", "TMPF", "G1");
+    put(near, "g", "TMPF", 80, "G1");
     settle();
     byte[] list =
         "network,station,latitude,longitude,time_zone\ng,G1,35,139,Asia/Tokyo\n".getBytes(UTF_8);
     all.put(list);
     here.put(list);
 
-    assertThat(isComputedByPeers("network=g&zone=station,UTC&" + DAILY)).isFalse();
-    assertThat(csv(here, "station=G1&zone=station,UTC&" + DAILY)).contains("Asia/Tokyo");
+    assertThat(isComputedByPeers("network=g&zone=station,UTC&" + SPRING)).isFalse();
+    assertThat(csv(here, "station=G1&zone=station,UTC&" + SPRING)).contains("Asia/Tokyo");
   }
 
   @Test
