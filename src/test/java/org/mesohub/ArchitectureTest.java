@@ -92,8 +92,8 @@ class ArchitectureTest {
           admission access context;
       query.monitor: heap concurrent observation station rules segment catalog scan check statistics overview routing api context
           question;
-      query.alerts: proto hash concurrent net observation station catalog scan raft statistics overview routing api settings config
-          context question;
+      query.alerts: proto hash concurrent net observation station catalog scan raft statistics overview routing api settings access
+          config context question;
       http.wire: hash observation station rules format segment scan check statistics overview report;
       http: proto hash heap concurrent observation station format catalog scan store statistics overview report routing api
           admission access cache context question monitor wire;

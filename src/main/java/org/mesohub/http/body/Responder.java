@@ -71,15 +71,28 @@ public final class Responder {
         byName -> exchange.then(prepare.get(), content -> serve(mediaType, key, byName, content));
     if (tagged && days != null) {
       exchange.then(
-          web.guard().dayVersions().of(exchange.local(), days),
-          versions -> {
-            if (!tags.sentNotModified(tags.tag(versions + " " + days, key))) {
-              read.accept(false);
+          exchange.local().held(),
+          held -> {
+            if (held.isEmpty()) {
+              unlessCurrent(days, key, () -> read.accept(false));
+            } else {
+              read.accept(true); // a held value may come from any earlier day
             }
           });
     } else {
       read.accept(tagged);
     }
+  }
+
+  /** Responds with 304 if the client has the body of these versions of the days. */
+  private void unlessCurrent(TimeRange days, String key, Runnable send) {
+    exchange.then(
+        web.guard().dayVersions().of(exchange.local(), days),
+        versions -> {
+          if (!tags.sentNotModified(tags.tag(versions + " " + days, key))) {
+            send.run();
+          }
+        });
   }
 
   private void serve(String mediaType, String key, boolean tagByName, Content content) {

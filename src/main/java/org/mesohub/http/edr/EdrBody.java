@@ -88,8 +88,10 @@ final class EdrBody implements BodySource {
     ended = true;
     List<PeerOutcome> peers = notices.failures();
     trailers = ResponseMetadata.trailers(result.sources(), peers);
+    Map<String, String> attributes = ResponseMetadata.attributes(result.sources(), peers);
+    ResponseMetadata.addNotices(notices.warnings(), trailers, attributes);
     var text = new ByteBuilder(PART_BYTES);
-    text.append(result.tail(ResponseMetadata.attributes(result.sources(), peers)));
+    text.append(result.tail(attributes));
     return encoder.finish(text);
   }
 

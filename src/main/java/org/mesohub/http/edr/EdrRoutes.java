@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
+import org.mesohub.api.PreparedRead;
 import org.mesohub.api.Refusal;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.HttpInterface;
@@ -47,6 +48,8 @@ import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.query.context.ReadContext;
+import org.mesohub.query.question.Answerer;
+import org.mesohub.query.question.Question;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
 
@@ -377,20 +380,27 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
             request.range().isEmpty() ? null : request.range(),
             () ->
                 Content.of(
-                    prepare(exchange.context(), planned.queries),
+                    prepare(exchange.answerer(), planned.queries),
                     (reads, encoder) ->
                         new EdrBody(exchange, reads, new EdrResult(planned.plan), encoder)));
   }
 
   /** Too many reads are deferred until their turn comes; their response is then not cached. */
-  private static Future<PreparedReads> prepare(ReadContext context, List<Query> queries) {
-    return PreparedReads.all(
-        queries.stream()
-            .map(
-                query ->
-                    queries.size() > PREPARED_MAX
-                        ? Future.succeededFuture(PreparedReads.deferred(context, query, false))
-                        : PreparedReads.prepare(context, query, false))
-            .toList());
+  private static Future<PreparedReads> prepare(Answerer answerer, List<Query> queries) {
+    var reads = new ArrayList<Future<PreparedRead>>();
+    for (Query query : queries) {
+      Supplier<Future<PreparedRead>> table =
+          () -> answerer.table(new Question.Table(query, false, List.of()));
+      reads.add(
+          queries.size() > PREPARED_MAX
+              ? Future.succeededFuture(deferred(table))
+              : PreparedReads.restartable(table));
+    }
+    return PreparedReads.all(reads);
+  }
+
+  private static PreparedRead deferred(Supplier<Future<PreparedRead>> prepare) {
+    return PreparedRead.unnamed(
+        () -> prepare.get().compose(read -> read.begin().andThen(begun -> read.close())));
   }
 }

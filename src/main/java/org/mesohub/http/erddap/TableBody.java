@@ -20,6 +20,7 @@ import org.mesohub.http.body.RowPieces;
 import org.mesohub.http.wire.erddap.ErrorText;
 import org.mesohub.http.wire.erddap.TableAnswer;
 import org.mesohub.observation.Column;
+import org.mesohub.query.context.Notices;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.AnswerSources;
 
@@ -33,6 +34,7 @@ public final class TableBody implements BodySource {
   private final Function<List<Column>, TableAnswer> tables;
   private final BodyEncoder encoder;
   private final RowMemory.Share memory;
+  private final Notices notices;
   private final ByteBuilder text = new ByteBuilder(BUFFER_BYTES);
   private final Map<String, String> trailers = new LinkedHashMap<>();
   private @Nullable TableAnswer table;
@@ -50,7 +52,9 @@ public final class TableBody implements BodySource {
       PreparedRead read,
       Function<List<Column>, TableAnswer> tables,
       BodyEncoder encoder,
-      RowMemory.Share memory) {
+      RowMemory.Share memory,
+      Notices notices) {
+    this.notices = notices;
     this.vertx = vertx;
     this.read = read;
     this.tables = tables;
@@ -113,7 +117,8 @@ public final class TableBody implements BodySource {
               AnswerSources sources = table.sources(result.sources());
               trailers.putAll(ResponseMetadata.trailers(sources, result.peers()));
               var attributes = ResponseMetadata.attributes(sources, result.peers());
-              ResponseMetadata.addNotices(table.notices(), trailers, attributes);
+              notices.addAll(table.notices());
+              ResponseMetadata.addNotices(notices.warnings(), trailers, attributes);
               return attributes;
             });
     account(table);

@@ -380,7 +380,7 @@ final class TableCall {
                   .at(request.places());
         };
 
-    var question = new Question.Table(rows, request.isLatest(), request.derived());
+    var question = new Question.Table(request.asked(rows), request.isLatest(), request.derived());
     Function<TableRequest, TableWriter> writers =
         full -> format.writers().create(dataset, full.written(), guard);
     exchange
@@ -407,7 +407,8 @@ final class TableCall {
     Function<List<Column>, TableAnswer> tables =
         requests.andThen(full -> new TableAnswer(full, writers.apply(full), space, cellsMax));
     return BodySource.closing(
-        new TableBody(exchange.vertx(), read, tables, encoder, memory), space::close);
+        new TableBody(exchange.vertx(), read, tables, encoder, memory, exchange.notices()),
+        space::close);
   }
 
   /** What a body depends on beside its rows and its URL. */

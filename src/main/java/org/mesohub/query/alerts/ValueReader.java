@@ -24,6 +24,7 @@ import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.Reach;
 import org.mesohub.api.ResultDrain;
+import org.mesohub.api.access.NetworkDescriptions;
 import org.mesohub.api.config.AlertSettings;
 import org.mesohub.api.config.AlertSettings.Rule;
 import org.mesohub.api.routing.Scope;
@@ -38,7 +39,9 @@ import org.mesohub.observation.station.GaugeRecord;
 import org.mesohub.query.alerts.Readings.Reading;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
-import org.mesohub.query.question.DerivedReads;
+import org.mesohub.query.question.Answerer;
+import org.mesohub.query.question.Owners;
+import org.mesohub.query.question.Question;
 import org.mesohub.query.question.RainReads;
 import org.mesohub.query.question.StoredNames;
 import org.mesohub.storage.scan.Condition;
@@ -53,6 +56,7 @@ import org.mesohub.storage.scan.VariableNames;
 import org.mesohub.storage.scan.derived.Derived;
 import org.mesohub.support.concurrent.Futures;
 import org.mesohub.weather.overview.Health;
+import org.mesohub.weather.statistics.HeapWorkspace;
 import org.mesohub.weather.statistics.WindowTotals;
 
 /** Reads the values that a condition tests, once. They are those of the overview. Blocks. */
@@ -274,7 +278,7 @@ final class ValueReader {
       Episodes replay = Objects.requireNonNull(position.replay());
       Query all = Query.builder(rows).quality(Quality.MARK).rules(RuleMode.WITHOUT_BAD).build();
       return fold(
-          source.prepare(all, false), stations, header -> batch -> replay.rows(batch, stations));
+          table(source, all, List.of()), stations, header -> batch -> replay.rows(batch, stations));
     }
     if (!rule.window().isZero()) {
       return totals(source, asked, rows, stations, latest);
@@ -301,10 +305,17 @@ final class ValueReader {
                       .rules(RuleMode.WITHOUT_BAD)
                       .build();
               return fold(
-                  DerivedReads.prepare(source, query, false, derived),
+                  table(source, query, derived),
                   stations,
                   new Readings(position, condition, stations, latest)::rows);
             });
+  }
+
+  /** The query has no condition: {@link Readings} tests the rule's own, in the rule's unit. */
+  private static Future<PreparedRead> table(
+      ReadContext source, Query query, List<Derived> derived) {
+    return new Answerer(source, HeapWorkspace::new, NetworkDescriptions.NONE, Owners.NONE)
+        .table(new Question.Table(query, false, derived));
   }
 
   private Future<Void> totals(
@@ -324,7 +335,7 @@ final class ValueReader {
     return RainReads.of(source, query)
         .compose(
             earlier ->
-                fold(source.prepare(query, false).map(earlier::before), stations, totals::rows))
+                fold(table(source, query, List.of()).map(earlier::before), stations, totals::rows))
         .compose(
             read ->
                 calls

@@ -116,7 +116,10 @@ final class CheckSource implements CheckReads.Source, AutoCloseable {
   AnswerStream drain(ReadContext from, Query query, Consumer<ObservationBatch> rows) {
     return use(
         () ->
-            DerivedReads.prepareNamed(from, query, false, false)
+            // Held values would look like those of a stuck sensor.
+            StoredNames.resolveVariables(from, query)
+                .compose(named -> StoredNames.resolveConditions(from, named, List.of()))
+                .compose(stored -> from.prepare(stored, false))
                 .compose(one -> one.begin().andThen(begun -> one.close())),
         open -> await(() -> ResultDrain.into(open, batch -> rows.accept(batch.rows()))),
         AnswerStream::close);

@@ -19,39 +19,77 @@ import org.mesohub.storage.scan.RuleMode;
 import org.mesohub.storage.scan.derived.Derivation;
 import org.mesohub.storage.scan.derived.Derived;
 import org.mesohub.storage.scan.derived.Elevations;
+import org.mesohub.storage.scan.derived.HeldValues;
 
-/** Reads with derived variables. These are computed after the rows of all clusters are merged. */
-public final class DerivedReads {
+/**
+ * Reads with held values and derived variables. Both come after the rows of all clusters are
+ * merged.
+ */
+final class DerivedReads {
   private DerivedReads() {}
 
   /**
-   * As {@link ReadContext#prepare}, but it derives variables, and fails for a condition on an
-   * unknown name. Conditions on {@code derived} variables see their derived values. Call it on a
-   * Vert.x context.
+   * As {@link ReadContext#prepare}, but it fills in held values, derives variables, and fails for a
+   * condition on an unknown name. Conditions see held and derived values. Call it on a Vert.x
+   * context.
    */
-  public static Future<PreparedRead> prepare(
+  static Future<PreparedRead> prepare(
       ReadContext context, Query asked, boolean latest, List<Derived> derived) {
-    return StoredNames.resolveConditions(context, asked, derived)
-        .compose(query -> prepareResolved(context, query, latest, derived));
+    Query plain = HeldValues.plain(asked);
+    boolean forMeans = !plain.variables().equals(asked.variables());
+    boolean holds = HeldReads.applyTo(plain, latest, !derived.isEmpty());
+    Rows rows =
+        (query, last) ->
+            holds
+                ? HeldReads.prepare(context, query, last, forMeans)
+                : context.prepare(query, last);
+    return StoredNames.resolveConditions(context, plain, derived)
+        .compose(query -> prepare(context, rows, query, latest, derived));
   }
 
-  /** As {@link #prepare}, for a query whose conditions are resolved. */
+  /** The read of statistics, whose conditions are resolved. */
   static Future<PreparedRead> prepareResolved(
       ReadContext context, Query query, boolean latest, List<Derived> derived) {
+    return prepare(
+        context, (input, last) -> HeldReads.prepare(context, input, last), query, latest, derived);
+  }
+
+  /** Prepares the read of the rows from which variables are derived. */
+  private interface Rows {
+    Future<PreparedRead> prepare(Query query, boolean latest);
+  }
+
+  private static Future<PreparedRead> prepare(
+      ReadContext context, Rows rows, Query query, boolean latest, List<Derived> derived) {
     if (derived.isEmpty()) {
-      return latest ? HeldReads.prepare(context, query, true) : context.prepare(query, false);
+      return rows.prepare(query, latest);
     }
     List<Condition> later = Derivation.conditions(query, derived);
     if (later.isEmpty()) {
-      return derive(context, query, latest, derived, List.of());
+      return derive(context, rows, query, latest, derived, List.of());
     }
     Context eventLoop = Vertx.currentContext();
-    return derive(context, query, false, derived, List.of(later, latest, query.limit()))
-        .map(rows -> new FilteredRead(rows, latest, query.limit(), eventLoop));
+    return derive(context, rows, query, false, derived, List.of(later, latest, query.limit()))
+        .map(read -> new FilteredRead(read, latest, query.limit(), eventLoop));
   }
 
-  /** As {@link ReadContext#count}, with the conditions of {@link #prepare}. Ignores the limit. */
-  public static Future<NodeApi.Counted> count(
+  /** The number of rows that {@link #prepareNamed} gives without a limit. */
+  static Future<NodeApi.Counted> count(ReadContext context, Query query, List<Derived> derived) {
+    Future<Boolean> holds =
+        HeldReads.applyTo(query, false, !derived.isEmpty())
+            ? HeldReads.selectsAny(context, query)
+            : Future.succeededFuture(false);
+    // Which rows form a report depends on the variables.
+    return holds.compose(
+        any ->
+            any
+                ? count(
+                    StoredNames.resolveVariables(context, query.of(query.selection(), 0))
+                        .compose(all -> prepare(context, all, false, derived)))
+                : countStored(context, query, derived));
+  }
+
+  private static Future<NodeApi.Counted> countStored(
       ReadContext context, Query query, List<Derived> derived) {
     List<Derived> tested =
         Derivation.conditions(query, derived).stream()
@@ -64,12 +102,16 @@ public final class DerivedReads {
           .compose(known -> context.count(known.selection(), query.asOfCommit(), query.quality()));
     }
     Query keys = query.toBuilder().variables(Query.KEYS_ONLY).limit(0).build();
-    return prepare(context, keys, false, tested)
-        .compose(read -> read.begin().andThen(begun -> read.close()))
-        .compose(DerivedReads::count);
+    return count(prepare(context, keys, false, tested));
   }
 
-  private static Future<NodeApi.Counted> count(AnswerStream result) {
+  private static Future<NodeApi.Counted> count(Future<PreparedRead> prepared) {
+    return prepared
+        .compose(read -> read.begin().andThen(begun -> read.close()))
+        .compose(DerivedReads::countRows);
+  }
+
+  private static Future<NodeApi.Counted> countRows(AnswerStream result) {
     var rows = new AtomicLong();
     return ResultDrain.first(
             result,
@@ -85,7 +127,12 @@ public final class DerivedReads {
    * @param applied what else is applied to the rows, for the cache key
    */
   private static Future<PreparedRead> derive(
-      ReadContext context, Query query, boolean latest, List<Derived> derived, List<?> applied) {
+      ReadContext context,
+      Rows source,
+      Query query,
+      boolean latest,
+      List<Derived> derived,
+      List<?> applied) {
     Query input = Derivation.inputQuery(query, derived);
     Future<List<SelectedStations.Entry>> listed =
         derived.stream().anyMatch(Derived::needsElevation)
@@ -96,7 +143,8 @@ public final class DerivedReads {
           Elevations elevations = elevations(stations);
           String variant =
               DependentRead.hash(Stream.of(query.variables(), derived, elevations, applied));
-          return HeldReads.prepare(context, input, latest)
+          return source
+              .prepare(input, latest)
               .map(
                   rows ->
                       new DependentRead(
@@ -115,14 +163,14 @@ public final class DerivedReads {
   }
 
   /** Prepares a query whose variables are as a client named them, and derives them if requested. */
-  public static Future<PreparedRead> prepareNamed(
+  static Future<PreparedRead> prepareNamed(
       ReadContext context, Query asked, boolean latest, boolean derive) {
     return StoredNames.resolveVariables(context, asked)
         .compose(query -> prepare(context, query, latest, derived(query, derive)));
   }
 
   /** The derivable variables that a query returns or tests. */
-  public static List<Derived> derived(Query query, boolean derive) {
+  static List<Derived> derived(Query query, boolean derive) {
     if (!derive) {
       return List.of();
     }

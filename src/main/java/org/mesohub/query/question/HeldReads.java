@@ -3,13 +3,18 @@ package org.mesohub.query.question;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
@@ -22,11 +27,17 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.ValueKind;
+import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.AnswerHeader;
 import org.mesohub.storage.scan.Condition;
+import org.mesohub.storage.scan.ConditionProbe;
+import org.mesohub.storage.scan.Conditions;
+import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.RuleMode;
 import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.derived.Derivation;
@@ -40,70 +51,134 @@ final class HeldReads {
   /** Each step of the search for the values before a read is this much longer than the last. */
   private static final int STEP_GROWTH = 16;
 
+  /**
+   * A search that has gone back this far asks which of the columns that it lacks ever had a value.
+   */
+  private static final long RECENT_MICROS = STEP_GROWTH * Day.MICROS;
+
   private HeldReads() {}
 
-  /** As {@link ReadContext#prepare}, which it is if the selection has no such sender. */
+  /**
+   * Whether values hold in the result of a client's query. Raw values never do. A list of rows that
+   * keeps failed values, or that another cluster merges by key, is as it was stored.
+   */
+  static boolean applyTo(Query query, boolean latest, boolean derives) {
+    boolean isStored = query.quality() == Quality.KEEP || query.stamped();
+    return query.rules() != RuleMode.RAW
+        && !query.history()
+        && query.versions() == null
+        && (latest || derives || !isStored);
+  }
+
+  /** Whether a query selects a station whose values hold. */
+  static Future<Boolean> selectsAny(ReadContext context, Query query) {
+    return context.held().map(held -> held.keySet().stream().anyMatch(query.selection()::covers));
+  }
+
+  /** The read of statistics, in which values hold whatever its quality. */
   static Future<PreparedRead> prepare(ReadContext context, Query query, boolean latest) {
+    return prepare(context, query, latest, true);
+  }
+
+  /**
+   * As {@link ReadContext#prepare}, which it is if the selection has no rows of such a sender.
+   *
+   * @param forMeans whether the result then has {@link HeldValues#COLUMN}
+   */
+  static Future<PreparedRead> prepare(
+      ReadContext context, Query query, boolean latest, boolean forMeans) {
     Context eventLoop = Vertx.currentContext();
-    List<Condition> where = query.selection().where();
-    // Conditions test whole reports, and so need their variables in the rows.
-    Query input =
-        query.toBuilder()
-            .selection(query.selection().filteredBy(query.selection().bbox(), List.of()))
-            .variables(where.isEmpty() ? query.variables() : List.of())
-            .limit(0)
-            .hint(Derivation.inputHint(query.hint()))
-            .build();
+    Function<Map<StationKey, Set<Column>>, Future<PreparedRead>> prepare =
+        held ->
+            held.isEmpty()
+                ? context.prepare(query, latest)
+                : reports(context, query, held, latest, forMeans, eventLoop);
     return context
         .held()
         .compose(
-            recorded -> {
-              Map<StationKey, Set<Column>> held = selected(recorded, input);
-              if (held.isEmpty() || query.history()) {
-                return context.prepare(query, latest);
-              }
-              TimeRange range = query.selection().range();
-              boolean readsLatest = latest && where.isEmpty();
-              return before(
-                      context,
-                      input,
-                      new HeldValues(held),
-                      readsLatest ? range.toMicros() : range.fromMicros(),
-                      Day.MICROS)
-                  .compose(
-                      values ->
-                          context
-                              .prepare(input, readsLatest)
-                              .map(
-                                  rows -> {
-                                    String variant =
-                                        DependentRead.hash(
-                                            Stream.of(
-                                                values.state(),
-                                                where,
-                                                query.variables(),
-                                                latest,
-                                                query.limit()));
-                                    PreparedRead reports =
-                                        new ForwardingRead(new DependentRead(rows, variant, null)) {
-                                          @Override
-                                          public Future<AnswerStream> begin() {
-                                            return rows.begin()
-                                                .map(
-                                                    result ->
-                                                        Result.of(
-                                                            result,
-                                                            values.copy(),
-                                                            query,
-                                                            eventLoop));
-                                          }
-                                        };
-                                    return new FilteredRead(
-                                        reports,
-                                        latest && !readsLatest,
-                                        latest ? 0 : query.limit(),
-                                        eventLoop);
-                                  }));
+            recorded ->
+                recorded.isEmpty()
+                    ? Future.succeededFuture(recorded)
+                    : withRows(context, query, selected(recorded, input(query))))
+        .compose(prepare);
+  }
+
+  /** Conditions test whole reports, so the stored rows are read with their variables instead. */
+  private static Query input(Query query) {
+    List<Condition> where = query.selection().where();
+    Stream<String> tested =
+        where.stream().flatMap(one -> ConditionProbe.column(one).stream()).map(Column::variable);
+    boolean readsAll =
+        query.variables().isEmpty() || !where.stream().allMatch(Conditions::isPortable);
+    return query.toBuilder()
+        .selection(query.selection().filteredBy(query.selection().bbox(), List.of()))
+        .variables(
+            readsAll
+                ? List.of()
+                : Stream.concat(query.variables().stream(), tested).distinct().toList())
+        .limit(0)
+        .hint(Derivation.inputHint(query.hint()))
+        .build();
+  }
+
+  /**
+   * None of the held stations if they have no row in the range. A read of an archive then keeps the
+   * shortcuts of the scan. For named stations, these save less than the test costs.
+   */
+  private static Future<Map<StationKey, Set<Column>>> withRows(
+      ReadContext context, Query query, Map<StationKey, Set<Column>> held) {
+    if (held.isEmpty() || !query.selection().stations().isEmpty()) {
+      return Future.succeededFuture(held);
+    }
+    Query first =
+        Query.builder(rows(held.keySet(), query.selection().range()))
+            .variables(Query.KEYS_ONLY)
+            .asOfCommit(query.asOfCommit())
+            .limit(1)
+            .build();
+    var found = new AtomicBoolean();
+    return read(context, aside -> aside.query(first), batch -> found.set(true))
+        .map(done -> found.get() ? held : Map.of());
+  }
+
+  private static Future<PreparedRead> reports(
+      ReadContext context,
+      Query query,
+      Map<StationKey, Set<Column>> held,
+      boolean latest,
+      boolean forMeans,
+      Context eventLoop) {
+    Query input = input(query);
+    List<Condition> where = query.selection().where();
+    TimeRange range = query.selection().range();
+    boolean readsLatest = latest && where.isEmpty();
+    var values = new HeldValues(held);
+    long start = readsLatest ? range.toMicros() : range.fromMicros();
+    return before(context, input, values, values.lacking(), start, Day.MICROS)
+        .compose(found -> context.prepare(input, readsLatest))
+        .map(
+            rows -> {
+              String variant =
+                  DependentRead.hash(
+                      Stream.of(
+                          values.state(),
+                          where,
+                          query.variables(),
+                          latest,
+                          query.limit(),
+                          forMeans));
+              PreparedRead reports =
+                  new ForwardingRead(new DependentRead(rows, variant, null)) {
+                    @Override
+                    public Future<AnswerStream> begin() {
+                      return rows.begin()
+                          .map(
+                              result ->
+                                  Result.of(result, values.copy(), query, forMeans, eventLoop));
+                    }
+                  };
+              return new FilteredRead(
+                  reports, latest && !readsLatest, latest ? 0 : query.limit(), eventLoop);
             });
   }
 
@@ -134,29 +209,116 @@ final class HeldReads {
    * Adds the last values before a time. It goes back step by step, and reads only the stations that
    * still lack one.
    */
-  private static Future<HeldValues> before(
-      ReadContext context, Query query, HeldValues values, long micros, long stepMicros) {
-    Map<StationKey, Set<Column>> lacking = values.lacking();
+  private static Future<?> before(
+      ReadContext context,
+      Query query,
+      HeldValues values,
+      Map<StationKey, Set<Column>> lacking,
+      long micros,
+      long stepMicros) {
     if (lacking.isEmpty() || micros <= TimeRange.TIME_MIN_MICROS) {
-      return Future.succeededFuture(values);
+      return Future.succeededFuture();
     }
     long from = micros - Math.min(stepMicros, micros - TimeRange.TIME_MIN_MICROS);
-    Selection earlier =
-        Selection.ALL
-            .withRange(new TimeRange(from, micros))
-            .withStations(
-                lacking.keySet().stream()
-                    .map(key -> new StationSelector(key.network(), key.station()))
-                    .toList());
+    // A read may name an own column only if its rows have it.
+    boolean readsAll =
+        query.variables().stream()
+            .anyMatch(
+                name ->
+                    StoredNames.mayBeOwnColumn(name)
+                        && lacking.values().stream()
+                            .flatMap(Set::stream)
+                            .anyMatch(column -> column.variable().equals(name)));
+    Query earlier =
+        query.toBuilder()
+            .selection(rows(lacking.keySet(), new TimeRange(from, micros)))
+            .variables(readsAll ? List.of() : query.variables())
+            .hint(ScanHint.BY_STATION)
+            .build();
     var found = new HeldValues(lacking);
-    return context
-        .local()
-        .query(query.toBuilder().selection(earlier).hint(ScanHint.BY_STATION).build())
-        .compose(result -> ResultDrain.into(result, batch -> found.begin(batch.rows())))
+    return read(context, aside -> aside.query(earlier), batch -> found.begin(batch.rows()))
         .compose(
             done -> {
               values.addAll(found);
-              return before(context, query, values, from, (micros - from) * STEP_GROWTH);
+              return stepMicros == RECENT_MICROS
+                  ? everValued(context, found.lacking(), query.asOfCommit(), from)
+                  : Future.succeededFuture(found.lacking());
+            })
+        .compose(rest -> before(context, query, values, rest, from, (micros - from) * STEP_GROWTH));
+  }
+
+  /** Those of some columns whose variable has a stored value at their station before a time. */
+  private static Future<Map<StationKey, Set<Column>>> everValued(
+      ReadContext context, Map<StationKey, Set<Column>> lacking, long asOfCommit, long micros) {
+    Map<StationKey, Set<Column>> valued = new ConcurrentHashMap<>();
+    Selection past = rows(lacking.keySet(), new TimeRange(TimeRange.TIME_MIN_MICROS, micros));
+    List<Column> columns = lacking.values().stream().flatMap(Set::stream).distinct().toList();
+    return StoredNames.inSequence(
+            columns,
+            column -> {
+              Consumer<StationKey> keep =
+                  station -> {
+                    if (lacking.getOrDefault(station, Set.of()).contains(column)) {
+                      valued.computeIfAbsent(station, absent -> new HashSet<>()).add(column);
+                    }
+                  };
+              Query last =
+                  Query.builder(past.filteredBy(null, List.of(anyValue(column))))
+                      .variables(Query.KEYS_ONLY)
+                      .asOfCommit(asOfCommit)
+                      .rules(RuleMode.RAW)
+                      .build();
+              return read(
+                      context,
+                      aside -> aside.latest(last),
+                      batch ->
+                          IntStream.range(0, batch.rows().rows())
+                              .mapToObj(batch.rows()::stationAt)
+                              .forEach(keep))
+                  .recover(
+                      e -> {
+                        if (!StoredNames.isInvalid(e)) {
+                          return Future.failedFuture(e);
+                        }
+                        lacking
+                            .keySet()
+                            .forEach(keep); // no condition can test it, so the search goes on
+                        return Future.succeededFuture();
+                      });
+            })
+        .map(valued);
+  }
+
+  /** A condition that every measured value of a column meets. */
+  private static Condition anyValue(Column column) {
+    return column.kind() == ValueKind.TEXT
+        ? new Condition(column.variable(), Condition.Op.NE, List.of(""), "")
+        : new Condition(column.variable(), Condition.Op.GT, List.of("-1000000000"), "");
+  }
+
+  private static Selection rows(Set<StationKey> stations, TimeRange range) {
+    return Selection.ALL
+        .withRange(range)
+        .withStations(
+            stations.stream()
+                .map(key -> new StationSelector(key.network(), key.station()))
+                .toList());
+  }
+
+  /**
+   * A read whose rows are not in the result, so that of its notices only a peer's failure counts.
+   */
+  private static Future<Void> read(
+      ReadContext context,
+      Function<ReadContext, Future<AnswerStream>> open,
+      Consumer<AnswerBatch> rows) {
+    Notices own = Notices.acceptingFailures();
+    return open.apply(context.aside(own))
+        .compose(result -> ResultDrain.into(result, rows))
+        .map(
+            done -> {
+              context.record(own.failures());
+              return null;
             });
   }
 
@@ -172,20 +334,22 @@ final class HeldReads {
     private volatile @Nullable AnswerBatch waiting;
     private boolean ended;
 
-    static AnswerStream of(AnswerStream input, HeldValues values, Query query, Context workers) {
+    static AnswerStream of(
+        AnswerStream input, HeldValues values, Query query, boolean forMeans, Context workers) {
       try {
-        return new Result(input, values, query, workers);
+        return new Result(input, values, query, forMeans, workers);
       } catch (RuntimeException e) {
         input.close();
         throw e;
       }
     }
 
-    private Result(AnswerStream input, HeldValues values, Query query, Context workers) {
+    private Result(
+        AnswerStream input, HeldValues values, Query query, boolean forMeans, Context workers) {
       super(input);
       this.values = values;
       this.workers = workers;
-      this.all = values.columns(input.header().columns());
+      this.all = values.columns(input.header().columns(), forMeans);
       this.filter = new ReportFilter(query, all);
     }
 

@@ -21,6 +21,7 @@ import org.mesohub.http.wire.erddap.TableRequest;
 import org.mesohub.http.wire.table.TableColumns;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.query.context.Notices;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.AnswerHeader;
 import org.mesohub.storage.scan.AnswerSources;
@@ -39,7 +40,13 @@ class AbandonedMatchingTest {
             Long.MAX_VALUE);
     PreparedRead read = PreparedRead.unnamed(() -> Future.succeededFuture(new NoRows()));
     var pieces =
-        new TableBody(null, read, columns -> table, null, new RowMemory(1 << 30).share("client"));
+        new TableBody(
+            null,
+            read,
+            columns -> table,
+            null,
+            new RowMemory(1 << 30).share("client"),
+            Notices.acceptingFailures());
     var batch =
         new ObservationBatch(
             1, List.of(new StationKey("1", "KSLC")), new int[1], new long[1], List.of());

@@ -107,6 +107,9 @@ class HeldValuesIT {
         "stats -v precipitation --every day --from 2024-06-12 --to 2024-06-13",
         "stats -v dew_point --derive --stat min,mean --every week --from 2024-05-06 --to 2024-06-10",
         "indices --index RR,TX --every day --from 2024-05-01 --to 2024-05-20",
+        "get --qc remove -v temp,rh,wind_speed --from 2024-05-02T00:05Z --to 2024-05-09",
+        "get --qc remove -v rh --where wind_speed>3 --from 2024-05-05 --to 2024-05-09 --limit 40",
+        "stats -v wind_speed --stat mean --every hour-of-day --from 2024-05-01 --to 2024-05-09",
         "get -v dew_point --derive --from 2024-05-01 --to 2024-06-15",
         "get -v dew_point --derive --from 2024-05-03T00:05Z --to 2024-06-15 --limit 3",
         "get -v wind_speed --derive --where dew_point>8 --from 2024-05-05 --to 2024-05-06",
@@ -118,8 +121,8 @@ class HeldValuesIT {
   }
 
   @Test
-  void rows_keep_their_stored_times() {
-    assertThat(result("get --from 2024-05-01 --to 2024-05-01T00:01Z", "home"))
+  void raw_rows_keep_their_stored_times() {
+    assertThat(result("get --raw --from 2024-05-01 --to 2024-05-01T00:01Z", "home"))
         .hasSize(5)
         .last()
         .asString()

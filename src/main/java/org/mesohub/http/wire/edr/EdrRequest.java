@@ -103,9 +103,13 @@ public final class EdrRequest {
       box = params.box(form);
       elevations = metres -> true;
     }
+    boolean raw = params.isSet("raw");
     quality =
-        Quality.valueOf(params.choice("qc", "keep", "mark", "remove").toUpperCase(Locale.ROOT));
-    rules = params.isSet("raw") ? RuleMode.RAW : RuleMode.APPLY;
+        params.has("qc")
+            ? Quality.valueOf(
+                params.choice("qc", "keep", "mark", "remove").toUpperCase(Locale.ROOT))
+            : Quality.byDefault(raw);
+    rules = raw ? RuleMode.RAW : RuleMode.APPLY;
     limit = params.has("limit") ? limit(params.get("limit")) : Integer.MAX_VALUE;
   }
 

@@ -62,6 +62,11 @@ final class Functions {
       };
     }
 
+    /** Whether it returns every observation that it is given. */
+    boolean onlySorts() {
+      return Set.of("orderBy", "orderByDescending", "distinct").contains(name);
+    }
+
     /** Whether some rows may contribute nothing to its result. */
     boolean dropsRows() {
       return SELECTING.contains(name);

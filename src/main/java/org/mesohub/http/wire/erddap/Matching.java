@@ -105,20 +105,26 @@ final class Matching {
   }
 
   Rows of(ObservationBatch batch, @Nullable IntPredicate choice) {
-    return of(batch, choice, List.of());
+    return match(batch, choice, List.of()).rows();
   }
+
+  /**
+   * @param source the position in their batch of each of the rows, ascending
+   */
+  record Matched(Rows rows, IntUnaryOperator source) {}
 
   /**
    * @param credits as {@link Rows#credits}
    */
-  Rows of(ObservationBatch batch, @Nullable IntPredicate choice, List<Set<Credit>> credits) {
+  Matched match(ObservationBatch batch, @Nullable IntPredicate choice, List<Set<Credit>> credits) {
     RowReader from = reader;
     if (from == null) {
       throw new IllegalStateException("no response has begun");
     }
     if (summed) { // of rows that the scan has tested
       Rows partial = RowReader.partialSums(needed.subList(0, wanted), batch);
-      return new Rows(batch.rows(), partial.cells(), credits);
+      return new Matched(
+          new Rows(batch.rows(), partial.cells(), credits), IntUnaryOperator.identity());
     }
     Rows rows =
         new Rows(
@@ -143,7 +149,8 @@ final class Matching {
     for (int i = 0; i < calms.size(); i++) {
       rows = calms.get(i).apply(rows, speeds.get(i).read(batch), source);
     }
-    return new Rows(rows.count(), rows.cells().subList(0, wanted), rows.credits());
+    return new Matched(
+        new Rows(rows.count(), rows.cells().subList(0, wanted), rows.credits()), source);
   }
 
   /** Moves the picks that pass to the front, and returns their number. */

@@ -139,11 +139,11 @@ final class Restriction {
     double less = conversion.apply(number - slack - CONVERTED) - second;
     double more = conversion.apply(number + slack + CONVERTED) + second;
     switch (constraint.op()) {
-      case GE, GT -> add(quantity, Condition.Op.GE, less);
-      case LE, LT -> add(quantity, Condition.Op.LE, more);
+      case GE, GT -> add(quantity, unit, Condition.Op.GE, less);
+      case LE, LT -> add(quantity, unit, Condition.Op.LE, more);
       case EQ -> {
-        add(quantity, Condition.Op.GE, less);
-        add(quantity, Condition.Op.LE, more);
+        add(quantity, unit, Condition.Op.GE, less);
+        add(quantity, unit, Condition.Op.LE, more);
       }
       default -> {}
     }
@@ -174,13 +174,13 @@ final class Restriction {
         .orElse(null);
   }
 
-  private void add(Column quantity, Condition.Op op, double bound) {
+  private void add(Column quantity, String unit, Condition.Op op, double bound) {
     if (!Double.isFinite(bound)) {
       return;
     }
     String text = new java.math.BigDecimal(bound, new java.math.MathContext(15)).toPlainString();
     if (text.length() <= 40) {
-      name(quantity).ifPresent(name -> where.add(new Condition(name, op, List.of(text), "")));
+      name(quantity).ifPresent(name -> where.add(new Condition(name, op, List.of(text), unit)));
     }
   }
 

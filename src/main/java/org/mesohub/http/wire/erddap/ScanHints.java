@@ -23,9 +23,10 @@ final class ScanHints {
 
   private ScanHints() {}
 
-  /** Null if the table must see single rows: to filter, fill in or derive their values. */
+  /** Null if the table must see single rows: to filter, fill in, derive or compare their values. */
   static ScanHint.@Nullable Sums partialSums(TableRequest request) {
     if (!takesScannedRows(request)
+        || !RainSum.of(request).isEmpty()
         || request.columns().stream().anyMatch(request.places()::fills)) {
       return null;
     }

@@ -1,6 +1,7 @@
 package org.mesohub.http.wire.erddap;
 
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -11,6 +12,8 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
+import org.mesohub.http.wire.table.Credit;
+import org.mesohub.http.wire.table.HeldMeans;
 import org.mesohub.http.wire.table.RowFunction;
 import org.mesohub.http.wire.table.Rows;
 import org.mesohub.http.wire.table.SpillSpace;
@@ -25,6 +28,7 @@ import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.AnswerSources;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Unadjustable;
+import org.mesohub.storage.scan.derived.HeldValues;
 
 /**
  * Makes the body of an answer out of rows: those that match, through the functions, written. Used
@@ -38,6 +42,14 @@ public final class TableAnswer {
   private final TableCredits credits;
 
   private final Set<String> names;
+  private final @Nullable Namesakes namesakes;
+  private final @Nullable HeldMeans means;
+
+  /** Empty once the input has ended. */
+  private final List<RainSum> rainSums;
+
+  /** Whether the result has {@link HeldValues#COLUMN}. */
+  private boolean hasHeld;
 
   /** Position of {@link Quality#ADJUSTED} in the result; -1 without it. */
   private int marks = -1;
@@ -59,6 +71,12 @@ public final class TableAnswer {
     this.names = request.names();
 
     this.matching = new Matching(request);
+    this.namesakes = Namesakes.of(request, writer);
+    this.rainSums = new ArrayList<>(RainSum.of(request));
+    this.means =
+        request.startsWithMean()
+            ? new HeldMeans(request.columns(), request.calls().get(0).arguments())
+            : null;
     int count = request.functionsLeft().size();
     // At most two functions hold rows at a time. One more part is for merging and for the writer.
     long cellsEach = cellsMax / (Math.min(count, 2) + 1);
@@ -76,6 +94,8 @@ public final class TableAnswer {
    */
   public void begin(List<Column> columns) {
     matching.begin(columns);
+    rainSums.forEach(sum -> sum.begin(columns));
+    hasHeld = columns.contains(HeldValues.COLUMN);
     marks = columns.indexOf(Quality.ADJUSTED);
   }
 
@@ -89,7 +109,7 @@ public final class TableAnswer {
 
   /** Takes rows, and writes them unless functions hold them back. */
   public void rows(ObservationBatch batch, ByteBuilder out) {
-    add(matching.of(batch, null), out);
+    add(batch, List.of(), out);
   }
 
   /** The same, and keeps track of their {@link #sources}. */
@@ -103,7 +123,20 @@ public final class TableAnswer {
     }
     unadjustable.add(batch.rows(), 0, batch.rows().rows(), TimeRange.ALL);
 
-    add(matching.of(batch.rows(), null, credits.of(batch)), out);
+    add(batch.rows(), credits.of(batch), out);
+  }
+
+  private void add(ObservationBatch batch, List<Set<Credit>> ofRows, ByteBuilder out) {
+    Matching.Matched matched = matching.match(batch, null, ofRows);
+    if (namesakes != null) {
+      namesakes.check(batch, matched);
+    }
+    rainSums.forEach(sum -> sum.add(batch, matched));
+    if (means != null && hasHeld) {
+      means.add(batch, matched.rows(), matched.source(), rows -> add(rows, out));
+    } else {
+      add(matched.rows(), out);
+    }
   }
 
   /** Sentences that name the stations whose values are unknown. */
@@ -147,6 +180,11 @@ public final class TableAnswer {
 
   /** As {@link #finish}, with notes that are made once the {@link #sources} are complete. */
   public boolean finishWith(ByteBuilder out, Supplier<Map<String, String>> notes) {
+    rainSums.forEach(RainSum::check);
+    rainSums.clear();
+    if (means != null) {
+      means.finish(rows -> add(rows, out));
+    }
     if (!functions.isEmpty()) {
       drain(out);
     }
@@ -193,7 +231,10 @@ public final class TableAnswer {
 
   /** How much is held, as {@link RowFunction#cells}. */
   public long cells() {
-    return writer.cells() + functions.stream().mapToLong(SpillingFunction::cells).sum();
+    return writer.cells()
+        + (means == null ? 0 : means.cells())
+        + rainSums.stream().mapToLong(RainSum::cells).sum()
+        + functions.stream().mapToLong(SpillingFunction::cells).sum();
   }
 
   /** Whether no row was written. */

@@ -30,6 +30,7 @@ import org.mesohub.storage.scan.RuleMode;
 import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.derived.Derived;
+import org.mesohub.storage.scan.derived.HeldValues;
 
 /**
  * A query of tabledap: which columns of which rows, and what is made of them.
@@ -89,7 +90,8 @@ public record TableRequest(
       Dataset dataset, List<TableColumn> known, @Nullable String query, long nowMicros) {
     List<String> parts = DapText.parts(query);
     OptionNames.checkTable(parts);
-    Quality quality = quality(DapText.option(parts, QUALITY));
+    boolean raw = OptionNames.isOn(parts, ".raw");
+    Quality quality = quality(DapText.option(parts, QUALITY), raw);
     boolean derives = OptionNames.isOn(parts, ".derive");
     List<TableColumn> offered =
         FailedChecks.withAdjusted(
@@ -150,9 +152,9 @@ public record TableRequest(
             quality,
             Places.NONE,
             derives,
-            OptionNames.isOn(parts, ".raw"));
+            raw);
     request.functions(); // what is wrong with them is told now
-    return request;
+    return Namesakes.apart(request);
   }
 
   /** Whether a query names all columns that it wants, so that further ones do not change it. */
@@ -223,9 +225,10 @@ public record TableRequest(
     return needed().stream().anyMatch(Places::has);
   }
 
-  private static Quality quality(String name) {
+  private static Quality quality(String name, boolean raw) {
     return switch (name) {
-      case "", "keep" -> Quality.KEEP;
+      case "" -> Quality.byDefault(raw);
+      case "keep" -> Quality.KEEP;
       case "mark" -> Quality.MARK;
       case "remove" -> Quality.REMOVE;
       default ->
@@ -370,6 +373,15 @@ public record TableRequest(
     return type.hasNotes() && rows.hint().unfiltered() instanceof ScanHint.Sums sums
         ? rows.hinting(ScanTests.filtering(this, sums.markingAdjusted()))
         : rows;
+  }
+
+  /** A query of this request as a node is asked it: a mean needs to know which values hold. */
+  public Query asked(Query rows) {
+    return startsWithMean() ? HeldValues.forMeans(rows) : rows;
+  }
+
+  boolean startsWithMean() {
+    return !calls.isEmpty() && calls.get(0).name().equals("orderByMean");
   }
 
   /** Whether a function drops rows, so that the sources of each row matter. */

@@ -18,6 +18,7 @@ import org.mesohub.storage.scan.Channels;
 import org.mesohub.storage.scan.GaugeRules;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.VariableNames;
+import org.mesohub.storage.scan.derived.HeldValues;
 
 /** The columns of a table of observations: the key, the position, then what was observed. */
 public final class TableColumns {
@@ -111,6 +112,7 @@ public final class TableColumns {
     all.addAll(others);
     all.remove(Quality.FAILED_CHECKS);
     all.remove(GaugeRules.COLUMN);
+    all.remove(HeldValues.COLUMN);
     return Stream.concat(VariableDictionary.mesowest().stream().filter(all::contains), all.stream())
         .distinct()
         .toList();

@@ -117,6 +117,9 @@ public final class Derivation {
       shown.remove(Quality.ADJUSTED);
       shown.add(Quality.ADJUSTED);
     }
+    if (header.contains(HeldValues.COLUMN)) {
+      shown.add(HeldValues.COLUMN);
+    }
     shown.remove(MARKS);
     this.positions = shown.stream().mapToInt(available::lastIndexOf).toArray();
     shown.add(MARKS);

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,12 @@ import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.Quality;
+import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.ValueMark;
+import org.mesohub.storage.scan.VariableNames;
 
 /**
  * Completes the reports of stations that send a value only when it changes, each in a row of its
@@ -29,18 +35,56 @@ public final class HeldValues {
   /** Home Assistant writes the entities of one report within milliseconds. */
   private static final long REPORT_MICROS = 1_000_000;
 
-  private record Cell(ColumnVector cells, int row) {
+  /**
+   * The column that a read for means has: in each report, the names of the variables that hold. A
+   * query asks for it with {@link #forMeans}.
+   */
+  public static final Column COLUMN = Column.text("(held)");
+
+  /** The columns that describe the values of a row. They follow those values into a report. */
+  private static final List<Column> MARKS = List.of(Quality.FAILED_CHECKS, Quality.ADJUSTED);
+
+  /**
+   * @param row -1 for a missing value
+   * @param marks its entries in the {@link #MARKS} of its row
+   */
+  private record Cell(ColumnVector cells, int row, Map<Column, String> marks) {
+    static Cell of(ObservationBatch batch, ColumnVector cells, int row) {
+      Map<Column, String> marks = Map.of();
+      for (Column column : MARKS) {
+        String all = text(batch, column, row);
+        if (!all.isEmpty()) {
+          String label = VariableDictionary.label(cells.column());
+          marks = new TreeMap<>(marks);
+          marks.put(
+              column,
+              Stream.of(all.split(" ", -1))
+                  .filter(entry -> entry.equals(label) || entry.startsWith(label + ":"))
+                  .collect(Collectors.joining(" ")));
+        }
+      }
+      return new Cell(cells, row, marks);
+    }
+
+    /** What later reports have of it. A value that has failed leaves them without one. */
+    Cell held() {
+      boolean hasFailed =
+          ValueMark.parse(marks.getOrDefault(Quality.FAILED_CHECKS, "")).stream()
+              .anyMatch(ValueMark::isFailed);
+      return hasFailed || !cells.isPresent(row) ? new Cell(cells, -1, Map.of()) : this;
+    }
+
     Column column() {
       return cells.column();
     }
 
     @Override
     public String toString() {
-      return column() + "=" + value();
+      return column() + "=" + value() + marks;
     }
 
     private Object value() {
-      if (cells.states()[row] < 0) {
+      if (row < 0) {
         return "";
       }
       if (cells instanceof ColumnVector.Decimals numbers) {
@@ -57,21 +101,59 @@ public final class HeldValues {
   private static final class Report {
     final Map<Column, Cell> cells = new HashMap<>();
     final Set<Column> sent = new HashSet<>();
-    long endMicros;
+    final String held;
+    final long endMicros;
+
+    Report(Station station, long startMicros) {
+      this.held = station.names;
+      this.endMicros = startMicros + REPORT_MICROS;
+      station.last.values().forEach(cell -> cells.put(cell.column(), cell));
+    }
+
+    /** Writes its cell of a column. */
+    void write(Column column, List<Column> columns, ColumnBuilder out, int at) {
+      Cell cell = cells.get(column);
+      if (column.equals(COLUMN)) {
+        out.text(at, held);
+      } else if (MARKS.contains(column)) {
+        String marks =
+            columns.stream()
+                .flatMap(one -> Stream.ofNullable(cells.get(one)))
+                .map(one -> one.marks.getOrDefault(column, ""))
+                .filter(one -> !one.isEmpty())
+                .collect(Collectors.joining(" "));
+        if (!marks.isEmpty()) {
+          out.text(at, marks);
+        }
+      } else if (cell != null && cell.row < 0) {
+        out.missing(at);
+      } else if (cell != null) {
+        out.copy(at, cell.cells, cell.row);
+      }
+    }
   }
 
   private static final class Station {
-    final Set<Column> quantities = new HashSet<>();
+    final Set<Column> quantities;
+    final String names;
     final Map<Column, Cell> last = new HashMap<>();
 
     /** The time of the last row that a report has taken. */
     long takenMicros = Long.MIN_VALUE;
 
+    Station(Set<Column> columns) {
+      this.quantities = columns.stream().map(HeldValues::quantity).collect(Collectors.toSet());
+      this.names =
+          columns.stream().map(VariableNames::of).sorted().collect(Collectors.joining(" "));
+    }
+
     /** Adds a row to a report, unless it is too late or repeats one of its quantities. */
     boolean add(Report report, ObservationBatch batch, int row) {
       List<ColumnVector> sent =
           batch.columns().stream()
-              .filter(cells -> cells.states()[row] != CellState.ABSENT)
+              .filter(
+                  cells ->
+                      cells.states()[row] != CellState.ABSENT && !MARKS.contains(cells.column()))
               .toList();
       long micros = batch.timeMicros()[row];
       if (micros >= report.endMicros
@@ -87,11 +169,11 @@ public final class HeldValues {
                       .anyMatch(cells -> quantity(cells.column()).equals(quantity(old.column()))));
       for (ColumnVector cells : sent) {
         Column quantity = quantity(cells.column());
-        var cell = new Cell(cells, row);
+        Cell cell = Cell.of(batch, cells, row);
         report.sent.add(quantity);
         report.cells.put(cells.column(), cell);
         if (quantities.contains(quantity)) {
-          last.put(quantity, cell);
+          last.put(quantity, cell.held());
         }
       }
       takenMicros = micros;
@@ -105,12 +187,50 @@ public final class HeldValues {
    * @param held by station, the columns whose values hold
    */
   public HeldValues(Map<StationKey, Set<Column>> held) {
-    held.forEach(
-        (key, columns) -> {
-          var station = new Station();
-          columns.forEach(column -> station.quantities.add(quantity(column)));
-          stations.put(key, station);
-        });
+    held.forEach((key, columns) -> stations.put(key, new Station(columns)));
+  }
+
+  /**
+   * The query of a table that computes means, whose result has {@link #COLUMN} if a value holds.
+   */
+  public static Query forMeans(Query query) {
+    List<String> variables =
+        Stream.concat(query.variables().stream(), Stream.of(COLUMN.variable())).toList();
+    return query.toBuilder().variables(variables).hint(query.hint()).build();
+  }
+
+  /** The query from which {@link #forMeans} has made one; any other stays as it is. */
+  public static Query plain(Query query) {
+    List<String> variables =
+        query.variables().stream().filter(name -> !name.equals(COLUMN.variable())).toList();
+    return query.toBuilder().variables(variables).hint(query.hint()).build();
+  }
+
+  /**
+   * Whether the values of a column hold at the station of a row, by {@link #COLUMN}. Those that are
+   * derived from its reports do too.
+   */
+  public static boolean holds(ObservationBatch batch, int row, Column column) {
+    String names = text(batch, COLUMN, row);
+    return !names.isEmpty()
+        && (List.of(names.split(" ", -1)).contains(VariableNames.of(column))
+            || (batch.indexOf(Derivation.MARKS).isPresent()
+                && Derived.named(VariableNames.of(column)).isPresent()));
+  }
+
+  /** Empty if the batch lacks the column, or the row a value. */
+  private static String text(ObservationBatch batch, Column column, int row) {
+    int position = batch.indexOf(column).orElse(-1);
+    return position >= 0
+            && batch.columns().get(position) instanceof ColumnVector.Texts cells
+            && cells.isPresent(row)
+        ? cells.dictionary()[cells.codes()[row]]
+        : "";
+  }
+
+  /** Whether a column describes the other values of its row, and so comes after them. */
+  static boolean describesRow(Column column) {
+    return MARKS.contains(column) || column.equals(COLUMN);
   }
 
   private static Column quantity(Column column) {
@@ -122,8 +242,7 @@ public final class HeldValues {
     var copy = new HeldValues(Map.of());
     stations.forEach(
         (key, station) -> {
-          var same = new Station();
-          same.quantities.addAll(station.quantities);
+          var same = new Station(station.quantities);
           same.last.putAll(station.last);
           copy.stations.put(key, same);
         });
@@ -138,7 +257,7 @@ public final class HeldValues {
         if (station != null
             && cells.states()[row] != CellState.ABSENT
             && station.quantities.contains(quantity(cells.column()))) {
-          station.last.put(quantity(cells.column()), new Cell(cells, row));
+          station.last.put(quantity(cells.column()), Cell.of(earlier, cells, row).held());
         }
       }
     }
@@ -179,14 +298,21 @@ public final class HeldValues {
         .toString();
   }
 
-  /** The columns of a result, and after them those that have only values from before it. */
-  public List<Column> columns(List<Column> header) {
+  /**
+   * The columns of a result, then those that have only values from before it.
+   *
+   * @param forMeans whether to add {@link #COLUMN}
+   */
+  public List<Column> columns(List<Column> header, boolean forMeans) {
     Stream<Column> earlier =
         stations.values().stream()
             .flatMap(one -> one.last.values().stream())
-            .map(Cell::column)
+            .flatMap(cell -> Stream.concat(Stream.of(cell.column()), cell.marks.keySet().stream()))
             .sorted(Comparator.comparing(Column::toString));
-    return Stream.concat(header.stream(), earlier).distinct().toList();
+    return Stream.of(header.stream(), earlier, Stream.ofNullable(forMeans ? COLUMN : null))
+        .flatMap(some -> some)
+        .distinct()
+        .toList();
   }
 
   /**
@@ -197,6 +323,9 @@ public final class HeldValues {
   public AnswerBatch reports(
       AnswerBatch batch, @Nullable ObservationBatch following, List<Column> columns) {
     ObservationBatch rows = batch.rows();
+    if (rows.stations().stream().noneMatch(stations::containsKey)) {
+      return batch.alignedWith(columns);
+    }
     Map<Integer, Report> byRow = new HashMap<>();
     Map<Station, Report> open = new HashMap<>();
     IntStream.Builder kept = IntStream.builder();
@@ -206,9 +335,7 @@ public final class HeldValues {
         kept.add(row);
       } else if (rows.timeMicros()[row] > station.takenMicros
           && !(open.containsKey(station) && station.add(open.get(station), rows, row))) {
-        var report = new Report();
-        report.endMicros = rows.timeMicros()[row] + REPORT_MICROS;
-        station.last.values().forEach(cell -> report.cells.put(cell.column(), cell));
+        var report = new Report(station, rows.timeMicros()[row]);
         station.add(report, rows, row);
         open.put(station, report);
         byRow.put(row, report);
@@ -222,23 +349,23 @@ public final class HeldValues {
         open.remove(station);
       }
     }
-    List<Column> read = rows.columns().stream().map(ColumnVector::column).toList();
-    return filled(
-        batch.align(columns, AnswerBatch.positions(columns, read)), kept.build().toArray(), byRow);
+    return filled(batch.alignedWith(columns), kept.build().toArray(), byRow);
   }
 
   private static AnswerBatch filled(AnswerBatch batch, int[] kept, Map<Integer, Report> byRow) {
     if (byRow.isEmpty() && kept.length == batch.rows().rows()) {
       return batch;
     }
+    List<Column> columns = batch.rows().columns().stream().map(ColumnVector::column).toList();
     List<ColumnVector> vectors = new ArrayList<>();
     for (ColumnVector stored : batch.rows().columns()) {
       var cells = new ColumnBuilder(stored.column(), kept.length);
       for (int at = 0; at < kept.length; at++) {
         Report report = byRow.get(kept[at]);
-        Cell cell = report == null ? new Cell(stored, kept[at]) : report.cells.get(stored.column());
-        if (cell != null) {
-          cells.copy(at, cell.cells, cell.row);
+        if (report == null) {
+          cells.copy(at, stored, kept[at]);
+        } else {
+          report.write(stored.column(), columns, cells, at);
         }
       }
       vectors.add(cells.vector(kept.length));

@@ -1,14 +1,18 @@
 package org.mesohub.storage.scan.derived;
 
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnBuilder;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.Condition;
 import org.mesohub.storage.scan.InsideStations;
-import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.filter.PredicateCompiler;
@@ -28,15 +32,13 @@ public final class ReportFilter {
    */
   public ReportFilter(Query query, List<Column> all) {
     List<Condition> where = query.selection().where();
-    Set<Column> named = named(query, all);
     this.columns =
-        all.stream()
-            .filter(
-                column ->
-                    where.isEmpty()
-                        || named.contains(column)
-                        || column.equals(Quality.FAILED_CHECKS)
-                        || column.equals(Quality.ADJUSTED))
+        Stream.of(
+                named(query, all).stream().filter(column -> !HeldValues.describesRow(column)),
+                all.stream().filter(column -> where.isEmpty() && !HeldValues.describesRow(column)),
+                all.stream().filter(HeldValues::describesRow))
+            .flatMap(some -> some)
+            .distinct()
             .toList();
     this.positions = AnswerBatch.positions(columns, all);
     this.predicate =
@@ -52,16 +54,46 @@ public final class ReportFilter {
     return columns;
   }
 
-  /** The matching reports, with {@link #columns}; empty for none. */
+  /**
+   * The matching reports, with {@link #columns}; empty for none. In a read for means, the other
+   * reports stay without their values, since each ends the time for which the report before it
+   * held.
+   */
   public Optional<AnswerBatch> apply(AnswerBatch reports) {
-    int count = reports.rows().rows();
-    int[] picks =
-        predicate.isTrue()
-            ? null
-            : SelectionVector.of(predicate.matches(BatchHits.cells(reports.rows()), count), count);
-    AnswerBatch matching = picks == null ? reports : reports.gather(picks);
-    return matching.rows().rows() == 0
-        ? Optional.empty()
-        : Optional.of(matching.align(columns, positions));
+    AnswerBatch shown = reports.align(columns, positions);
+    if (!predicate.isTrue()) {
+      int count = reports.rows().rows();
+      boolean[] matches = predicate.matches(BatchHits.cells(reports.rows()), count);
+      boolean[] kept = matches.clone();
+      int held = columns.indexOf(HeldValues.COLUMN);
+      for (int row = 0; held >= 0 && row < count; row++) {
+        kept[row] |= shown.rows().columns().get(held).isPresent(row);
+      }
+      shown = Arrays.equals(kept, matches) ? shown : emptied(shown, matches);
+      int[] picks = SelectionVector.of(kept, count);
+      shown = picks == null ? shown : shown.gather(picks);
+    }
+    return shown.rows().rows() == 0 ? Optional.empty() : Optional.of(shown);
+  }
+
+  /** A copy in which only the matching rows have values. */
+  private static AnswerBatch emptied(AnswerBatch batch, boolean[] matches) {
+    int count = batch.rows().rows();
+    var vectors = new ArrayList<ColumnVector>();
+    for (ColumnVector stored : batch.rows().columns()) {
+      var cells = new ColumnBuilder(stored.column(), count);
+      for (int row = 0; row < count; row++) {
+        if (matches[row] || stored.column().equals(HeldValues.COLUMN)) {
+          cells.copy(row, stored, row);
+        }
+      }
+      vectors.add(cells.vector(count));
+    }
+    return new AnswerBatch(
+        batch.rows().withColumns(vectors),
+        batch.flags(),
+        batch.origins(),
+        batch.origin(),
+        batch.sources());
   }
 }

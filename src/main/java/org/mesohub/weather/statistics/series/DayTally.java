@@ -3,6 +3,7 @@ package org.mesohub.weather.statistics.series;
 import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.storage.scan.aggregate.WeightedMean;
 import org.mesohub.weather.statistics.time.Gaps;
 import org.mesohub.weather.statistics.time.Micros;
 

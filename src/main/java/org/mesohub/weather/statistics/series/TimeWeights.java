@@ -3,6 +3,7 @@ package org.mesohub.weather.statistics.series;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
+import org.mesohub.storage.scan.aggregate.WeightedMean;
 
 /** Statistics of a {@link WeightedMean}. */
 public abstract class TimeWeights implements Accumulator {

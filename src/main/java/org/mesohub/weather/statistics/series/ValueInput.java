@@ -10,6 +10,7 @@ import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.apache.ratis.server.RaftServerConfigKeys.Log;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -23,6 +24,7 @@ import org.mesohub.storage.scan.DaySummaries.Skipped;
 import org.mesohub.storage.scan.VariableNames;
 import org.mesohub.storage.scan.derived.Derivation;
 import org.mesohub.storage.scan.derived.Derived;
+import org.mesohub.storage.scan.derived.HeldValues;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Subject;
 import org.mesohub.weather.statistics.time.Micros;
@@ -54,6 +56,8 @@ final class ValueInput implements StorableInput {
   private final List<QuantityCells> companions;
 
   private final int marksPosition;
+  private final boolean mayHold;
+  private @Nullable ObservationBatch rows;
   private boolean isRecording;
   private long[] scratchTimes = {};
   private ColumnVector.@Nullable Texts marks;
@@ -61,6 +65,7 @@ final class ValueInput implements StorableInput {
   ValueInput(StatisticsRequest request, Subject subject, QuantityCells cells, LoneExtremes lone) {
     List<Column> header = lone.columns;
     this.lone = lone;
+    this.mayHold = header.contains(HeldValues.COLUMN);
     this.request = request;
     this.subject = subject;
     this.holdsMaxima = MAXIMA.matcher(subject.variable()).matches();
@@ -110,6 +115,7 @@ final class ValueInput implements StorableInput {
     reported.read(batch);
     companions.forEach(companion -> companion.read(batch));
     coalesced.clear();
+    rows = mayHold ? stored : null;
     marks = marksPosition < 0 ? null : (ColumnVector.Texts) batch.columns().get(marksPosition);
   }
 
@@ -166,6 +172,11 @@ final class ValueInput implements StorableInput {
   ValuePlan plan(String storedUnit) {
     return plans.computeIfAbsent(
         storedUnit, unit -> new ValuePlan(request, subject, cells.column(), unit));
+  }
+
+  /** Whether its values hold at the station of a row of the current batch. */
+  boolean isHeld(int row) {
+    return rows != null && HeldValues.holds(rows, row, cells.column());
   }
 
   /** Whether the current batch has any derived value. */

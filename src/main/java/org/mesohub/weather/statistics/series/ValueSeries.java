@@ -51,6 +51,9 @@ final class ValueSeries implements Series {
   private TimeRange period = new TimeRange(0, Long.MIN_VALUE);
   private boolean derived;
 
+  /** Null unless the values of the open period hold. */
+  private @Nullable HeldMean held;
+
   /**
    * @param dated whether each value is that of a whole date
    */
@@ -132,6 +135,11 @@ final class ValueSeries implements Series {
         input.samples.advance(period.toMicros() + plan.shift - 1);
         times.add(input.samples);
         addSamples(input.samples);
+        if (input.isHeld(row)) {
+          for (int at = row; at < next; at++) {
+            held().weigh(time[at], scalars.measured(QuantityCells.value(cells, at)));
+          }
+        }
       } else {
         addSummaries(summaries, time, cells, row, next);
       }
@@ -159,10 +167,21 @@ final class ValueSeries implements Series {
       prepare(samples);
       times.addWithoutGaps(samples);
       addSamples(samples);
+      if (from < to && input.isHeld(rows[from])) {
+        for (int i = from; i < to; i++) {
+          held()
+              .weighHourOfDay(time[rows[i]], scalars.measured(QuantityCells.value(cells, rows[i])));
+        }
+      }
     }
     for (int i = from; input.mayBeDerived() && !derived && i < to; i++) {
       derived = input.hasDerived(rows[i], rows[i] + 1);
     }
+  }
+
+  private HeldMean held() {
+    held = held == null ? new HeldMean() : held;
+    return held;
   }
 
   /** Adds those of some {@link SampleRuns} that start in a part of the range. */
@@ -306,6 +325,8 @@ final class ValueSeries implements Series {
   }
 
   private void close() {
+    double heldMean = held == null ? Double.NaN : plan.conversion.apply(held.finish());
+    held = null;
     if (times.count() == 0) {
       return;
     }
@@ -319,8 +340,11 @@ final class ValueSeries implements Series {
       values[statistics.size() + 1] = summaries.basisCode(statistics);
     }
     for (int i = 0, next = 0; i < statistics.size(); i++) {
-      boolean hasOwn = statistics.get(i).measure().accumulator(plan.kind) != null;
-      values[i] = Digits.round(hasOwn ? accumulators[next++].finish() : value(statistics.get(i)));
+      Measure measure = statistics.get(i).measure();
+      boolean hasOwn = measure.accumulator(plan.kind) != null;
+      double value = hasOwn ? accumulators[next++].finish() : value(statistics.get(i));
+      boolean isMean = measure == Measure.MEAN || measure == Measure.TIME_WEIGHTED_MEAN;
+      values[i] = Digits.round(isMean && !Double.isNaN(heldMean) ? heldMean : value);
     }
     values[statistics.size()] = present / (double) times.count();
     log.append(new Summary(period, times.first(), times.last(), derived, times.drain(), values));

@@ -1,0 +1,61 @@
+package org.mesohub.storage.scan.aggregate;
+
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Weighs values by time. A value holds until the next one, but across an outage only for as long as
+ * the value before it did, or an hour. The last holds as long as the one before.
+ */
+public final class WeightedMean {
+  private static final long HOUR = TimeUnit.HOURS.toMicros(1);
+
+  /** Between samples that have no earlier one, a longer gap is an outage. */
+  private static final long FIRST_MAX = 6 * HOUR;
+
+  private long count;
+  private long firstTime;
+  private long lastTime;
+  private double lastValue;
+  private long lastWeight;
+  private double sum;
+  private double weights;
+
+  /**
+   * Times must ascend.
+   *
+   * @param value NaN for a time without a value, which ends the value before it
+   */
+  public void weigh(long time, double value) {
+    if (count++ > 0) {
+      long gap = time - lastTime;
+      long usual = lastWeight == 0 ? FIRST_MAX : Math.max(lastWeight, HOUR);
+      lastWeight = 2 * gap <= 3 * usual ? gap : usual;
+      sum += lastTerm();
+      weights += lastSpan();
+    } else {
+      firstTime = time;
+    }
+    lastTime = time;
+    lastValue = value;
+  }
+
+  private double lastTerm() {
+    return Double.isNaN(lastValue) ? 0 : lastValue * (double) lastWeight;
+  }
+
+  private double lastSpan() {
+    return Double.isNaN(lastValue) ? 0 : (double) lastWeight;
+  }
+
+  /** NaN without a value. */
+  public double mean() {
+    return count == 1 ? lastValue : (sum + lastTerm()) / (weights + lastSpan());
+  }
+
+  /** The sum of each value times its hours; NaN for values that are too far apart for that. */
+  public double hours() {
+    return count < 2 || lastTime - firstTime > FIRST_MAX * (count - 1)
+        ? Double.NaN
+        : (sum + lastTerm()) / HOUR;
+  }
+}
