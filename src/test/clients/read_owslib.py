@@ -50,6 +50,6 @@ assert [one["id"] for one in edr.query_data(LAB, "locations", bbox=[29, -1, 31, 
 assert query("locations/lab:MAST")[0]["present_weather_text"] == ['a "b"', None, None]
 assert query("locations/lab:LOST") == [{"air_temperature": [5]}]
 assert query("position", coords="POINT(30 0)", parameter_names=["air_temperature_10m"]) == [{"air_temperature_10m": [12, 22]}]
-assert query("radius", coords="POINT(0 0)", within=25) == [{"air_temperature": [3]}, {"air_temperature": [6, 7.5]}]
+assert query("radius", coords="POINT(0 0)", within=25) == [{"air_temperature": [3]}, {"air_temperature": [None, 7.5]}]
 assert query("area", coords="POLYGON((0 40,25 40,25 65,0 65,0 40))", datetime_="../2024-06-01T14:00:00+02:00") == [{"air_temperature": [1]}]
 print("OWSLib:", owslib.__version__)

@@ -224,8 +224,8 @@ class EdrIT {
   @Test
   void rulesApplyAlsoUnderAFormerId() {
     String url = LAB + "/locations/RULE?";
-    assertThat(read(url)).containsExactly("lab:RULED 0.2 0.0 T[6.0,7.5]");
-    assertThat(read(url + "qc=remove")).containsExactly("lab:RULED 0.2 0.0 T[null,7.5]");
+    assertThat(read(url + "qc=keep")).containsExactly("lab:RULED 0.2 0.0 T[6.0,7.5]");
+    assertThat(read(url)).containsExactly("lab:RULED 0.2 0.0 T[null,7.5]");
     assertThat(read(url + "raw=true")).containsExactly("lab:RULED 0.2 0.0 T[6.0,7.0]");
     JsonObject marked = objects(get(url + "qc=mark"), "coverages").get(0);
     assertThat(marked.getJsonArray("mesohub:failed_checks").encode()).matches("\\[\"air.+\",null]");
@@ -234,7 +234,7 @@ class EdrIT {
 
   @Test
   void aLimitTakesTheNearestStationsThatHaveValues() {
-    String url = ALL + "/radius?coords=POINT(0+0)&datetime=" + FIRST + "&within=";
+    String url = ALL + "/radius?coords=POINT(0+0)&qc=keep&datetime=" + FIRST + "&within=";
     assertThat(read(url + "40&limit=1")).containsExactly("lab:RULED 0.2 0.0 T[6.0]");
     assertThat(read(url + "33400&within-units=m")).hasSize(2);
     assertThat(read(url + "33300&within-units=m")).hasSize(1);

@@ -122,8 +122,13 @@ class HeldInterfacesIT {
         .containsExactly(2.0, 2.0, 3.5, 2.0)
         .isEqualTo(statistic("mean", "network=home&var=temp&every=6h"));
     assertThat(
-            means("home", "time,dew_point_temperature&orderByMean(\"time/1day\")&.derive=true")
-                .get(0))
+            Double.valueOf(
+                client
+                    .table(
+                        "home",
+                        "time,dew_point_temperature&orderByMean(\"time/1day\")&.derive=true")
+                    .get(0)
+                    .split(",", -1)[1]))
         .isCloseTo(
             statistic("time_weighted_mean", "network=home&var=dew_point&derive=true&every=day")
                 .get(0),
@@ -156,8 +161,9 @@ class HeldInterfacesIT {
   void rows_have_the_values_that_hold_unless_they_are_asked_for_as_stored() {
     String get = "get -n home -v temp --from 2024-07-01T10:00Z --to 2024-07-01T11:00Z";
     assertThat(values(get + " --qc remove")).containsExactly("2");
-    assertThat(values(get + " --qc keep")).containsExactly("");
-    assertThat(values(get + " --raw")).containsExactly("");
+    for (String stored : List.of(" --qc keep", " --raw")) {
+      assertThat(values(get + stored)).containsExactly("2024-07-01T10:00:00Z");
+    }
     assertThat(
             client
                 .mesohub(("get -n home --qc remove --where temp<5 --count" + DAY).split(" "))

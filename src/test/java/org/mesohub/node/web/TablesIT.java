@@ -246,7 +246,7 @@ class TablesIT {
         8,HOT,2018-03-19T01:00:00Z,50.00,56.00,V
         """);
     String query = "observations.csv0?air_temperature,relative_humidity&station=%22HOT%22";
-    assertThat(table(query)).isEqualTo("537.2222,55.0\n10.0,56.0\n");
+    assertThat(table(query)).isEqualTo("NaN,NaN\n10.0,56.0\n");
     assertThat(table(query + "&.qc=keep")).isEqualTo("537.2222,55.0\n10.0,56.0\n");
     assertThat(table(query + "&.qc=remove")).isEqualTo("NaN,NaN\n10.0,56.0\n");
     assertThat(table(query + "&.qc=mark"))

@@ -200,7 +200,7 @@ class GridMergeTest {
 
     for (var expected :
         Map.of("orderBySum", "0.000000005\n", "orderByCount", "1521.0\n").entrySet()) {
-      TableRequest request = request("air_temperature&" + expected.getKey() + "(\"\")");
+      TableRequest request = request("air_temperature&.qc=keep&" + expected.getKey() + "(\"\")");
       assertThat(read(request, merged(request, List.of(sums(world, request)))).csv())
           .isEqualTo(expected.getValue());
     }

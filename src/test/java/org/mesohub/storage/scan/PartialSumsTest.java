@@ -48,7 +48,8 @@ class PartialSumsTest {
           "&network=\"8\"",
           "&air_temperature>20",
           "&time>=2020-02-29T05:30:00Z",
-          "&.qc=remove",
+          "&.qc=keep",
+          "&.qc=keep",
           "&.units=english");
 
   private final MemoryTiles tiles = new MemoryTiles();
@@ -70,6 +71,9 @@ class PartialSumsTest {
       if (use > 1) {
         keys.add(text);
       }
+    }
+    if (keys.contains("station") && !columns.contains("network")) {
+      columns.add("network"); // some ids are in two networks
     }
     if (world.random.nextInt(4) > 0) {
       columns.add("time");
@@ -204,12 +208,13 @@ class PartialSumsTest {
     var huge = new Decimal(900_000_000_000_000_000L, 0);
     for (int count : List.of(4, 40)) {
       var values = Collections.nCopies(count, huge).toArray(Decimal[]::new);
-      assertThat(table(series(values), "air_temperature&orderByMean(\"\")").csv())
+      assertThat(table(series(values), "air_temperature&.qc=keep&orderByMean(\"\")").csv())
           .isEqualTo("900000000000000000.0\n");
     }
     var mixed =
         series(huge, new Decimal(5, 9), new Decimal(-huge.unscaled(), 0), new Decimal(0, 0));
-    assertThat(table(mixed, "air_temperature&orderBySum(\"\")").csv()).isEqualTo("0.000000005\n");
+    assertThat(table(mixed, "air_temperature&.qc=keep&orderBySum(\"\")").csv())
+        .isEqualTo("0.000000005\n");
   }
 
   @ParameterizedTest

@@ -92,7 +92,7 @@ class PrunedTablesTest {
           "&altitude>40",
           "&present_weather_text=\"RA\"",
           "&time>=2020-02-29T05:30:00Z",
-          "&.qc=remove",
+          "&.qc=keep",
           "&.units=english",
           "&.raw=true");
 
@@ -191,7 +191,8 @@ class PrunedTablesTest {
           case 7, 8 ->
               "%s$#&%s(\"%s\")"
                   .formatted(
-                      groups.replaceAll("/\\w+", ""),
+                      // Some ids are in two networks.
+                      groups.replaceAll("/\\w+", "").replace("station,", "network,station,"),
                       world.pick(List.of("orderByMean", "orderBySum", "orderByCount")),
                       groups);
           default ->
@@ -207,7 +208,12 @@ class PrunedTablesTest {
     for (int left = world.random.nextInt(3); left > 0; left--) {
       constraints.append(world.pick(CONSTRAINTS));
     }
-    return query.replace("#", constraints).replace("$", world.pick(VALUES));
+    // The amounts of rain overlap, so that their sum is refused.
+    String value = world.pick(VALUES);
+    boolean sumsRain = query.contains("orderBySum") && value.equals(RAIN.variable());
+    return (sumsRain ? query.replace("orderBySum", "orderByMean") : query)
+        .replace("#", constraints)
+        .replace("$", value);
   }
 
   /** Every second station is listed, and moves once. */
@@ -369,7 +375,7 @@ class PrunedTablesTest {
         }
         String query =
             "network,station,time,$"
-                + world.pick(List.of("", "&.qc=remove", "&.units=english", "&network=\"1\""))
+                + world.pick(List.of("", "&.qc=keep", "&.units=english", "&network=\"1\""))
                 + world.pick(
                     List.of(
                         "&orderByMinMax(\"$\")",
@@ -392,7 +398,7 @@ class PrunedTablesTest {
     for (int row = 0; row < 1_000; row++) {
       var key = new RowKey(new StationKey("1", "S" + (1_000 + row % 500)), row / 500 * Day.MICROS);
       versions.add(
-          new Version(key, Map.of(FAHRENHEIT, new Decimal(row % 500, 0)), Origin.local("", "")));
+          new Version(key, Map.of(FAHRENHEIT, new Decimal(row % 500, 1)), Origin.local("", "")));
     }
     World world = World.of(versions);
     world.nowMicros = 20_000 * Day.MICROS;
@@ -403,7 +409,7 @@ class PrunedTablesTest {
         List.of(
             "&$!=NaN&orderByDescending(\"$\")&orderByLimit(\"3\")",
             "&orderByMinMax(\"$\")",
-            "&$>240&orderByCount(\"station\")")) {
+            "&$>8&orderByCount(\"station\")")) {
       TableRequest request = request(("station,$" + rest).replace("$", "air_temperature"));
       Table expected =
           read(request, engine(world).open(world.state(), request.query().hinting(ScanHint.NONE)));

@@ -53,7 +53,7 @@ class TableConstraintsTest {
   void everyValueThatATableShowsIsFoundByAConstraintOnIt(String units) {
     for (String variable : STORED_UNITS.keySet()) {
       World world = world(variable);
-      String query = variable + "&.units=" + units;
+      String query = variable + "&.qc=keep&.units=" + units;
       List<String> all = values(world, query);
       assertThat(all).hasSize(120);
       for (String shown : all) {
