@@ -149,6 +149,24 @@ class HeldInterfacesIT {
   }
 
   @Test
+  void a_group_of_stations_counts_each_by_its_reports() throws IOException {
+    Path file =
+        Files.writeString(
+            folder.resolve("plain.csv"),
+            "station,time,air_temperature[Cel]\nPOND,2024-07-01T01:00Z,9\nPOND,2024-07-01T02:00Z,10\nPOND,2024-07-01T09:00Z,14\n");
+    client.mesohub("put", file.toString(), "--network", "plain");
+    // 27 reports with the mean 2.375, and three with the mean 11
+    assertThat(
+            client
+                .get(
+                    "/erddap/tabledap/observations.csv0?"
+                        + DAILY_MEAN
+                        + "&network=~\"home%7Cplain\"")
+                .lines())
+        .containsExactly("2024-07-01T00:00:00Z,3.2375");
+  }
+
+  @Test
   void groups_of_values_weigh_their_own_times() {
     // The humidity is 60 % in the 12 even hours, one of which has the mean 11 °C.
     assertThat(

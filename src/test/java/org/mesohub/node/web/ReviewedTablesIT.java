@@ -82,8 +82,7 @@ class ReviewedTablesIT {
     String edr =
         "/edr/collections/insitu-observations/locations/hill:QC?parameter-name=air_temperature";
     assertThat(client.get(edr)).containsPattern("\"values\":\\[10(\\.0)?,(null,)*10(\\.0)?]");
-    assertThat(client.get(edr + "&qc=mark"))
-        .contains("air_temperature:range", "air_temperature:bad");
+    assertThat(client.get(edr + "&qc=mark")).contains(":range", ":source", ":bad");
     for (String stored : List.of("&qc=keep", "&raw=true")) {
       assertThat(client.get(edr + stored).replace(".0", "")).contains("[10,75,34,40,10]");
     }
