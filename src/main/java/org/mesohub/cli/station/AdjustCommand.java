@@ -59,7 +59,7 @@ public final class AdjustCommand extends RuleCommand {
           "--end only ends an adjustment",
           OPERATIONS + " --list --withdraw --withdrawn --as-of --format --from --var --reason");
       StationKey key = station.one();
-      times.resolve(console, options.connection, key);
+      times.resolveAsLocal(console, options.connection, key);
       try (EditRun run = options.connect(console, times.zone())) {
         run.endRule(key, end, times.endOrNow());
       }

@@ -30,7 +30,7 @@ import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.Ledger;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.storage.scan.AnswerBatch;
-import org.mesohub.weather.statistics.index.IndexRequest;
+import org.mesohub.weather.statistics.StationZones;
 
 /** Counts the stored values that a rule covers, and finds one that an adjustment changes. */
 final class CoveredValues {
@@ -72,7 +72,7 @@ final class CoveredValues {
           ((Change.Rule) edit.change()).isOfDays()
               ? new ChangedDays(
                   KnownStation.one(run.client(), edit.station())
-                      .zoneOf(IndexRequest.DEFAULT_ZONE, edit.period()))
+                      .zoneOf(StationZones.OWN, edit.period()))
               : null;
       var covered = new CoveredValues(edit, run.text(), days);
       for (AnswerBatch batch = result.next(); batch != null; batch = result.next()) {
@@ -99,7 +99,7 @@ final class CoveredValues {
         continue;
       }
       if (days == null) {
-        dates.add(batch, cells, time -> RulePeriod.covers(edit, cells.column(), time, null));
+        dates.add(batch, cells);
       }
       long before = count;
       for (int row = 0; row < batch.rows(); row++) {

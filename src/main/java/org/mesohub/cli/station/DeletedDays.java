@@ -12,10 +12,16 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
+import org.mesohub.api.NodeApi;
 import org.mesohub.api.RangeCodec;
+import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
+import org.mesohub.cli.option.SelectionOptions;
+import org.mesohub.cli.option.TimeArgument;
+import org.mesohub.cli.terminal.CliException;
 import org.mesohub.cli.terminal.Numbers;
+import org.mesohub.grpc.ListCodec;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -24,9 +30,15 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.rules.Target;
+import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
+import org.mesohub.proto.v1.SelectionOrBuilder;
+import org.mesohub.proto.v1.StationInfo;
+import org.mesohub.proto.v1.StationsRequest;
 import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.weather.statistics.StationZones;
+import org.mesohub.weather.statistics.time.Bound;
 
 /**
  * Compares the rows of a deletion with the days that its dates name. A row goes as a whole,
@@ -69,6 +81,62 @@ public final class DeletedDays {
       read = bound + Assignment.REACH;
     }
     return deleted;
+  }
+
+  /** Whether a bound names a day, a month or a year. The limits of all times are open bounds. */
+  public static boolean isDate(@Nullable String bound) {
+    Bound.Kind kind = PeriodOptions.kind(bound);
+    if (bound == null || kind == Bound.Kind.INSTANT || kind == Bound.Kind.CLOCK_TIME) {
+      return false;
+    }
+    long start = TimeArgument.bound("", bound, SelectionOptions.nowMicros());
+    return start > TimeRange.TIME_MIN_MICROS && start < TimeRange.TIME_END_MICROS;
+  }
+
+  /** Refuses dates unless they begin at the same time in UTC and at all selected stations. */
+  public static void requireUtcDays(
+      NodeClient client, SelectionOrBuilder selection, List<String> dates, long nowMicros) {
+    var request =
+        StationsRequest.newBuilder()
+            .setScope(Scope.SCOPE_LOCAL)
+            .addAllNetworks(selection.getNetworksList())
+            .addAllStations(selection.getStationsList());
+    var stations = new ArrayList<KnownStation>();
+    try {
+      client.forEach(
+          ObservationServiceGrpcClient.Stations,
+          request.build(),
+          page -> page.getStationsList().forEach(info -> stations.add(known(info))));
+    } catch (CallException e) {
+      if (e.kind() != CallException.Kind.REFUSED) {
+        throw e;
+      }
+      throw CliException.refused(
+          "the stations' time zones are unknown (%s); nothing was deleted: give the zone of the dates with --zone"
+              .formatted(e.getMessage()));
+    }
+    for (String date : dates) {
+      long inUtc = TimeArgument.bound("", date, nowMicros);
+      for (KnownStation station : stations) {
+        ZoneId zone = station.zoneAt(inUtc);
+        if (TimeArgument.bound("", date, zone, nowMicros) != inUtc) {
+          throw CliException.usage(
+              "'%s' begins at another time at %s (%s) than in UTC; nothing was deleted: add --zone %s, or --zone UTC"
+                  .formatted(
+                      date,
+                      station.key(),
+                      zone,
+                      selection.getStationsCount() == 1 && stations.size() == 1
+                          ? StationZones.OWN
+                          : zone));
+        }
+      }
+    }
+  }
+
+  private static KnownStation known(StationInfo info) {
+    NodeApi.StationInfo station = ListCodec.station(info);
+    return new KnownStation(station.key(), station.history(), info);
   }
 
   private void read(NodeClient client, TimeRange range) {

@@ -45,7 +45,7 @@ final class DismissOptions {
 
   void run(Console console, String undo) {
     StationKey key = station.one();
-    times.resolve(console, options.connection, key);
+    times.resolveAsLocal(console, options.connection, key);
     try (EditRun run = options.connect(console, times.zone())) {
       var edits = new ArrayList<Edit>();
       for (Event event :

@@ -42,7 +42,7 @@ public final class FlagCommand extends RuleCommand {
     }
     refuse("--end only ends flags", "--list --withdraw --withdrawn --as-of --format --from");
     StationKey key = station.one();
-    times.resolve(console, options.connection, key);
+    times.resolveAsLocal(console, options.connection, key);
     long time = times.endOrNow();
     try (EditRun run = options.connect(console, times.zone())) {
       run.end(

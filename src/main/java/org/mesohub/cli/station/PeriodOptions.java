@@ -2,16 +2,26 @@ package org.mesohub.cli.station;
 
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
+import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.ConnectionOptions;
+import org.mesohub.cli.option.PeerOutcomeText;
 import org.mesohub.cli.option.SelectionOptions;
 import org.mesohub.cli.option.TimeArgument;
 import org.mesohub.cli.option.ZoneOption;
+import org.mesohub.cli.terminal.CliException;
+import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.proto.v1.Scope;
+import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.weather.statistics.StationZones;
+import org.mesohub.weather.statistics.time.Bound;
 import picocli.CommandLine.Option;
 
 /** The period of an edit, written as the range of {@code get}. */
@@ -68,7 +78,7 @@ abstract class PeriodOptions {
       names = "--zone",
       paramLabel = "ZONE",
       description =
-          "Time zone of --from, --to and the times shown: UTC (the default), America/Denver, -07:00, or station for its recorded zone.")
+          "Time zone of --from, --to and the times shown: UTC, America/Denver, -07:00, or station for its own. The default is station for the period of a flag, an adjustment or a dismissal, and otherwise UTC.")
   String zone = "";
 
   abstract @Nullable String from();
@@ -89,6 +99,69 @@ abstract class PeriodOptions {
       resolved = ZoneOffset.UTC;
       TimeRange about = period();
       resolved = KnownStation.one(client, key).zoneOf(zone, about);
+    }
+  }
+
+  /** As {@link #resolve}, but without {@code --zone} a time that has no offset is the station's. */
+  void resolveAsLocal(Console console, ConnectionOptions connection, StationKey key) {
+    if (!zone.isEmpty() || !isLocal()) {
+      resolve(console, connection, key);
+      return;
+    }
+    resolved = ZoneOffset.UTC;
+    TimeRange about = period();
+    try (NodeClient client = connection.connect(console)) {
+      resolved = ownZone(client, key, about);
+    } catch (CallException e) {
+      throw e.status().equals("PERMISSION_DENIED")
+          ? CliException.refused(unknownZone(key, e.getMessage()))
+          : e;
+    }
+  }
+
+  /** UTC for an unknown station, whose edit the node refuses. */
+  private static ZoneId ownZone(NodeClient client, StationKey key, TimeRange about) {
+    KnownStation.Found found = KnownStation.find(client, List.of(key), Scope.SCOPE_AUTO);
+    List<ZoneId> zones =
+        found.stations().stream()
+            .map(one -> one.zoneOf(StationZones.OWN, about))
+            .distinct()
+            .toList();
+    if (zones.isEmpty()) {
+      return ZoneOffset.UTC;
+    }
+    if (zones.size() > 1) {
+      throw CliException.refused(
+          "station '%s' is in several networks; name one as NETWORK/ID".formatted(key.station()));
+    }
+    if (PeerOutcomeText.isIncomplete(found.peers())
+        && found.stations().stream().noneMatch(KnownStation::hasRows)) {
+      throw new CliException(
+          ExitCode.UNAVAILABLE, unknownZone(key, "a peer did not list its stations"));
+    }
+    return zones.get(0);
+  }
+
+  private static String unknownZone(StationKey key, @Nullable String cause) {
+    return "the time zone of station '%s' is unknown (%s); give it with --zone"
+        .formatted(StationArguments.selector(key), cause);
+  }
+
+  /** Whether {@code --zone} is given, or a bound depends on the zone. */
+  boolean isLocal() {
+    return !zone.isEmpty()
+        || Stream.of(from(), to).anyMatch(text -> kind(text) != Bound.Kind.INSTANT);
+  }
+
+  /** How a bound is written; an open or invalid one counts as an instant. */
+  static Bound.Kind kind(@Nullable String text) {
+    try {
+      return text == null
+          ? Bound.Kind.INSTANT
+          : Bound.parse("", text, SelectionOptions.nowMicros()).kind();
+    } catch (InvalidQueryException e) {
+
+      return Bound.Kind.INSTANT;
     }
   }
 

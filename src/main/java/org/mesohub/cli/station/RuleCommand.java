@@ -121,12 +121,12 @@ abstract class RuleCommand implements Callable<Integer> {
     var edits = new ArrayList<Edit>();
     var zones = new HashSet<ZoneId>();
     for (StationKey key : keys) {
-      times.resolve(console, options.connection, key);
+      times.resolveAsLocal(console, options.connection, key);
       TimeRange period = times.period();
       zones.add(times.zone());
-      // Without --zone, the node decides whose days they are.
+      // The node decides whose days lie between two instants.
       String days =
-          !times.zone.isEmpty() && Assignment.isWholeDays(period, times.zone())
+          times.isLocal() && Assignment.isWholeDays(period, times.zone())
               ? zoneId(times.zone())
               : "";
       variables.forEach(

@@ -138,9 +138,6 @@ public record StationCommand(Console console) implements Runnable {
       boolean isRecorded = known.history().at(given).range().fromMicros() == given;
       if (times.isBareDate() && !isRecorded && !local.normalized().equals(ZoneOffset.UTC)) {
         times.zone = local.getId();
-        console.message(
-            "%s is taken as the station's local day, in %s; --zone names another zone"
-                .formatted(times.from, local));
       }
       EditRun run = connected.in(times.zone());
       TimeRange asked = times.period();

@@ -4,9 +4,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.RangeCodec;
 import org.mesohub.cli.Console;
@@ -40,7 +40,7 @@ import org.mesohub.proto.v1.ObservationServiceGrpcClient;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StationEdit;
 import org.mesohub.proto.v1.StoredId;
-import org.mesohub.weather.statistics.index.IndexRequest;
+import org.mesohub.weather.statistics.StationZones;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -49,13 +49,10 @@ import picocli.CommandLine.Option;
 @Command(
     name = "delete",
     description =
-        "Delete rows by station, network and time. Earlier commits stay readable with get --as-of, unless --purge erases them.")
+        "Delete rows by station, network and time. A date needs --zone where a station's day is not the UTC day. Earlier commits stay readable with get --as-of, unless --purge erases them.")
 public final class DeleteCommand extends ClientCommand {
   /** A purge responds when it has rewritten its days, which can take hours. */
   private static final Duration PURGE_PATIENCE = Duration.ofHours(24);
-
-  /** The most stations whose days are compared with a deletion. */
-  private static final int COMPARED_MAX = 20;
 
   @Mixin SelectionOptions keys = new SelectionOptions(new ZoneOption(ZoneOption.Use.DAYS));
   @Mixin IdempotencyOptions tokens = new IdempotencyOptions();
@@ -119,8 +116,8 @@ public final class DeleteCommand extends ClientCommand {
     try (NodeClient client = connection.connect(console)) {
       if (byDays) {
         selectDays(client, selection, now);
-      } else {
-        compareWithDays(client, selection, now);
+      } else if (keys.zone.text().isEmpty()) {
+        checkDates(client, selection, now);
       }
       if (purge) {
         return purge(client, request.setPurge(selection));
@@ -172,30 +169,23 @@ public final class DeleteCommand extends ClientCommand {
         "rows are deleted whole; 'mesohub flag --var all --as bad' with the same dates leaves out exactly these days");
   }
 
-  /** Says how rows that are selected by dates differ from their stations' days. */
-  private void compareWithDays(NodeClient client, Selection.Builder selection, long now) {
-    TimeRange rows = TimeArgument.range(keys.from, keys.to, keys.zone.fixed(), now);
-    if (!Assignment.isWholeDays(rows, keys.zone.fixed())) {
+  /** Refuses ambiguous dates, and names the values that one station has in another day's row. */
+  private void checkDates(NodeClient client, Selection.Builder selection, long now) {
+    List<String> dates = Stream.of(keys.from, keys.to).filter(DeletedDays::isDate).toList();
+    if (dates.isEmpty()) {
       return;
     }
-    String advice = "to delete by a station's own days, give --zone station";
-    if (selection.getStationsCount() == 0 || selection.getStationsCount() > COMPARED_MAX) {
-      console.message(
-          "rows go by their times, so a report at midnight of the hour before it goes with the next date; "
-              + advice);
-      return;
-    }
-    var differences = new ArrayList<String>();
-    for (String station : selection.getStationsList()) {
+    DeletedDays.requireUtcDays(client, selection, dates, now);
+    TimeRange rows = TimeArgument.range(keys.from, keys.to, ZoneOffset.UTC, now);
+    if (selection.getStationsCount() == 1 && Assignment.isWholeDays(rows, ZoneOffset.UTC)) {
       try {
-        differences.addAll(days(client, station, IndexRequest.DEFAULT_ZONE, now).differences(rows));
+        warn(
+            days(client, selection.getStations(0), StationZones.OWN, now).differences(rows),
+            "rows go by their times; --zone station deletes each row with the day of most of its values");
       } catch (CallException | CliException e) {
-        console.message(
-            "the rows were not compared with the days of %s: %s"
-                .formatted(station, e.getMessage()));
+        console.message("the rows were not compared with the station's days: " + e.getMessage());
       }
     }
-    warn(differences, advice);
   }
 
   private void warn(List<String> differences, String advice) {

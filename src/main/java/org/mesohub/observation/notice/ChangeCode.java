@@ -2,12 +2,6 @@ package org.mesohub.observation.notice;
 
 /** The notices of edits, reverts, alert rules, tokens and partners. */
 public enum ChangeCode implements Code {
-  DAYS_IN_UTC(
-      Severity.WARNING,
-      "the dates are in UTC: at {station} that is {hours} in {zone}",
-      Remedy.of(
-          "for the station's own days, withdraw it and repeat it with --zone {option}",
-          "for the station's own days, withdraw it and enter it on the station's page")),
   GAUGE_WITHOUT_READINGS(
       Severity.WARNING,
       "{station} has no values of {variable}, to which this kind of gauge applies",
@@ -20,11 +14,11 @@ public enum ChangeCode implements Code {
       "station '{station}' is not known",
       Remedy.of("see 'mesohub stations'{more}", "the Stations page lists the stations")),
   JOIN_ADDS_GAUGES(
-      Severity.WARNING,
-      "where both report rain amounts at different times, totals add up the two gauges",
+      Severity.ERROR,
+      "{station} and {other} report the same rain at different times, which their totals would count twice",
       Remedy.of(
-          "unless one is already flagged, withdraw this rename, run 'mesohub flag -s {station} -v precipitation --from {from} --as bad --reason duplicate', and repeat it",
-          "unless one is already flagged, first flag the precipitation of {station} from {from} as bad")),
+          "nothing was changed: first run 'mesohub flag -s {station} -v precipitation --from {from} --as bad --reason duplicate', or flag the other gauge",
+          "first flag the precipitation of {station} from {from} as bad, or that of the other gauge")),
   JOIN_ASSUMES_MOVE(
       Severity.WARNING,
       "{station} has no recorded position, so the move of {moved} is assumed to hold for it too",
@@ -65,7 +59,7 @@ public enum ChangeCode implements Code {
       Remedy.of(
           "'mesohub flag --list' and 'mesohub adjust --list' show the ids", "reload the page")),
   RENAMED_WITHOUT_JOIN(
-      Severity.WARNING,
+      Severity.ERROR,
       "{station} was renamed without a join",
       Remedy.of(
           "to make it one, withdraw that rename ('mesohub commits' has its id) and repeat this command",

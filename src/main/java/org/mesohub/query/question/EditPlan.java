@@ -155,7 +155,7 @@ public final class EditPlan {
         resolved.add(edit);
       }
     }
-    Future<?> compared = Future.succeededFuture();
+    Future<?> compared = renames.checkGauges(context);
     for (Edit edit : resolved) {
       if (edit.change() instanceof Change.Release) {
         compared = compared.compose(before -> requireLocalRows(edit.station()));
@@ -176,7 +176,7 @@ public final class EditPlan {
 
   private Change.Rule withDays(Edit edit, Change.Rule rule) {
     StationInfo station = first(edit.station());
-    return station == null ? rule : RuleDays.decide(edit, rule, station, warnings::add);
+    return station == null ? rule : RuleDays.decide(edit, rule, station);
   }
 
   /** A gauge is declared for a kind of report, so it has no effect at a station without that. */

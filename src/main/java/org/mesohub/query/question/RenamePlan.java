@@ -1,14 +1,18 @@
 package org.mesohub.query.question;
 
+import io.vertx.core.Future;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
@@ -19,6 +23,7 @@ import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Join;
 import org.mesohub.observation.station.Period;
+import org.mesohub.query.context.ReadContext;
 
 /** Finds the renames of one request that join two stations, and the periods of their rows. */
 final class RenamePlan {
@@ -30,6 +35,8 @@ final class RenamePlan {
 
   /** The current ids that earlier renames in the request have given up. */
   private final Set<StationKey> former = new HashSet<>();
+
+  private final List<GaugePair> gauges = new ArrayList<>();
 
   RenamePlan(Consumer<Notice> warnings) {
     this.warnings = warnings;
@@ -72,14 +79,34 @@ final class RenamePlan {
     }
     if (source != null && holder != null) {
       if (!both.isEmpty() && hasAmounts(source) && hasAmounts(holder)) {
-        warnings.accept(
-            ChangeCode.JOIN_ADDS_GAUGES.of(
-                own.toMicros() <= other.toMicros() ? key : holder.key(), time(both.fromMicros())));
+        boolean endsFirst = own.toMicros() <= other.toMicros();
+        gauges.add(
+            new GaugePair(endsFirst ? key : holder.key(), endsFirst ? holder.key() : key, both));
       }
       warnOfMove(source, holder);
       warnOfMove(holder, source);
     }
     return new Change.Rename(asked.id(), new Join(own, other));
+  }
+
+  /** Refuses the resolved joins whose totals would count rain twice. */
+  Future<?> checkGauges(ReadContext context) {
+    Future<?> checked = Future.succeededFuture();
+    for (GaugePair pair : gauges) {
+      checked =
+          checked
+              .compose(before -> pair.repeatsRain(context))
+              .map(
+                  repeats -> {
+                    if (repeats) {
+                      throw ApiException.invalid(
+                          ChangeCode.JOIN_ADDS_GAUGES.of(
+                              pair.earlier(), pair.later(), time(pair.overlap().fromMicros())));
+                    }
+                    return pair;
+                  });
+    }
+    return checked;
   }
 
   private static boolean hasAmounts(NodeApi.StationInfo station) {

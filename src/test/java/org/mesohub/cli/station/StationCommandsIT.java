@@ -159,8 +159,9 @@ class StationCommandsIT {
   void only_a_move_replaces_coordinates_in_rows_and_its_date_is_local() {
     assertThat(ok("station set OWN --lat 5 --lon 6 --time-zone America/Sao_Paulo").err)
         .contains("own coordinates, which take precedence");
-    assertThat(ok("station move OWN --on 2024-02-01 --lat 1 --lon 2 --elevation 3").err)
-        .contains("replaces the coordinates", "local day, in America/Sao_Paulo");
+    Run move = ok("station move OWN --on 2024-02-01 --lat 1 --lon 2 --elevation 3");
+    assertThat(move.err).contains("replaces the coordinates");
+    assertThat(move.out).contains("2024-02-01 00:00 America/Sao_Paulo");
     assertThat(ok("stations -s OWN --moves").out).endsWith("7,OWN,2024-02-01T03:00:00Z,1,2\n");
   }
 

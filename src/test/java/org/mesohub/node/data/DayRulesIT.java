@@ -164,7 +164,7 @@ class DayRulesIT {
   private static String rule(String command, String network, LocalDate date) {
     String out =
         cli.ok(
-            "%s --network=%s --station=%s --from=%s --to=%s --zone=station --reason=test"
+            "%s --network=%s --station=%s --from=%s --to=%s --reason=test"
                 .formatted(command, network, String.join(",", stations()), date, date.plusDays(1)));
     assertThat(out.lines().filter(line -> line.contains("changes")))
         .hasSize(stations().size())
@@ -212,18 +212,6 @@ class DayRulesIT {
                     Double.valueOf(
                         Double.parseDouble(values.get(4))
                             * (day.endsWith(date.toString()) ? 2 : 1))));
-  }
-
-  @Test
-  void a_bare_date_is_in_utc_and_says_so() {
-    RecoveryRig.Ran flag =
-        RecoveryRig.run(
-            node,
-            "flag -s z1/HOURS -v all --from 2024-03-09 --to 2024-03-10 --as bad --reason test --dry-run"
-                .split(" "));
-    assertThat(flag.err())
-        .contains("from 2024-03-08 17:00 to 2024-03-09 17:00 in America/Denver", "--zone station");
-    assertThat(flag.out()).contains("changes the days 2024-03-08 and 2024-03-09");
   }
 
   @Test

@@ -472,14 +472,14 @@ class DatedIdsIT {
   }
 
   @Test
-  void aJoinOfGaugesSideBySideNamesTheFlagThatKeepsTheirTotalRight() throws Exception {
+  void aJoinOfGaugesSideBySideIsRefusedUntilOneIsFlagged() throws Exception {
     String amounts = "lwe_thickness_of_precipitation_amount[mm]";
     for (int hour = 0; hour < 10; hour++) {
       put(amounts, hour % 2 == 0 ? "OLD" : "NEW", hour, hour < 2 ? 0 : 1);
     }
-    String warnings = run("station rename %s/OLD NEW --dry-run");
-    assertThat(warnings).contains("add up");
-    String advice = warnings.split("'mesohub ", -1)[1].split("'", -1)[0];
+    String refusal = refused("station rename %s/OLD NEW");
+    assertThat(refusal).contains("count twice");
+    String advice = refusal.split("'mesohub ", -1)[1].split("'", -1)[0];
     run(advice);
     edit("OLD", "rename: 'NEW'");
     assertRain("&every=all", 4);
@@ -526,7 +526,7 @@ class DatedIdsIT {
     put("OLD", 0, 10);
     edit("OLD", "rename: 'NEW'");
     put("NEW", 1, 10);
-    assertThat(run("station rename %s/OLD NEW --join")).contains("withdraw that rename");
+    assertThat(refused("station rename %s/OLD NEW --join")).contains("withdraw that rename");
   }
 
   @Test
@@ -564,5 +564,11 @@ class DatedIdsIT {
         .contains(rule);
     assertThat(peer.edit(json("NEW", OFFSET.replace("-1", "2"))).getWarningsList())
         .anyMatch(warning -> warning.contains("both apply"));
+  }
+
+  private String refused(String command) {
+    RecoveryRig.Ran ran = RecoveryRig.run(owner, command.formatted(network).split(" "));
+    assertThat(ran.code()).as(ran.text()).isEqualTo(4);
+    return ran.err();
   }
 }

@@ -265,7 +265,7 @@ final class Editor {
           !rename.id().equals(station.station())
               && !(isOwn && rename.join() != null && !requested.station().equals(station));
       if (isOwn && rename.join() != null && !state.edits().ledger().renames().isJoined(station)) {
-        warnings.add(ChangeCode.RENAMED_WITHOUT_JOIN.of(station));
+        throw ApiException.invalid(ChangeCode.RENAMED_WITHOUT_JOIN.of(station));
       }
       edit = isOwn ? edit.with(new Change.Rename(rename.id(), null)) : edit;
     } else if (edit.change() instanceof Change.Release release) {
