@@ -57,7 +57,7 @@ push_and_delete() {
   mesohub get --node "$address" --var TMPF --limit 6 -f csv | sed -E '2,$s/,[^,]*$/,56.789/' >pushed.csv
   mesohub put pushed.csv
   await_copies "$address" 6
-  mesohub delete --from 2018-03-16 --to '2018-03-16 02:00' --yes
+  mesohub delete --from 2018-03-16 --to '2018-03-16 02:00' --zone UTC --yes
   await_copies "$address" 4
   stop TERM
   node=$main peer='' MESOHUB_NODE=$address
@@ -99,7 +99,7 @@ reuse_id() {
 
 # Stores a dated list, a list that needs a page, a rename, a flag, an adjustment and a withdrawal.
 edit_stations() {
-  local flag=(flag -s lab/TOWER -v air_temperature --reason test --from '2018-03-18 01:00')
+  local flag=(flag -s lab/TOWER -v air_temperature --zone UTC --reason test --from '2018-03-18 01:00')
   printf '%s\n' network,station,from,name,latitude,longitude,elevation_m \
     lab,MAST,2018-01-01,Mast,40.1,-111.1,1500 lab,MAST,2018-03-18,Mast,40.2,-111.2,1600 >dated.csv
   { echo network,station,name,latitude,longitude; seq 400 | sed 's/.*/paged,P&,Paged &,41.&,-112.&/'; } >paged.csv
@@ -109,7 +109,7 @@ edit_stations() {
   mesohub put mast.csv
   mesohub station rename lab/MAST TOWER
   mesohub "${flag[@]}" --to '2018-03-18 02:00' --as bad
-  mesohub adjust -s lab/TOWER -v air_temperature --from '2018-03-18 03:00' --offset '-1.2 Cel' --reason drift
+  mesohub adjust -s lab/TOWER -v air_temperature --from '2018-03-18 03:00' --zone UTC --offset '-1.2 Cel' --reason drift
   mesohub "${flag[@]}" --as suspect
   mesohub revert --commit "$(mesohub commits -f csv | sed -n '2s/,.*//p')" --yes
   if mesohub station --help | grep -w release >/dev/null; then
@@ -209,8 +209,8 @@ marks() {
   mesohub access show lab attribute:mast
   mesohub station note lab/A mown --public
   mesohub station note lab/A secret
-  mesohub flag -s lab/A -v air_temperature --from 2024-02 --as suspect --reason frost --public
-  mesohub adjust -s lab/A -v air_temperature --from 2024-02 --offset '1 Cel' --reason secret
+  mesohub flag -s lab/A -v air_temperature --from 2024-02 --zone UTC --as suspect --reason frost --public
+  mesohub adjust -s lab/A -v air_temperature --from 2024-02 --zone UTC --offset '1 Cel' --reason secret
 }
 
 # Also leaves a killed folder whose log, after its last snapshot, gives up a lost day and follows a peer's revert.

@@ -96,8 +96,7 @@ abstract class PeriodOptions {
       return;
     }
     try (NodeClient client = connection.connect(console)) {
-      resolved = ZoneOffset.UTC;
-      TimeRange about = period();
+      TimeRange about = firstBound();
       resolved = KnownStation.one(client, key).zoneOf(zone, about);
     }
   }
@@ -108,8 +107,7 @@ abstract class PeriodOptions {
       resolve(console, connection, key);
       return;
     }
-    resolved = ZoneOffset.UTC;
-    TimeRange about = period();
+    TimeRange about = firstBound();
     try (NodeClient client = connection.connect(console)) {
       resolved = ownZone(client, key, about);
     } catch (CallException e) {
@@ -117,6 +115,12 @@ abstract class PeriodOptions {
           ? CliException.refused(unknownZone(key, e.getMessage()))
           : e;
     }
+  }
+
+  /** The period of the first bound alone, read in UTC. The order of both depends on the zone. */
+  private TimeRange firstBound() {
+    return TimeArgument.range(
+        from(), from() == null ? to : null, ZoneOffset.UTC, SelectionOptions.nowMicros());
   }
 
   /** UTC for an unknown station, whose edit the node refuses. */
@@ -160,7 +164,6 @@ abstract class PeriodOptions {
           ? Bound.Kind.INSTANT
           : Bound.parse("", text, SelectionOptions.nowMicros()).kind();
     } catch (InvalidQueryException e) {
-
       return Bound.Kind.INSTANT;
     }
   }

@@ -99,7 +99,7 @@ class HiddenMetadataIT {
     put(
         "secret,HIDDEN,2018-03-02T14:00:00Z,43,-112,80,22,5\nsecret,GONE,2018-03-01T14:00:00Z,43,-112,80,22,5");
     assertThat(List.of(days(anonymous), days(feed))).isEqualTo(before);
-    ops.ok("delete --station=secret/GONE --from=2018-01-01 --to=2019-01-01 --yes");
+    ops.ok("delete --station=secret/GONE --from=2018-01-01 --to=2019-01-01 --zone=UTC --yes");
     assertThat(List.of(days(anonymous), days(feed))).isEqualTo(before);
   }
 
@@ -114,7 +114,7 @@ class HiddenMetadataIT {
     assertThat(anonymous.run(export, "").toString()).contains("1 row", "1 written");
     put("open,C,2017-05-01T13:00:00Z,40,-111,56");
     assertThat(anonymous.run(export, "").toString()).contains("2 rows", "1 written");
-    ops.ok("delete --station=open/C --from=2017-01-01 --to=2018-01-01 --yes");
+    ops.ok("delete --station=open/C --from=2017-01-01 --to=2018-01-01 --zone=UTC --yes");
     assertThat(anonymous.run(export, "").toString()).contains("1 row", "1 written");
     try (var files = Files.list(folder)) {
       Path manifest =

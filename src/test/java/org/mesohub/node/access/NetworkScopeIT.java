@@ -249,7 +249,7 @@ class NetworkScopeIT {
           "put - --source=mixed --replace-all",
           HEADER + "mine,A,2018-03-01T12:00:00Z,40,-111,49\n");
       assertThat(limited.ok("get --count" + DAYS).strip()).isEqualTo("1");
-      limited.ok("delete --yes" + DAYS);
+      limited.ok("delete --yes --zone=UTC" + DAYS);
       assertThat(all.ok("get" + DAYS)).isEqualTo(secret);
       assertThat(log.text())
           .contains("Delete principal=feed address=127.0.0.1 outcome=REFUSED")

@@ -138,7 +138,7 @@ class FileKindsIT {
 
   @AfterEach
   void empty() {
-    run("delete --from 2000 --yes");
+    run("delete --from 2000 --zone UTC --yes");
   }
 
   @ParameterizedTest

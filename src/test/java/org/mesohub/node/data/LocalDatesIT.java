@@ -112,6 +112,16 @@ class LocalDatesIT {
   }
 
   @Test
+  void a_local_start_may_seem_later_than_an_end_in_utc() {
+    put("mixed/A", "Asia/Tokyo");
+
+    assertThat(
+            cli.ok(
+                "flag -s mixed/A -v temp --as bad --reason test --from 2024-07-01T12:00 --to 2024-07-01T05:00Z"))
+        .contains("covers 2 stored values");
+  }
+
+  @Test
   void a_date_covers_its_row_of_a_table_of_utc_midnights() {
     cli.ok(
         "put -",

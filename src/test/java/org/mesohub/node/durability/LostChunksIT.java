@@ -348,7 +348,8 @@ class LostChunksIT {
 
       assertThat(at.cli("put", source).expect(4).err()).contains(LOST_DAY, "repair --drop-damaged");
 
-      at.cli("delete", "--from", LOST_DAY, "--to", "2018-03-18", "--yes").expect(0);
+      at.cli("delete", "--from", LOST_DAY, "--to", "2018-03-18", "--zone", "UTC", "--yes")
+          .expect(0);
       at.cli("put", source).expect(0);
       assertThat(at.rows(1)).hasSize(ROWS);
       at.cli("status").expect(0);
