@@ -38,8 +38,7 @@ final class GatheredStatistics implements StatisticsResult {
   private final int values;
 
   /**
-   * Throws unless the results have rows, and the columns that this cluster would compute. An empty
-   * result is left to the read of rows, which confirms the digests of peers and explains it.
+   * Throws unless the owners have read rows, and the results have the columns that this cluster would compute. A result of no rows is left to the read of rows, which confirms the digests of peers and explains it.
    */
   GatheredStatistics(
       Vertx vertx,
@@ -48,17 +47,15 @@ final class GatheredStatistics implements StatisticsResult {
       Notices ofRequest,
       Supplier<Workspace> workspaces) {
     StationResults.Layout layout = results.layout;
-    if (layout == null || results.statistics.isEmpty()) {
+    if (layout == null || (results.statistics.isEmpty() && results.sources.list().isEmpty())) {
       throw Owners.declined("the owners have no rows");
     }
     if (layout.revision() != StatisticsRequest.REVISION) {
       throw Owners.declined("an owner runs a release with other methods");
     }
-    boolean isPooled = results.statistics.get(0).network().isEmpty();
-    if (isPooled
-        && (!question.poolsNetworks()
-            || results.statistics.stream().anyMatch(page -> !page.network().isEmpty()))) {
-      throw Owners.declined("an owner has sent rows without a network");
+    boolean isPooled = question.poolsNetworks() && layout.columns().contains(OverStations.STATIONS.name());
+    if (results.statistics.stream().anyMatch(page -> page.network().isEmpty() != isPooled)) {
+      throw Owners.declined("an owner has pooled its stations in another way");
     }
     StatisticsOptions options = question.options();
     options.variables = layout.variables();
