@@ -175,9 +175,8 @@ public record PeerOwners(
       LocalPart here) {
     ListFanOut lister = links.lister();
     Set<String> named = rows.namedNetworks();
-    Predicate<String> selected =
-        reader.readable().and(network -> named.isEmpty() || named.contains(network));
-    Set<String> stored = here.stored();
+    Predicate<String> selected = network -> named.isEmpty() || named.contains(network);
+    Set<String> stored = here.stored().stream().filter(reader.shown()).collect(Collectors.toSet());
     if (relayed != null
         && stored.stream().anyMatch(selected.and(lister.policies().now()::isForeign))) {
       throw Owners.declined("this hub has a copy of another cluster's network");

@@ -42,13 +42,15 @@ public interface Owners {
   /**
    * Whom a plan is for.
    *
-   * @param readable tests whether the reader may read a network
+   * @param shown whether the reader may read a network of this cluster
+   * @param readable whether it may read one at a peer
    * @param ofPartner whether a partner may answer for a network that it owns. A partner leaves out
    *     its own private parts.
    * @param ofPeer whether another holder may answer for a network. It leaves out nothing.
    */
   record Reader(
       Reach reach,
+      Predicate<String> shown,
       Predicate<String> readable,
       Predicate<String> ofPartner,
       Predicate<String> ofPeer) {}

@@ -23,6 +23,7 @@ final class QuestionPlanner {
     var reader =
         new Owners.Reader(
             context.reach(),
+            view::shows,
             context.readable(),
             network -> view.showsWhole(network) || namesOnlyShownColumns(question, view, network),
             view::showsWhole);
