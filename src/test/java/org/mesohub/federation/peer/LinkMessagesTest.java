@@ -31,7 +31,6 @@ class LinkMessagesTest {
           "StationEdit.station",
           "QueryRequest.explain",
           "StatsRequest.explain",
-          "RelayedStatistics.request",
           "PeersResponse.peers",
           "PeersResponse.readers");
 

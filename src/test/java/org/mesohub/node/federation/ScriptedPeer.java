@@ -71,6 +71,9 @@ final class ScriptedPeer implements AutoCloseable {
   final List<RelayedQuery> asked = new CopyOnWriteArrayList<>();
   volatile Script script;
 
+  /** What it does with a question. By default it declines. */
+  volatile Consumer<Reply> answers = reply -> reply.status("3");
+
   /** What it says of itself again and again; the last is the heartbeat. */
   volatile List<DigestUpdate> updates = List.of();
 
@@ -157,6 +160,10 @@ final class ScriptedPeer implements AutoCloseable {
     }
     if (request.path().endsWith("/Stations")) { // it knows none
       response.putTrailer("grpc-status", "0").end();
+      return;
+    }
+    if (request.path().endsWith("/Ask")) {
+      request.body().onSuccess(question -> answers.accept(new Reply(response)));
       return;
     }
     var takenBack = new AtomicBoolean();
