@@ -22,7 +22,7 @@ done
 
 mesohub() { timeout 600 java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xmx256m -jar "$run/mesohub.jar" "$@"; }
 at() { awk '$1 == "listen:" { print $2 }' "$run/node$1/node.yaml"; }
-all_rows() { mesohub get -q --node "$(at "$1")" --from 1970-01-02 --to 2100-01-01 | cksum; }
+all_rows() { mesohub get -q --raw --node "$(at "$1")" --from 1970-01-02 --to 2100-01-01 | cksum; }
 start_up_to() {
   sed -i "s/^count=.*/count=$1/" "$run/cluster.env"
   "$here/up.sh" >/dev/null

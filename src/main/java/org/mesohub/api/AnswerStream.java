@@ -41,6 +41,20 @@ public interface AnswerStream {
   }
 
   /**
+   * How many values of the returned rows and columns {@code Quality.REMOVE} has left out; complete
+   * once {@link #next} has returned null. Only a {@link CountedResult}, such as every result of a
+   * request's context, counts them.
+   */
+  default long removedValues() {
+    return 0;
+  }
+
+  /** The part of {@link #removedValues} that peers report when their rows end. */
+  default long removedAtPeers() {
+    return 0;
+  }
+
+  /**
    * Releases the resources; idempotent. Before the end, it cancels the read: {@link #next} then
    * fails rather than end early.
    */

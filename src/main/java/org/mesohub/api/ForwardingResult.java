@@ -43,6 +43,16 @@ public abstract class ForwardingResult implements AnswerStream {
   }
 
   @Override
+  public long removedValues() {
+    return delegate.removedValues();
+  }
+
+  @Override
+  public long removedAtPeers() {
+    return delegate.removedAtPeers();
+  }
+
+  @Override
   public void close() {
     delegate.close();
   }

@@ -9,7 +9,6 @@ import org.mesohub.proto.v1.StatsHeader;
 import org.mesohub.proto.v1.StatsRequest;
 import org.mesohub.proto.v1.StatsRow;
 import org.mesohub.proto.v1.StatsValue;
-import org.mesohub.storage.scan.Quality;
 import org.mesohub.weather.statistics.Statistic;
 import org.mesohub.weather.statistics.StatisticsOption;
 import org.mesohub.weather.statistics.StatisticsOptions;
@@ -27,9 +26,7 @@ public final class StatisticsCodec {
     var options = new StatisticsOptions();
     options.selection = RequestCodec.selection(request.getSelection());
     options.quality =
-        request.getQualityValue() == 0
-            ? Quality.REMOVE
-            : RequestCodec.quality(request.getQuality());
+        RequestCodec.quality(RequestCodec.ofClient(request.getQuality(), request.getRaw()));
     try {
       for (StatisticsOption one : StatisticsOption.ALL) {
         String getter = "get" + property(one) + (one.isList() ? "List" : "");

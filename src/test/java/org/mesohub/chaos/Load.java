@@ -14,6 +14,7 @@ import org.mesohub.cli.NodeConnection.Effect;
 import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.PutRequest;
 import org.mesohub.proto.v1.PutResponse;
+import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
 
@@ -285,7 +286,11 @@ final class Load {
       List<QueryResponse> answer =
           latest
               ? node.latest(LatestRequest.newBuilder().setSelection(rows.selection(keys)).build())
-              : node.query(QueryRequest.newBuilder().setSelection(rows.selection(keys)).build());
+              : node.query(
+                  QueryRequest.newBuilder()
+                      .setQuality(Quality.QUALITY_KEEP)
+                      .setSelection(rows.selection(keys))
+                      .build());
       long end = System.nanoTime();
       if (Rows.isWhole(answer)) {
         history.write(

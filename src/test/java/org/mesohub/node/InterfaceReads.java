@@ -30,7 +30,8 @@ public record InterfaceReads(NodeFixture node) {
    * @param checked the rows without failed values
    */
   public List<Read> all(Selection selection, List<Row> rows, List<Row> checked) throws Exception {
-    QueryRequest query = QueryRequest.newBuilder().setSelection(selection).build();
+    QueryRequest query =
+        QueryRequest.newBuilder().setSelection(selection).setQuality(Quality.QUALITY_KEEP).build();
     var reads = new ArrayList<Read>();
     reads.add(values(query.toBuilder().setQuality(Quality.QUALITY_REMOVE).build(), checked));
     reads.add(grpc("Query", query(query), rows));
@@ -45,7 +46,11 @@ public record InterfaceReads(NodeFixture node) {
             NodeFixture.await(
                 node.call(
                     ObservationServiceGrpcClient.Latest,
-                    List.of(LatestRequest.newBuilder().setSelection(selection).build()))),
+                    List.of(
+                        LatestRequest.newBuilder()
+                            .setSelection(selection)
+                            .setQuality(Quality.QUALITY_KEEP)
+                            .build()))),
             UnionOracle.latest(rows)));
     List<QueryResponse> count = query(query.toBuilder().setCountOnly(true).build());
     reads.add(

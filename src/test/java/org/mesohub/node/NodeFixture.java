@@ -61,6 +61,7 @@ import org.mesohub.proto.v1.PutHeader;
 import org.mesohub.proto.v1.PutRequest;
 import org.mesohub.proto.v1.PutResponse;
 import org.mesohub.proto.v1.PutToken;
+import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.proto.v1.StatusRequest;
@@ -651,7 +652,16 @@ public final class NodeFixture implements AutoCloseable {
 
   /** The answer's batches, one after the other. */
   List<ObservationBatch> batches(QueryRequest query) {
-    return batches(await(call(ObservationServiceGrpcClient.Query, List.of(query))));
+    QueryRequest stated = query.toBuilder().setQuality(keeping(query.getQuality())).build();
+    return batches(await(call(ObservationServiceGrpcClient.Query, List.of(stated))));
+  }
+
+  /**
+   * Tests of storage use impossible numbers as markers, so the fixture's reads keep all values
+   * unless they name a quality.
+   */
+  private static Quality keeping(Quality named) {
+    return named == Quality.QUALITY_UNSPECIFIED ? Quality.QUALITY_KEEP : named;
   }
 
   private static List<ObservationBatch> batches(List<QueryResponse> answers) {
@@ -668,6 +678,7 @@ public final class NodeFixture implements AutoCloseable {
   }
 
   public long count(QueryRequest.Builder query) {
+    query.setQuality(keeping(query.getQuality()));
     return await(
             call(ObservationServiceGrpcClient.Query, List.of(query.setCountOnly(true).build())))
         .get(0)
@@ -687,7 +698,8 @@ public final class NodeFixture implements AutoCloseable {
 
   /** The latest rows in the same form. */
   public List<String> latest(LatestRequest query) {
-    return rows(batches(await(call(ObservationServiceGrpcClient.Latest, List.of(query)))));
+    LatestRequest stated = query.toBuilder().setQuality(keeping(query.getQuality())).build();
+    return rows(batches(await(call(ObservationServiceGrpcClient.Latest, List.of(stated)))));
   }
 
   private static List<String> rows(List<ObservationBatch> batches) {

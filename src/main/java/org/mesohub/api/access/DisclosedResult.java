@@ -132,6 +132,16 @@ final class DisclosedResult extends ForwardingResult {
     return header;
   }
 
+  /** A peer's count does not name its columns, so it is told only if nothing was withheld. */
+  @Override
+  public long removedAtPeers() {
+    boolean isWhole =
+        kept.size() == all.size()
+            && blank.isEmpty()
+            && byDisclosure.values().stream().allMatch(one -> one.columns.isEmpty());
+    return isWhole ? delegate.removedAtPeers() : 0;
+  }
+
   @Override
   public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
     return delegate.next(
@@ -171,8 +181,7 @@ final class DisclosedResult extends ForwardingResult {
                           && isSameKey(rows, row, row + 1)
                           && isReplaced.test(row))));
     }
-    return new AnswerBatch(
-        rows.withColumns(columns), batch.flags(), batch.origins(), origin, batch.sources());
+    return batch.withRows(rows.withColumns(columns));
   }
 
   private static boolean isSameKey(ObservationBatch rows, int one, int other) {
@@ -217,8 +226,7 @@ final class DisclosedResult extends ForwardingResult {
                 : cells);
       }
     }
-    return new AnswerBatch(
-        rows.withColumns(columns), batch.flags(), batch.origins(), batch.origin(), batch.sources());
+    return batch.withRows(rows.withColumns(columns));
   }
 
   /** Totals need the rules and the instrument of a gauge, but no rule of a withheld variable. */

@@ -15,6 +15,7 @@ import org.mesohub.proto.v1.DayInfo;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.LatestRequest;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StationInfo;
@@ -142,11 +143,15 @@ record BenchTargets(List<Long> days, List<Recorded> stations) {
     } else if (op == BenchMix.Op.range) {
       selection.addNetworks(station.network);
     }
-    return QueryRequest.newBuilder().setSelection(selection).build();
+    return QueryRequest.newBuilder()
+        .setQuality(Quality.QUALITY_REMOVE)
+        .setSelection(selection)
+        .build();
   }
 
   LatestRequest latest(Random random) {
     return LatestRequest.newBuilder()
+        .setQuality(Quality.QUALITY_REMOVE)
         .setSelection(Selection.newBuilder().addStations(any(stations, random).name))
         .build();
   }

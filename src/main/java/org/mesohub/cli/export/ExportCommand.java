@@ -11,6 +11,7 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.export.dataset.ExportException;
+import org.mesohub.cli.option.NoticeLines;
 import org.mesohub.cli.option.ReadDefaults;
 import org.mesohub.cli.option.RefusesOptions;
 import org.mesohub.cli.read.ReadNotices;
@@ -22,7 +23,6 @@ import org.mesohub.cli.terminal.Numbers;
 import org.mesohub.cli.terminal.ProgressMeter;
 import org.mesohub.cli.terminal.ProgressText;
 import org.mesohub.http.wire.table.OutputFormat;
-import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
@@ -95,10 +95,10 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
   public Integer call() {
     Path root = root();
     ZoneId zone = read.zone(console, Scope.SCOPE_LOCAL);
-    QueryRequest.Builder query = read.query(zone).setScope(Scope.SCOPE_LOCAL);
-    if (query.getQuality() == Quality.QUALITY_KEEP) {
-      query.clearQuality(); // the default adds nothing to the basis that manifests record
-    }
+    QueryRequest.Builder query =
+        read.query(zone)
+            .setScope(Scope.SCOPE_LOCAL)
+            .setQuality(read.filter.quality(/* copies= */ !packaged));
     try (NodeClient client = read.connect(console, query.build())) {
       ExportRun.Outcome outcome = export(client, query.build(), root);
       console.line(
@@ -111,6 +111,8 @@ public final class ExportCommand implements Callable<Integer>, RefusesOptions {
                   outcome.unchanged(),
                   outcome.removed()));
       outcome.notes().forEach(console::message);
+      new NoticeLines(console, read.output.quiet)
+          .removedValues(outcome.removedValues(), query.getQuality());
       var source = new ExportSource(client, query.build());
       source.warnings().forEach(warning -> console.message("warning: " + warning));
       for (String cluster : source.otherHolders()) {

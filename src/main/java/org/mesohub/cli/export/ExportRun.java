@@ -48,7 +48,13 @@ import org.mesohub.storage.scan.Unadjustable;
 final class ExportRun {
   /** What a run did, in months, and what the user should know about its package. */
   record Outcome(
-      long commit, long rows, int written, int unchanged, int removed, List<String> notes) {}
+      long commit,
+      long rows,
+      int written,
+      int unchanged,
+      int removed,
+      long removedValues,
+      List<String> notes) {}
 
   private final Unadjustable unadjustable = new Unadjustable();
 
@@ -60,6 +66,9 @@ final class ExportRun {
   private final Snapshot snapshot;
   private final SortedMap<YearMonth, Partition> partitions = new TreeMap<>();
   private final Set<YearMonth> staged = new TreeSet<>();
+
+  /** By month that was read, the values that failed quality control and were left out. */
+  private final Map<YearMonth, Long> removedValues = new TreeMap<>();
 
   /** Null without a package. */
   private @Nullable ExportContents contents;
@@ -145,6 +154,7 @@ final class ExportRun {
         staged.size(),
         months.size() - staged.size(),
         (int) ExportFolder.months(old).stream().filter(month -> !months.contains(month)).count(),
+        removedValues.values().stream().mapToLong(Long::longValue).sum(),
         Stream.concat(notes.stream(), unadjustable.notices().stream().map(Notice::text)).toList());
   }
 
@@ -217,6 +227,7 @@ final class ExportRun {
     try (FileChannel spill = folder.openSpill()) {
       var sorter = new MonthSorter(schema, spill);
       QueryEnd end = source.read(snapshot, range, sorter, this::observe);
+      removedValues.put(month, end.getRemovedValues());
       if (contents != null) {
         contents.credit(range, end, part -> source.credits(snapshot, part));
       }

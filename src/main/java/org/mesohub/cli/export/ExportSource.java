@@ -23,6 +23,7 @@ import org.mesohub.proto.v1.DayInfo;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DaysResponse;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.Scope;
@@ -48,7 +49,12 @@ final class ExportSource {
 
   /** Everything else that decides the rows and their values, unambiguously. */
   String options() {
-    return query.toBuilder()
+    // Manifests record this text, which has never named the quality that keeps everything.
+    QueryRequest.Builder options = query.toBuilder();
+    if (query.getQuality() == Quality.QUALITY_KEEP) {
+      options.clearQuality();
+    }
+    return options
         .setSelection(query.getSelection().toBuilder().clearFromUs().clearToUs().clearRange())
         .toString();
   }

@@ -223,6 +223,7 @@ final class StationTables {
             .setAsOfCommit(query.getAsOfCommit())
             .setScope(Scope.SCOPE_LOCAL)
             .setRaw(query.getRaw())
+            .setQuality(query.getQuality())
             .setOutside(query.getOutside())
             .build();
     Map<StationKey, String[]> found = new HashMap<>();

@@ -44,7 +44,8 @@ public final class FilterOptions {
 
   @Option(
       names = "--raw",
-      description = "Use the values as they were put, without flags and adjustments.")
+      description =
+          "Use the values as they were put: without flags, adjustments and, unless --qc says otherwise, checks.")
   public boolean raw;
 
   @Option(
@@ -68,7 +69,7 @@ public final class FilterOptions {
         SharedOption.help(
             "Values that are out of range, or flagged by their source or as bad",
             qcUse.canMark ? "keep, mark in a separate column, or remove" : "keep or remove",
-            qcUse.byDefault.name());
+            qcUse.byDefault);
     qc = new SharedOption<>(SharedOption.of(Way.class, "WAY", help, "--qc"));
   }
 
@@ -96,8 +97,18 @@ public final class FilterOptions {
     return asOf;
   }
 
-  public Quality quality() {
-    Way way = Objects.requireNonNullElse(qc.value(), qcUse.byDefault);
+  /**
+   * @param copies whether the result carries data to another store, and so keeps everything by
+   *     default
+   */
+  public Quality quality(boolean copies) {
+    Way way = qc.value();
+    if (way == null) {
+      return Quality.valueOf(
+          "QUALITY_"
+              + org.mesohub.storage.scan.Quality.byDefault(
+                  raw || copies || qcUse == ReadDefaults.Qc.CHECK));
+    }
     if (way == Way.mark && !qcUse.canMark) {
       throw CliException.usage(
           "--qc mark does not apply: the result has no single values to mark; use keep or remove");
@@ -124,7 +135,7 @@ public final class FilterOptions {
     if (bbox != null) {
       selection.setBbox(BboxArgument.parse(bbox));
     }
-    where.forEach(text -> selection.addWhere(WhereArgument.parse(text, units.text())));
+    where.forEach(text -> selection.addWhere(WhereArgument.parse(text)));
     return selection.build();
   }
 }

@@ -8,7 +8,7 @@ import org.mesohub.cli.Console;
 import org.mesohub.cli.terminal.NoticeText;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.Severity;
-import org.mesohub.storage.scan.Conditions;
+import org.mesohub.proto.v1.Quality;
 
 /** Prints the notices of one command on standard error, each once. */
 public final class NoticeLines {
@@ -24,14 +24,24 @@ public final class NoticeLines {
     this.quiet = quiet;
   }
 
-  /**
-   * Leaves out those about conditions, which {@link WhereArgument#check} prints before the read.
-   */
   public void received(List<org.mesohub.proto.v1.Notice> messages) {
-    print(
-        NoticeCodec.read(messages).stream()
-            .filter(one -> !one.field().equals(Conditions.FIELD))
-            .toList());
+    print(NoticeCodec.read(messages));
+  }
+
+  /**
+   * Says how many values a result has left out, if any.
+   *
+   * @param quality of the request; statistics leave out what is flagged as bad even if it is to
+   *     keep
+   */
+  public void removedValues(long count, Quality quality) {
+    if (count > 0 && !quiet) {
+      console.message(
+          (quality == Quality.QUALITY_KEEP
+                  ? "flags removed %d bad %s; --raw ignores flags and adjustments"
+                  : "quality checks removed %d %s; --raw uses all values as they were put")
+              .formatted(count, count == 1 ? "value" : "values"));
+    }
   }
 
   public void print(List<Notice> notices) {

@@ -18,10 +18,10 @@ public record ReadDefaults(
   private static final String NAMES =
       "Variables, by source name (TMPF), dictionary id or common name";
 
-  public static final ReadDefaults ROWS = ofRows("source", Qc.MARKING, Formats.ROWS, "all");
-  public static final ReadDefaults EXPORT = ofRows("source", Qc.MARKING, Formats.DATA_SET, "all");
+  public static final ReadDefaults ROWS = ofRows("source", Qc.ROWS, Formats.ROWS, "all");
+  public static final ReadDefaults EXPORT = ofRows("source", Qc.EXPORT, Formats.DATA_SET, "all");
   public static final ReadDefaults CHECK =
-      ofRows("dictionary", Qc.KEEPING, Formats.TABLES, "all that have checks");
+      ofRows("dictionary", Qc.CHECK, Formats.TABLES, "all that have checks");
 
   public static final ReadDefaults STATS =
       new ReadDefaults(
@@ -29,7 +29,7 @@ public record ReadDefaults(
           "UTC",
           UnitsOption.Choice.ANY,
           "source",
-          Qc.REMOVING,
+          Qc.STATISTICS,
           Formats.TABLES,
           NAMES
               + "; also wind, daily_temperature, and a day's ID.max, ID.min or ID.mean (required).");
@@ -40,20 +40,23 @@ public record ReadDefaults(
           IndexRequest.DEFAULT_ZONE,
           UnitsOption.Choice.SYSTEM,
           "metric",
-          Qc.REMOVING,
+          Qc.STATISTICS,
           Formats.TABLES,
           NAMES + ".");
 
   /** Whether a result has single values that {@code --qc} can mark, and the default. */
   enum Qc {
-    MARKING(true, FilterOptions.Way.keep),
-    KEEPING(false, FilterOptions.Way.keep),
-    REMOVING(false, FilterOptions.Way.remove);
+    ROWS(true, "remove, or keep with --raw, --history or --format mesowest"),
+    EXPORT(true, "keep, or remove with --package and without --raw"),
+    CHECK(false, "keep"),
+    STATISTICS(false, "remove, or keep with --raw");
 
     final boolean canMark;
-    final FilterOptions.Way byDefault;
 
-    Qc(boolean canMark, FilterOptions.Way byDefault) {
+    /** For the help. */
+    final String byDefault;
+
+    Qc(boolean canMark, String byDefault) {
       this.canMark = canMark;
       this.byDefault = byDefault;
     }

@@ -1,16 +1,13 @@
 package org.mesohub.cli.option;
 
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.CallException;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.client.QueryResultReader;
 import org.mesohub.cli.terminal.CliException;
-import org.mesohub.cli.terminal.NoticeText;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.notice.Noticed;
 import org.mesohub.observation.notice.ReadCode;
@@ -19,7 +16,6 @@ import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.storage.scan.Conditions;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Query;
-import org.mesohub.storage.scan.UnitChoice;
 import org.mesohub.storage.scan.WhereParser;
 import org.mesohub.storage.scan.derived.Derived;
 
@@ -30,14 +26,12 @@ public final class WhereArgument {
   private WhereArgument() {}
 
   /**
-   * States the unit of bare numbers.
-   *
-   * @param units the value of {@code --units}
-   * @throws CliException when it is not a condition
+   * Throws {@link CliException} if it is not a condition. The node decides the unit of bare
+   * numbers.
    */
-  public static Condition parse(String text, String units) {
+  public static Condition parse(String text) {
     try {
-      var condition = Conditions.inUnits(WhereParser.parse(text), choice(units));
+      var condition = WhereParser.parse(text);
       return Condition.newBuilder()
           .setVariable(condition.variable())
           .setOp(Condition.Op.valueOf(condition.op().name()))
@@ -49,27 +43,18 @@ public final class WhereArgument {
     }
   }
 
-  private static UnitChoice choice(String units) {
-    try {
-      return UnitChoice.parse(units);
-    } catch (InvalidQueryException e) {
-      return new UnitChoice(null, Map.of()); // the node refuses the request
-    }
-  }
-
   /**
-   * Checks the conditions of a query before it is sent, and returns notes on those that may not
-   * mean what the user expects. The columns come from a read of their own, because a count, an
-   * empty result or one of other variables does not have them.
+   * Checks the conditions of a query before it is sent, and returns notes on those that need {@code
+   * --derive}. The columns come from a read of their own, because a count, an empty result or one
+   * of other variables does not have them.
    *
-   * @param query with conditions from {@link #parse(String, String)}; its variables and limit do
-   *     not matter
+   * @param query with conditions from {@link #parse}; its variables and limit do not matter
    * @throws CliException for a name that no column has
    */
   public static List<String> check(Console console, NodeClient client, QueryRequest query) {
     QueryRequest.Builder probe = query.toBuilder().clearCountOnly().clearVariables();
     probe.getSelectionBuilder().clearWhere();
-    var where = new ArrayList<org.mesohub.storage.scan.Condition>();
+
     var tested = new LinkedHashSet<String>();
     for (Condition message : query.getSelection().getWhereList()) {
       var condition =
@@ -78,11 +63,11 @@ public final class WhereArgument {
               org.mesohub.storage.scan.Condition.Op.valueOf(message.getOp().name()),
               message.getValuesList(),
               message.getUnit());
-      where.add(condition);
+
       if (Conditions.isOwn(condition)) {
         probe.getSelectionBuilder().addWhere(message);
       }
-      Conditions.withImpliedUnit(condition).ifPresent(named -> tested.add(named.variable().id()));
+
       if (!query.getDerive()) {
         Derived.testedBy(condition).ifPresent(derived -> tested.add(derived.variable()));
       }
@@ -95,14 +80,10 @@ public final class WhereArgument {
     if (columns == null) {
       return List.of();
     }
-    var notes = new ArrayList<String>();
-    Conditions.unitNotes(where, columns)
-        .forEach(note -> notes.add(NoticeText.of(console, note.at(""))));
     columns.forEach(column -> tested.remove(column.variable()));
-    tested.stream()
-        .filter(variable -> Derived.named(variable).isPresent())
-        .forEach(variable -> notes.add(variable + " is not stored here; --derive computes it"));
-    return notes.stream().map(note -> "--where: " + note).toList();
+    return tested.stream()
+        .map(variable -> "--where: " + variable + " is not stored here; --derive computes it")
+        .toList();
   }
 
   /** Null after a failure that the query itself will report. */

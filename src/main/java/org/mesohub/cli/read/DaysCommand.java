@@ -21,6 +21,7 @@ import org.mesohub.proto.v1.DayInfo;
 import org.mesohub.proto.v1.DaysRequest;
 import org.mesohub.proto.v1.DaysResponse;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryRequest;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,7 +52,7 @@ public final class DaysCommand extends ClientCommand implements RefusesOptions {
     var request =
         DaysRequest.newBuilder().setMaxStalenessMs(stale.millis()).setScope(scope.value());
     var rows = QueryRequest.newBuilder().setMaxStalenessMs(stale.millis()).setScope(scope.value());
-    rows.setSelection(selected.selection());
+    rows.setSelection(selected.selection()).setQuality(Quality.QUALITY_KEEP);
     range
         .bounds()
         .ifPresent(

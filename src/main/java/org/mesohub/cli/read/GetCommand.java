@@ -96,9 +96,12 @@ public final class GetCommand implements Callable<Integer> {
       }
     }
     ZoneId zone = read.zone(console);
+    QueryRequest.Builder rows = read.query(zone);
+    if (history) {
+      rows.setQuality(read.filter.quality(/* copies= */ true));
+    }
     QueryRequest query =
-        read.query(zone)
-            .setHistory(history)
+        rows.setHistory(history)
             .setDeletions(deletions)
             .setLimit(limit)
             .setCountOnly(count)

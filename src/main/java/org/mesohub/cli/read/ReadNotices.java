@@ -41,6 +41,7 @@ public record ReadNotices(
     contents.losses.forEach(console::message);
     var lines = new NoticeLines(console, quiet);
     lines.print(contents.unadjustable.notices());
+    lines.removedValues(end.getRemovedValues(), request.getQuality());
     lines.sentences(contents.sentences);
     lines.received(end.getTypedNoticesList());
     if (!quiet) {

@@ -1,6 +1,7 @@
 package org.mesohub.cli.read;
 
 import java.time.ZoneId;
+import java.util.Optional;
 import org.mesohub.cli.Console;
 import org.mesohub.cli.client.NodeClient;
 import org.mesohub.cli.option.CacheOption;
@@ -93,7 +94,8 @@ public final class ReadOptions {
         .setSelection(filter.selectionOfAllTimes())
         .addAllVariables(filter.variables())
         .setUnits(filter.units.orDefault())
-        .setQuality(filter.quality())
+        .setQuality(
+            filter.quality(output.target.requested().equals(Optional.of(OutputFormat.mesowest))))
         .setDerive(filter.derive)
         .setRaw(filter.raw)
         .setAsOfCommit(filter.asOf())

@@ -122,7 +122,7 @@ public final class ResultContents {
       return List.of();
     }
 
-    QueryRequest.Builder query = request.toBuilder().clearCountOnly().clearUnits();
+    QueryRequest.Builder query = request.toBuilder().clearCountOnly();
     query
         .getExplainBuilder()
         .setZone(zone.getId())

@@ -28,7 +28,6 @@ import org.mesohub.http.wire.table.OutputFormat;
 import org.mesohub.http.wire.table.TableWriter;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
-import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryEnd;
 import org.mesohub.proto.v1.QueryRequest;
 import org.mesohub.proto.v1.StatsHeader;
@@ -192,15 +191,7 @@ final class StatsRead {
     out.write(text.array(), 0, text.size());
     messages.next(); // the status; closing before it would cancel the call
     contents.sentences.addAll(header.getNoticesList());
-    if (header.getRemovedValues() > 0 && !read.output.quiet) {
-      console.message(
-          (read.filter.quality() == Quality.QUALITY_KEEP
-                  ? "flags removed %d bad %s; --raw ignores flags and adjustments"
-                  : "quality checks removed %d %s; --qc keep leaves all values in, except those flagged as bad")
-              .formatted(
-                  header.getRemovedValues(), header.getRemovedValues() == 1 ? "value" : "values"));
-    }
-    return message.getEnd();
+    return message.getEnd().toBuilder().setRemovedValues(header.getRemovedValues()).build();
   }
 
   private static StatsResponse next(ResponseReader<StatsResponse> messages) {

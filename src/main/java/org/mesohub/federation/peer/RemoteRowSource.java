@@ -25,6 +25,11 @@ public interface RemoteRowSource {
   /** The outcomes of the clusters that the peer queried; complete once the stream has ended. */
   List<PeerOutcome> downstreamOutcomes();
 
+  /** How many values the peer has left out of its rows; 0 until the stream has ended. */
+  default long removedValues() {
+    return 0;
+  }
+
   /** The context of a version read; null if the peer returns resolved rows. */
   default VersionRead.@Nullable Context context() {
     return null;

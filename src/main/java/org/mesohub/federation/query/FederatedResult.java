@@ -87,6 +87,11 @@ final class FederatedResult implements AnswerStream {
   }
 
   @Override
+  public long removedAtPeers() {
+    return responding.stream().mapToLong(PeerSubquery::removedValues).sum();
+  }
+
+  @Override
   public List<PeerOutcome> peers() {
     for (int i = 0; i < responding.size(); i++) {
       responding.get(i).setMergedRows(merge.taken(i + 1));
@@ -215,6 +220,7 @@ final class FederatedResult implements AnswerStream {
             batch.flags(),
             PeerRows.qualify(batch.origins(), cluster),
             batch.origin(),
-            batch.sources());
+            batch.sources(),
+            batch.removed());
   }
 }

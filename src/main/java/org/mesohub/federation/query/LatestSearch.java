@@ -11,7 +11,9 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.PeerOutcome;
@@ -26,6 +28,7 @@ import org.mesohub.storage.scan.AnswerHeader;
 import org.mesohub.storage.scan.AnswerMerge;
 import org.mesohub.storage.scan.AnswerSources;
 import org.mesohub.storage.scan.Conditions;
+import org.mesohub.storage.scan.EmptiedRows;
 import org.mesohub.storage.scan.LatestFold;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.RuleMode;
@@ -62,7 +65,18 @@ final class LatestSearch {
 
   private long windowDays = 1;
 
-  private LatestSearch(AnswerHeader header, Query query, Reader reader, WorkerExecutor workers) {
+  /** Whether only rows with a measurement count, as in the search that replaces emptied rows. */
+  private final boolean needsMeasurement;
+
+  private List<AnswerBatch> found = List.of();
+
+  private LatestSearch(
+      AnswerHeader header,
+      Query query,
+      Reader reader,
+      WorkerExecutor workers,
+      boolean needsMeasurement) {
+    this.needsMeasurement = needsMeasurement;
     this.header = header;
     this.query = query;
     this.reader = reader;
@@ -78,12 +92,50 @@ final class LatestSearch {
    */
   static Future<AnswerStream> of(
       AnswerStream latest, VersionMerge merge, Query query, Reader reader, WorkerExecutor workers) {
-    var search = new LatestSearch(latest.header(), query, reader, workers);
+    var search = new LatestSearch(latest.header(), query, reader, workers, false);
     return search
         .collect(latest)
         .compose(read -> search.bound(merge))
         .compose(bounded -> search.searchBack(Long.MAX_VALUE))
-        .map(found -> search.new Found());
+        .compose(ended -> search.finish())
+        .map(done -> search.new Found());
+  }
+
+  /** Picks the latest rows, and applies the rule of {@link EmptiedRows} by a second search. */
+  private Future<?> finish() {
+    var again = new LatestSearch(header, query, reader, workers, true);
+    again.peers.putAll(peers);
+    return workers
+        .executeBlocking(
+            () -> {
+              found = fold.latest();
+              found.forEach(batch -> again.pending.putAll(EmptiedRows.of(batch)));
+              return Set.copyOf(again.pending.keySet());
+            },
+            false)
+        .compose(
+            emptied ->
+                emptied.isEmpty()
+                    ? Future.succeededFuture()
+                    : again
+                        .searchBack(Long.MAX_VALUE)
+                        .compose(
+                            ended ->
+                                workers.executeBlocking(() -> replace(emptied, again), false)));
+  }
+
+  private @Nullable Void replace(Set<StationKey> emptied, LatestSearch again) {
+    peers.putAll(again.peers);
+    List<AnswerBatch> earlier =
+        again.fold.latest().stream()
+            .map(batch -> only(batch, row -> emptied.contains(batch.rows().stationAt(row))))
+            .toList();
+    found = found.stream().map(batch -> EmptiedRows.replaced(batch, earlier)).toList();
+    return null;
+  }
+
+  private static AnswerBatch only(AnswerBatch batch, IntPredicate wanted) {
+    return batch.gather(IntStream.range(0, batch.rows().rows()).filter(wanted).toArray());
   }
 
   /**
@@ -188,7 +240,12 @@ final class LatestSearch {
         .withStations(stations.size() > NAMED_MAX ? selection.stations() : stations);
   }
 
-  private void addRows(AnswerBatch batch, List<Column> columns) {
+  private void addRows(AnswerBatch all, List<Column> columns) {
+    AnswerBatch batch =
+        needsMeasurement ? only(all, row -> EmptiedRows.hasMeasurement(all.rows(), row)) : all;
+    if (batch.rows().rows() == 0) {
+      return;
+    }
     fold.add(batch, columns);
     for (int row = 0; row < batch.rows().rows(); row++) {
       pending.remove(batch.rows().stationAt(row));
@@ -196,7 +253,7 @@ final class LatestSearch {
   }
 
   private final class Found implements AnswerStream {
-    private @Nullable Deque<AnswerBatch> remaining;
+    private final Deque<AnswerBatch> remaining = new ArrayDeque<>(found);
 
     @Override
     public AnswerHeader header() {
@@ -207,10 +264,7 @@ final class LatestSearch {
     public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
       return workers.executeBlocking(
           () -> {
-            Deque<AnswerBatch> rows =
-                remaining == null ? new ArrayDeque<>(fold.latest()) : remaining;
-            remaining = rows;
-            AnswerBatch next = rows.poll();
+            AnswerBatch next = remaining.poll();
             if (next == null) {
               return null;
             }

@@ -88,6 +88,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
 
   private long bufferedBytes;
   private long receivedBytes;
+  private long removedValues;
   private boolean decodedAny;
   private boolean requested;
   private @Nullable AnswerCall call;
@@ -231,6 +232,11 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
   }
 
   @Override
+  public long removedValues() {
+    return removedValues;
+  }
+
+  @Override
   public List<PeerOutcome> downstreamOutcomes() {
     return downstream;
   }
@@ -292,6 +298,7 @@ public final class PeerRows implements RemoteRowSource, AnswerCall.Listener {
     complete = true;
     reorder.flush();
     downstream = FederationCodec.outcomes(end.getPeersList());
+    removedValues = Math.max(0, end.getRemovedValues());
   }
 
   /** Adds the sources that the end of a peer's response lists. */

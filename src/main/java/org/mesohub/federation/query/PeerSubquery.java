@@ -210,6 +210,11 @@ public final class PeerSubquery {
     return rows == null ? null : rows.context();
   }
 
+  /** See {@link RemoteRowSource#removedValues}. */
+  long removedValues() {
+    return rows == null ? 0 : rows.removedValues();
+  }
+
   /** Whether the peer has gone down before it began to respond. */
   boolean isStalled() {
     return !begun && !settled && peer.isDown();

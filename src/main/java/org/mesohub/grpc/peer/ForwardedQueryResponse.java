@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
+import org.mesohub.api.CountedResult;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.grpc.AnswerMessage;
 import org.mesohub.grpc.BatchCodec;
@@ -30,7 +31,7 @@ final class ForwardedQueryResponse {
   private long failuresSent;
 
   private ForwardedQueryResponse(AnswerStream result, boolean stamped, boolean packs) {
-    this.result = result;
+    this.result = new CountedResult(result);
     this.encode =
         batch -> {
           List<Buffer> messages = BatchCodec.queryResponses(stamped ? batch : batch.unstamped());
@@ -50,7 +51,13 @@ final class ForwardedQueryResponse {
     QueryResponse.Builder header = ResponseCodec.header(result.header()).toBuilder();
     header.getHeaderBuilder().addAllPeers(response.outcomes().getPeersList());
     call.write(header.build());
-    Outbound.pumpPages(call, response::next, () -> ResponseCodec.end(result));
+    Outbound.pumpPages(call, response::next, response::end);
+  }
+
+  private QueryResponse end() {
+    QueryResponse.Builder end = ResponseCodec.end(result).toBuilder();
+    end.getEndBuilder().setRemovedValues(result.removedValues());
+    return end.build();
   }
 
   private Future<@Nullable Page> next() {

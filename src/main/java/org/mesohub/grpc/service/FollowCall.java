@@ -6,6 +6,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.buffer.Buffer;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NewRounds;
@@ -34,6 +35,9 @@ final class FollowCall {
   private final NewRounds feed;
   private @Nullable Round round;
 
+  /** The values that were left out of the new rows of the current round. */
+  private final AtomicLong removed = new AtomicLong();
+
   private FollowCall(Call call, NewRounds feed) {
     this.call = call;
     this.feed = feed;
@@ -50,14 +54,15 @@ final class FollowCall {
         Query.builder(RequestCodec.selection(request.getSelection()))
             .variables(RequestCodec.variables(request.getVariablesList()))
             .units(RequestCodec.units(request.getUnits()))
-            .quality(RequestCodec.quality(request.getQuality()))
+            .quality(
+                RequestCodec.quality(RequestCodec.ofClient(request.getQuality(), request.getRaw())))
             .rules(RequestCodec.rules(request.getRaw()))
             .build();
     reader
         .select(query.selection(), 0)
         .map(selected -> selected.confine(RequestCodec.inUnits(query)))
-        .compose(rows -> StoredNames.resolveConditions(reader, rows, List.of()))
-        .compose(known -> StoredNames.resolveVariables(reader, known))
+        .compose(rows -> StoredNames.resolveVariables(reader, rows))
+        .compose(known -> StoredNames.resolveConditions(reader, known, List.of()))
         .map(resolved -> start(call, reader, resolved, request.getAfterCommit(), followers))
         .onFailure(call::fail);
   }
@@ -137,13 +142,19 @@ final class FollowCall {
   private void end(Round current, Promise<@Nullable Buffer> message) {
     round = null;
     feed.told(current);
-    message.complete(Buffer.buffer(ResponseCodec.end(current.rows()).toByteArray()));
+    QueryResponse.Builder end = ResponseCodec.end(current.rows()).toBuilder();
+    end.getEndBuilder().setRemovedValues(removed.getAndSet(0));
+    message.complete(Buffer.buffer(end.build().toByteArray()));
   }
 
   /** Encodes a batch's new rows, if any. Runs on a worker thread. */
   private List<Buffer> rows(AnswerBatch batch) {
     Round current = round;
     AnswerBatch newRows = current == null ? null : batch.committed(current.after(), current.upTo());
-    return newRows == null ? List.of() : List.of(Buffer.buffer(BatchCodec.queryResponse(newRows)));
+    if (newRows == null) {
+      return List.of();
+    }
+    removed.addAndGet(newRows.removedValues());
+    return List.of(Buffer.buffer(BatchCodec.queryResponse(newRows)));
   }
 }

@@ -82,7 +82,9 @@ public final class ObservationReads {
     if (request.getArrow() && request.getCountOnly()) {
       throw invalid("arrow: count_only returns no rows; omit one of the two");
     }
-    Question.Rows question = QuestionCodec.read(request);
+    var quality =
+        RequestCodec.ofClient(request.getQuality(), request.getRaw() || request.getHistory());
+    Question.Rows question = QuestionCodec.read(request.toBuilder().setQuality(quality).build());
     if (request.getOutside()) {
       call.readAsOutsider();
     }
@@ -107,7 +109,10 @@ public final class ObservationReads {
   }
 
   void latest(Call call, LatestRequest request) {
-    Question.Latest question = QuestionCodec.read(request, System.currentTimeMillis() * 1_000);
+    var quality = RequestCodec.ofClient(request.getQuality(), request.getRaw());
+    Question.Latest question =
+        QuestionCodec.read(
+            request.toBuilder().setQuality(quality).build(), System.currentTimeMillis() * 1_000);
     ReadContext context =
         contexts.redirectable(call, request.getMaxStalenessMs(), request.getScope());
     context.notices().addAll(RequestCodec.notices(request.getSelection()));

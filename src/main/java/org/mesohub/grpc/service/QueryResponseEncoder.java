@@ -85,6 +85,7 @@ final class QueryResponseEncoder implements Form {
   @Override
   public Buffer end(AnswerStream result) {
     var end = QueryResponse.newBuilder().setEnd(Ends.of(result.sources(), result.peers(), notices));
+    end.getEndBuilder().setRemovedValues(result.removedValues());
     if (arrow != null) {
       end.setArrow(written(arrow::tail));
     }

@@ -227,6 +227,18 @@ public final class RequestCodec {
     return raw ? RuleMode.RAW : RuleMode.APPLY;
   }
 
+  /**
+   * The quality of a client's read. One that names none gets the reviewed record, unless it asks
+   * for what was stored; to other clusters, an unspecified quality means keep.
+   */
+  public static org.mesohub.proto.v1.Quality ofClient(
+      org.mesohub.proto.v1.Quality named, boolean asStored) {
+    quality(named); // refuses an unknown number
+    return named == org.mesohub.proto.v1.Quality.QUALITY_UNSPECIFIED
+        ? org.mesohub.proto.v1.Quality.valueOf("QUALITY_" + Quality.byDefault(asStored))
+        : named;
+  }
+
   public static Quality quality(org.mesohub.proto.v1.Quality quality) {
     return switch (quality) {
       case QUALITY_UNSPECIFIED, QUALITY_KEEP -> Quality.KEEP;

@@ -72,6 +72,15 @@ public final class ResponseMetadata {
     }
   }
 
+  /** Adds how many values failed quality control and were left out, if any were. */
+  public static void addRemovedValues(
+      long count, Map<String, String> trailers, Map<String, String> attributes) {
+    if (count > 0) {
+      trailers.put("mesohub-removed-values", Long.toString(count));
+      attributes.put("mesohub_removed_values", Long.toString(count));
+    }
+  }
+
   /** The sentences of notices, with their remedies in the terms of a URL. */
   public static List<String> texts(List<Notice> notices) {
     return notices.stream().map(one -> one.text(Audience.URL)).toList();

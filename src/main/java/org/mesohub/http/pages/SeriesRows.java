@@ -69,7 +69,7 @@ record SeriesRows(SeriesTable table, Corrections corrections, AnswerStream resul
   /** If the history cannot be read, the series has no corrections and is not cached. */
   private static Future<SeriesRows> read(
       List<PreparedRead> reads, SeriesRequest request, BufferedBody body, RowMemory.Share memory) {
-    var table = new SeriesTable(request.displayUnits(), request.range());
+    var table = new SeriesTable(request.displayUnits(), request.range(), request.showsRejected());
     var corrections = new Corrections(request.displayUnits());
     return body.read(
             reads.get(0),

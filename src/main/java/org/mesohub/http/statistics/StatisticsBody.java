@@ -18,7 +18,6 @@ import org.mesohub.weather.statistics.StatisticsRow;
 
 /** A table of statistics as a response body. Without rows it has only its heading. */
 final class StatisticsBody implements BodySource {
-  private static final String REMOVED = "mesohub-removed-values";
 
   private final StatisticsResult stream;
   private final Notices notices;
@@ -62,10 +61,7 @@ final class StatisticsBody implements BodySource {
     ended = true;
     trailers = ResponseMetadata.trailers(stream.sources(), stream.peers());
     Map<String, String> attributes = ResponseMetadata.attributes(stream.sources(), stream.peers());
-    if (stream.removedValues() > 0) {
-      trailers.put(REMOVED, Long.toString(stream.removedValues()));
-      attributes.put(REMOVED.replace('-', '_'), Long.toString(stream.removedValues()));
-    }
+    ResponseMetadata.addRemovedValues(stream.removedValues(), trailers, attributes);
     ResponseMetadata.addNotices(notices.warnings(), trailers, attributes);
     writer.tail(text, attributes);
     return encoder.finish(text);

@@ -137,18 +137,10 @@ public enum ReadCode implements Code {
       NOTE,
       "degree days have the base 65 °F (18.33 °C)",
       new Remedy("for another, add --base 18C", "for another, add base=18C", "")),
-  THRESHOLD_IN_OTHER_UNIT(
-      WARNING,
-      "'{condition}' compares in {unit}, but the values are in {shown}",
-      Remedy.everywhere("to compare in {shown}, write \"{condition} {shown}\"")),
   THRESHOLD_UNIT(
       NOTE,
       "'{condition}' compares in {unit}",
       Remedy.everywhere("write another unit after the number")),
-  COUNTER_NOT_TESTED(
-      WARNING,
-      "'{condition}' tests amounts, not the rain counter",
-      Remedy.everywhere("name {variable} to test its readings")),
 
   // Values that a result leaves out.
   UNADJUSTABLE(

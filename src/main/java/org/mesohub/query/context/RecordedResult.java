@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
-import org.mesohub.api.ForwardingResult;
+import org.mesohub.api.CountedResult;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.storage.scan.AnswerBatch;
 
 /**
  * A result whose peers' outcomes are recorded when it begins, and before every batch is returned.
  */
-final class RecordedResult extends ForwardingResult {
+final class RecordedResult extends CountedResult {
   private final ReadContext context;
 
   private RecordedResult(AnswerStream result, ReadContext context) {
@@ -38,7 +38,7 @@ final class RecordedResult extends ForwardingResult {
 
   @Override
   public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-    Future<@Nullable T> next = delegate.next(encode);
+    Future<@Nullable T> next = super.next(encode);
     return next.compose(
         batch -> {
           record();

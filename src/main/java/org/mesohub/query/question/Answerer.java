@@ -7,8 +7,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.mesohub.api.AnswerStream;
-import org.mesohub.api.ForwardingRead;
 import org.mesohub.api.NodeApi.Counted;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
@@ -20,8 +18,6 @@ import org.mesohub.observation.notice.ReadCode;
 import org.mesohub.observation.station.NetworkDescription;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.query.context.Selected;
-import org.mesohub.storage.scan.Condition;
-import org.mesohub.storage.scan.Conditions;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.weather.overview.Overview;
 import org.mesohub.weather.overview.OverviewRequest;
@@ -82,26 +78,7 @@ public record Answerer(
   }
 
   private Future<PreparedRead> prepare(Query query, boolean latest, boolean derive) {
-    List<Condition> where = query.selection().where();
-    return DerivedReads.prepareNamed(context, query, latest, derive)
-        .map(
-            read ->
-                where.isEmpty()
-                    ? read
-                    : new ForwardingRead(read) {
-                      @Override
-                      public Future<AnswerStream> begin() {
-                        return read.begin()
-                            .map(
-                                result -> {
-                                  context
-                                      .notices()
-                                      .addAll(
-                                          Conditions.unitNotes(where, result.header().columns()));
-                                  return result;
-                                });
-                      }
-                    });
+    return DerivedReads.prepareNamed(context, query, latest, derive);
   }
 
   public Future<Counted> count(Question.Count question) {

@@ -9,8 +9,10 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
+import org.mesohub.api.CountedResult;
 import org.mesohub.api.ForwardingResult;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.observation.Column;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.AnswerHeader;
@@ -54,9 +56,10 @@ record DependentRead(
         .map(
             answer -> {
               try {
-                return new Result(
-                    answer,
-                    derivation == null ? null : derivation.apply(answer.header().columns()));
+                return derivation == null
+                    ? answer
+                    : new CountedResult(
+                        new Result(answer, derivation.apply(answer.header().columns())));
               } catch (RuntimeException e) {
                 answer.close();
                 throw e;
@@ -69,31 +72,26 @@ record DependentRead(
     rows.close();
   }
 
-  private final class Result extends ForwardingResult {
-    private final @Nullable Derivation derivation;
+  private static final class Result extends ForwardingResult {
+    private final Derivation derivation;
 
-    Result(AnswerStream input, @Nullable Derivation derivation) {
+    Result(AnswerStream input, Derivation derivation) {
       super(input);
       this.derivation = derivation;
     }
 
     @Override
     public AnswerHeader header() {
-      return derivation == null
-          ? delegate.header()
-          : new AnswerHeader(delegate.header().commit(), derivation.columns());
+      return new AnswerHeader(delegate.header().commit(), derivation.columns());
     }
 
     @Override
     public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-      Derivation derive = derivation;
-      if (derive == null) {
-        return delegate.next(encode);
-      }
+
       return delegate.next(
           encode instanceof BatchConsumer<T> consumer
-              ? consumer.after(derive::select)
-              : batch -> encode.apply(derive.select(batch)));
+              ? consumer.after(derivation::select)
+              : batch -> encode.apply(derivation.select(batch)));
     }
   }
 }

@@ -16,15 +16,11 @@ import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.SplitRead;
 import org.mesohub.api.StatisticsPart;
 import org.mesohub.api.StatisticsTask;
-import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.notice.Notice;
-import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.AnswerSources;
-import org.mesohub.storage.scan.Condition;
-import org.mesohub.storage.scan.Conditions;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.derived.Derivation;
 import org.mesohub.storage.scan.derived.Derived;
@@ -297,12 +293,7 @@ public final class StatisticsQuery implements StatisticsAnswer {
         plan.context().record(all.peers());
       }
       if (isAsked) {
-        List<Column> columns = all == null ? fromRows.input().header().columns() : all.columns();
-        List<Condition> where = rows.selection().where();
-        Notices ofRequest = plan.context().notices();
-        ofRequest.addAll(notices());
-        ofRequest.addAll(Conditions.unitNotes(where, columns));
-        ofRequest.addAll(Conditions.impliedUnits(where, columns));
+        plan.context().notices().addAll(notices());
       }
     }
 

@@ -4,6 +4,7 @@ import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
@@ -16,6 +17,7 @@ import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.ReadCode;
 import org.mesohub.observation.notice.Severity;
@@ -26,7 +28,9 @@ import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.Suggestions;
 import org.mesohub.storage.scan.VariableNames;
+import org.mesohub.storage.scan.derived.Derivation;
 import org.mesohub.storage.scan.derived.Derived;
+import org.mesohub.storage.scan.derived.Elevations;
 import org.mesohub.weather.statistics.StatisticsOptions;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Subject;
@@ -42,9 +46,14 @@ public final class StoredNames {
 
   /**
    * Replaces common names, such as {@code temp}, and headings, such as {@code Door state}, with
-   * their variables, unless the selection has a column of exactly that name.
+   * their variables, unless the selection has a column of exactly that name. Fails for a condition
+   * on a common name that would ignore a rain counter.
    */
   public static Future<Query> resolveVariables(ReadContext context, Query query) {
+    return requireAmounts(context, query).compose(checked -> withVariables(context, query));
+  }
+
+  private static Future<Query> withVariables(ReadContext context, Query query) {
     if (query.variables().stream().allMatch(name -> meant(name).isEmpty() && !mayBeHeading(name))) {
       return Future.succeededFuture(query);
     }
@@ -141,25 +150,98 @@ public final class StoredNames {
   }
 
   /**
-   * Replaces common names and headings in conditions, as {@link #resolveVariables} does. Fails for
-   * a name that is neither known, stored nor among {@code derived}.
+   * Replaces common names and headings in conditions, as {@link #resolveVariables} does, and {@link
+   * Conditions#AS_STORED} with a unit. Fails for a name that is neither known, stored nor among
+   * {@code derived}.
    */
   public static Future<Query> resolveConditions(
       ReadContext context, Query query, List<Derived> derived) {
     Selection selection = query.selection();
-    if (selection.where().stream().allMatch(Conditions::isPortable)) {
+    if (selection.where().stream()
+        .allMatch(one -> Conditions.isPortable(one) && !isAsStored(one))) {
       return Future.succeededFuture(query);
     }
     return inSequence(
             selection.where(),
             condition ->
-                Derived.isTested(condition, derived)
-                    ? Future.succeededFuture(condition)
-                    : Conditions.isOwn(condition)
-                        ? ofHeading(context, query, condition)
-                        : known(context, query, condition))
+                isAsStored(condition)
+                    ? named(context, query, Conditions.inUnit(condition, ""), derived)
+                        .compose(bare -> inStoredUnit(context, query, bare, derived))
+                    : named(context, query, condition, derived))
         .map(where -> selection.filteredBy(selection.bbox(), where))
         .map(rows -> query.of(rows, query.limit()).hinting(query.hint()));
+  }
+
+  private static boolean isAsStored(Condition condition) {
+    return condition.unit().equals(Conditions.AS_STORED);
+  }
+
+  private static Future<Condition> named(
+      ReadContext context, Query query, Condition condition, List<Derived> derived) {
+    if (Derived.isTested(condition, derived)) {
+      return Future.succeededFuture(condition);
+    }
+    return Conditions.isOwn(condition)
+        ? ofHeading(context, query, condition)
+        : known(context, query, condition);
+  }
+
+  /** States the unit in which a result shows the tested variable if it converts nothing. */
+  private static Future<Condition> inStoredUnit(
+      ReadContext context, Query query, Condition bare, List<Derived> derived) {
+    Query stored = query.toBuilder().units("source").build();
+    if (Derived.isTested(bare, derived)) {
+      Derived tested = Derived.testedBy(bare).orElseThrow();
+      Query shown = Query.builder(Selection.ALL).variables(List.of(tested.variable())).build();
+      return columns(context, stored, List.of())
+          .map(all -> new Derivation(shown, List.of(tested), all, new Elevations(Map.of())))
+          .map(derivation -> Conditions.asStored(bare, derivation.columns()));
+    }
+    List<String> variables =
+        Conditions.variables(bare).stream()
+            .filter(name -> VariableDictionary.named(name).isPresent())
+            .distinct()
+            .toList();
+    return Conditions.isOwn(bare)
+        ? Future.succeededFuture(bare)
+        : columns(context, stored, variables).map(all -> Conditions.asStored(bare, all));
+  }
+
+  /**
+   * A word such as {@code rain} selects amounts and counters, but a condition on it tests only
+   * amounts. It is refused if it would pass over a station that has only a counter.
+   */
+  private static Future<?> requireAmounts(ReadContext context, Query query) {
+    String word =
+        query.selection().where().stream()
+            .map(Condition::variable)
+            .filter(name -> VariableNames.common(name).contains(PlainNames.PRECIPITATION))
+            .findFirst()
+            .orElse(null);
+    if (word == null) {
+      return Future.succeededFuture();
+    }
+    return context
+        .tentative(ReadCode.NO_OWN_COLUMNS)
+        .stations(query.selection().filteredBy(query.selection().bbox(), List.of()))
+        .map(
+            stations -> {
+              for (NodeApi.StationInfo station : stations) {
+                List<String> stored = station.variables();
+                List<String> gauges =
+                    VariableNames.common(word).stream().filter(stored::contains).toList();
+                if (!gauges.isEmpty()
+                    && !stored.contains(word)
+                    && stored.stream()
+                        .noneMatch(
+                            id -> PlainNames.plainVariable(id).equals(PlainNames.PRECIPITATION))) {
+                  throw ApiException.invalid(
+                      "condition on %s: station %s has a rain counter, and no amounts; write %s to test its readings, or %s to test only amounts"
+                          .formatted(word, station.key(), gauges.get(0), PlainNames.PRECIPITATION));
+                }
+              }
+              return stations;
+            });
   }
 
   /** One station's own column must not hide the variables that its name means at the others. */

@@ -21,6 +21,7 @@ import org.mesohub.storage.segment.Origin;
  *     newest versions, else empty
  * @param origin per row an index into {@code origins}; null when that is empty, or not known
  * @param sources of each row; null when not known
+ * @param removed the cells whose values failed quality control
  */
 @SuppressWarnings("ArrayRecordComponent")
 public record AnswerBatch(
@@ -28,7 +29,18 @@ public record AnswerBatch(
     byte @Nullable [] flags,
     List<Origin> origins,
     int @Nullable [] origin,
-    @Nullable RowSources sources) {
+    @Nullable RowSources sources,
+    RemovedCells removed) {
+  /** Rows without removed values. */
+  public AnswerBatch(
+      ObservationBatch rows,
+      byte @Nullable [] flags,
+      List<Origin> origins,
+      int @Nullable [] origin,
+      @Nullable RowSources sources) {
+    this(rows, flags, origins, origin, sources, new RemovedCells());
+  }
+
   /** Rows whose sources are not known. */
   public AnswerBatch(
       ObservationBatch rows,
@@ -38,8 +50,18 @@ public record AnswerBatch(
     this(rows, flags, origins, origin, null);
   }
 
+  /** The same rows with other cells or ids. */
+  public AnswerBatch withRows(ObservationBatch others) {
+    return new AnswerBatch(others, flags, origins, origin, sources, removed);
+  }
+
+  /** How many of its cells are missing because their values failed quality control. */
+  public long removedValues() {
+    return removed.count(rows);
+  }
+
   public AnswerBatch withoutOrigins() {
-    return new AnswerBatch(rows, flags, List.of(), null, sources);
+    return new AnswerBatch(rows, flags, List.of(), null, sources, removed);
   }
 
   /** The same without origins that no row has. */
@@ -59,12 +81,12 @@ public record AnswerBatch(
       }
       renumbered[row] = position[number] - 1;
     }
-    return new AnswerBatch(rows, flags, used, renumbered, sources);
+    return new AnswerBatch(rows, flags, used, renumbered, sources, removed);
   }
 
   /** The same without telling which row is of which origin. */
   public AnswerBatch unstamped() {
-    return new AnswerBatch(rows, flags, compact().origins, null, sources);
+    return new AnswerBatch(rows, flags, compact().origins, null, sources, removed);
   }
 
   /** Whether each origin has a row; the first rows tell as a rule. */
@@ -136,7 +158,8 @@ public record AnswerBatch(
         flags == null ? null : SelectionVector.gather(flags, picks),
         origins,
         origin == null ? null : SelectionVector.gather(origin, picks),
-        sources == null ? null : sources.gather(picks));
+        sources == null ? null : sources.gather(picks),
+        removed.gather(picks));
   }
 
   /** Per column its position in a header, -1 when it is not there. */
@@ -156,7 +179,7 @@ public record AnswerBatch(
               ? EmptyVectors.absent(columns.get(i), rows.rows())
               : rows.columns().get(positions[i]));
     }
-    return new AnswerBatch(rows.withColumns(vectors), flags, origins, origin, sources);
+    return withRows(rows.withColumns(vectors));
   }
 
   private static boolean isSame(int[] positions, int columns) {

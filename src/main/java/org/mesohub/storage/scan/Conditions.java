@@ -1,24 +1,18 @@
 package org.mesohub.storage.scan;
 
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Named;
-import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.observation.notice.Argument;
-import org.mesohub.observation.notice.Notice;
-import org.mesohub.observation.notice.ReadCode;
-import org.mesohub.observation.rules.Target;
 import org.mesohub.storage.scan.derived.Derived;
 import org.mesohub.storage.scan.filter.Comparison;
 import org.mesohub.storage.scan.filter.ConditionNames;
+import org.mesohub.storage.scan.filter.PredicateCompiler;
 
 /**
  * Defines the unit of a condition's numbers. It is the first of these:
@@ -26,7 +20,7 @@ import org.mesohub.storage.scan.filter.ConditionNames;
  * <ol>
  *   <li>the unit that the condition states;
  *   <li>that of a source's code, such as {@code TMPF};
- *   <li>the one that the request chooses for the variable;
+ *   <li>for a client, the one that its result shows: the chosen one, else the stored one;
  *   <li>that of the name in the dictionary, or the stored unit of a user's own column.
  * </ol>
  *
@@ -37,8 +31,8 @@ public final class Conditions {
   /** Sources whose names are codes for a variable in one unit; the others' names are words. */
   private static final Set<String> CODED = Set.of("mesowest", "mesowest-dat", "iem", "oklahoma");
 
-  /** The field of the notices about conditions. */
-  public static final String FIELD = "where";
+  /** The unit of a condition until {@link #asStored} has replaced it. The engine refuses it. */
+  public static final String AS_STORED = "source";
 
   private Conditions() {}
 
@@ -53,93 +47,54 @@ public final class Conditions {
         selection.bbox(), selection.where().stream().map(one -> inUnits(one, units)).toList());
   }
 
-  /** The condition with the chosen unit stated, if it applies and changes the meaning. */
-  public static Condition inUnits(Condition condition, UnitChoice units) {
+  /** The condition with {@link #AS_STORED}, or with the chosen unit if that changes the meaning. */
+  static Condition inUnits(Condition condition, UnitChoice units) {
     String name = Derived.unitVariable(condition.variable());
-    Named named = withImpliedUnit(name, condition).orElse(null);
-    if (named == null || isCode(name, named)) {
+    Named named = ConditionNames.resolve(name).orElse(null);
+    if (named == null
+        || !condition.unit().isEmpty()
+        || named.column().unit().isEmpty()
+        || isCode(name, named)) {
       return condition;
+    }
+    if (!units.chooses(named.variable().id())) {
+      return inUnit(condition, AS_STORED);
     }
     String implied = named.column().unit();
     String chosen = units.unit(named.variable().id(), implied);
-    return chosen.equals(implied)
-        ? condition
-        : new Condition(condition.variable(), condition.op(), condition.values(), chosen);
+    return chosen.equals(implied) ? condition : inUnit(condition, chosen);
   }
 
-  /** What a condition tests, if its numbers have a unit that it does not state. */
-  public static Optional<Named> withImpliedUnit(Condition condition) {
-    return withImpliedUnit(condition.variable(), condition);
-  }
-
-  private static Optional<Named> withImpliedUnit(String name, Condition condition) {
-    return ConditionNames.resolve(name)
-        .filter(named -> condition.unit().isEmpty() && !named.column().unit().isEmpty());
+  /** The same numbers in another unit. */
+  public static Condition inUnit(Condition condition, String unit) {
+    return new Condition(condition.variable(), condition.op(), condition.values(), unit);
   }
 
   /**
-   * One note for each condition whose bare numbers are not in the unit of the values shown, or that
-   * passes over a rain counter among them.
+   * States the unit of the columns that a bare condition tests. Throws {@link
+   * InvalidQueryException} if they have several, in which its numbers mean different values.
    *
-   * @param where after {@link #inUnits}
-   * @param shown the columns of a result
+   * @param stored at least those columns
    */
-  public static List<Notice> unitNotes(List<Condition> where, List<Column> shown) {
-    var notes = new ArrayList<Notice>();
-    for (Condition condition : where) {
-      withImpliedUnit(condition)
-          .flatMap(named -> unitNote(condition, named, shown))
-          .ifPresent(notes::add);
-      if (ConditionNames.resolve(condition.variable())
-          .filter(named -> named.variable().id().equals(PlainNames.PRECIPITATION))
-          .isPresent()) {
-        shown.stream()
-            .filter(Target::isCounter)
-            .map(Column::variable)
+  public static Condition asStored(Condition bare, List<Column> stored) {
+    Selection tested = Selection.ALL.filteredBy(null, List.of(bare));
+    List<String> units =
+        PredicateCompiler.compile(tested, stored, InsideStations.NONE).columns().stream()
+            .map(Column::unit)
             .distinct()
-            .forEach(
-                id ->
-                    notes.add(
-                        ReadCode.COUNTER_NOT_TESTED.of(
-                            WhereParser.text(condition), new Argument.Variable(id))));
-      }
+            .sorted()
+            .toList();
+    if (units.isEmpty() || units.contains("")) {
+      return bare;
     }
-    return notes.stream().map(note -> note.at(FIELD)).toList();
-  }
-
-  /** States the unit of each bare number whose variable is not among the columns of a result. */
-  public static List<Notice> impliedUnits(List<Condition> where, List<Column> shown) {
-    var notes = new ArrayList<Notice>();
-    for (Condition condition : where) {
-      withImpliedUnit(condition)
-          .filter(named -> columnsOf(named, shown).findAny().isEmpty())
-          .map(named -> new Argument.Unit(named.column().unit()))
-          .ifPresent(
-              unit ->
-                  notes.add(
-                      ReadCode.THRESHOLD_UNIT.of(WhereParser.text(condition), unit).at(FIELD)));
+    String first = units.get(0);
+    if (units.stream()
+        .anyMatch(unit -> !Units.convertible(first, unit) || differs(bare, first, unit))) {
+      throw new InvalidQueryException(
+          "condition '%s': the selected values are stored in %s; add the unit, as in '%1$s %s', or choose the units of the result"
+              .formatted(WhereParser.text(bare), String.join(" and ", units), first));
     }
-    return notes;
-  }
-
-  private static Stream<Column> columnsOf(Named named, List<Column> shown) {
-    String id = named.variable().id();
-    return shown.stream()
-        .filter(c -> c.variable().equals(id) || PlainNames.plainVariable(c.variable()).equals(id));
-  }
-
-  private static Optional<Notice> unitNote(Condition condition, Named named, List<Column> shown) {
-    String implied = named.column().unit();
-    return columnsOf(named, shown)
-        .map(Column::unit)
-        .filter(unit -> Units.convertible(implied, unit) && differs(condition, implied, unit))
-        .findFirst()
-        .map(
-            unit ->
-                ReadCode.THRESHOLD_IN_OTHER_UNIT.of(
-                    WhereParser.text(condition),
-                    new Argument.Unit(implied),
-                    new Argument.Unit(unit)));
+    return inUnit(bare, first);
   }
 
   /** Whether a number means another value in the other unit; 0 mm and 0 in do not. */

@@ -120,6 +120,11 @@ public record UnitChoice(@Nullable UnitSystem system, Map<String, String> byVari
     return column.withUnit(unit);
   }
 
+  /** Whether a variable is returned in a chosen unit, rather than as it is stored. */
+  boolean chooses(String variable) {
+    return system != null || byVariable.containsKey(variable);
+  }
+
   /** The unit in which a variable is returned that is stored in one. */
   public String unit(String variable, String stored) {
     return target(Column.decimal(variable, 0, stored)).unit();

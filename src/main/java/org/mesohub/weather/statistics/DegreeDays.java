@@ -1,6 +1,7 @@
 package org.mesohub.weather.statistics;
 
 import org.mesohub.Internal;
+import org.mesohub.observation.Units;
 
 /** The degree days of one day. All temperatures are in one unit. */
 @Internal
@@ -8,7 +9,16 @@ public final class DegreeDays {
   /** Degrees Celsius; a higher base without a unit is more likely in degrees Fahrenheit. */
   public static final double BASE_MAX = 30;
 
+  private static final String FAHRENHEIT = "[degF]";
+
   private DegreeDays() {}
+
+  /** The base of a request that names none, by the unit of its result. */
+  public static Threshold defaultBase(boolean growing, String unit) {
+    return Units.code(unit).orElse(unit).equals(FAHRENHEIT)
+        ? new Threshold(growing ? 50 : 65, FAHRENHEIT)
+        : new Threshold(growing ? 10 : 18, "Cel");
+  }
 
   public static double below(double base, double mean) {
     return Math.max(0, base - mean);

@@ -29,8 +29,6 @@ import org.mesohub.weather.statistics.time.Periods;
 
 /** A validated request for statistics. Immutable. */
 public final class StatisticsRequest {
-  private static final Threshold HEATING_BASE = new Threshold(65, "[degF]");
-  private static final Threshold GROWING_BASE = new Threshold(10, "Cel");
 
   /** The most variables, and the most statistics, of a request. */
   public static final int NAMES_MAX = 100;
@@ -39,7 +37,7 @@ public final class StatisticsRequest {
   public static final long DAY_MARGIN = 50 * Micros.HOUR;
 
   /** Increase it whenever a release computes other statistics from the same rows. */
-  public static final int REVISION = 12;
+  public static final int REVISION = 13;
 
   private static final int SECTORS = 16;
   private static final long PERIODS_MAX = 200_000_000;
@@ -420,9 +418,12 @@ public final class StatisticsRequest {
     return cadence;
   }
 
-  public Threshold base(Measure degreeDays) {
+  /**
+   * @param unit of the result
+   */
+  public Threshold base(Measure degreeDays, String unit) {
     return Objects.requireNonNullElse(
-        base, degreeDays == Measure.GDD ? GROWING_BASE : HEATING_BASE);
+        base, DegreeDays.defaultBase(degreeDays == Measure.GDD, unit));
   }
 
   public @Nullable Threshold cap() {

@@ -25,7 +25,7 @@ class WhereArgumentTest {
   })
   void a_comparison_has_variable_operator_value_and_perhaps_a_unit(
       String text, String variable, Condition.Op op, String value, String unit) {
-    Condition condition = WhereArgument.parse(text, "");
+    Condition condition = WhereArgument.parse(text);
 
     assertThat(condition.getVariable()).isEqualTo(variable);
     assertThat(condition.getOp()).isEqualTo(op);
@@ -34,13 +34,8 @@ class WhereArgumentTest {
   }
 
   @Test
-  void a_bare_number_is_sent_with_the_chosen_unit() {
-    assertThat(WhereArgument.parse("air_temperature<=32", "english").getUnit()).isEqualTo("[degF]");
-  }
-
-  @Test
   void in_takes_several_values() {
-    Condition condition = WhereArgument.parse("WTHR in (1,2,8)", "");
+    Condition condition = WhereArgument.parse("WTHR in (1,2,8)");
 
     assertThat(condition.getOp()).isEqualTo(Condition.Op.IN);
     assertThat(condition.getValuesList()).containsExactly("1", "2", "8");
@@ -49,7 +44,7 @@ class WhereArgumentTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "TMPF", "TMPF>", ">80", "TMPF~80", "TMPF > 1 2 3", "Battery>low"})
   void anything_else_is_wrong_usage(String text) {
-    assertThatThrownBy(() -> WhereArgument.parse(text, ""))
+    assertThatThrownBy(() -> WhereArgument.parse(text))
         .isInstanceOf(CliException.class)
         .hasMessageStartingWith("--where: ");
   }

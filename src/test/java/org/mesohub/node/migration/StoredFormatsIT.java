@@ -68,7 +68,7 @@ class StoredFormatsIT {
   }
 
   private void assertWhole(NodeFixture node) throws IOException {
-    assertReads(node, "get.csv", "get", "-f", "csv");
+    assertReads(node, "get.csv", "get", "--qc", "keep", "-f", "csv");
     assertReads(node, "history.csv", "get", "--history", "-f", "csv");
     assertReads(node, "stations.csv", "stations", "-f", "csv");
     assertReads(node, "object.txt", "get", "--object", "notes/object.txt");
@@ -136,15 +136,15 @@ class StoredFormatsIT {
         .contains("A,2018-03-17", "B,2018-03-17T00")
         .doesNotContain("2018-03-16", "B,2018-03-17T01");
     try (var node = RecoveryRig.start(RecoveryRig.configure(folder.resolve("killed"), ""))) {
-      assertReads(node, "get.csv", "get", "-f", "csv");
+      assertReads(node, "get.csv", "get", "--qc", "keep", "-f", "csv");
       node.compact();
       node.restart();
-      assertReads(node, "get.csv", "get", "-f", "csv");
+      assertReads(node, "get.csv", "get", "--qc", "keep", "-f", "csv");
       RecoveryRig.run(node, "scrub", "--now").succeeded();
     }
     try (var node = new NodeFixture(folder.resolve("empty"))) {
       RecoveryRig.run(node, "restore", folder.resolve("lost").toString()).succeeded();
-      assertReads(node, "get.csv", "get", "-f", "csv");
+      assertReads(node, "get.csv", "get", "--qc", "keep", "-f", "csv");
     }
   }
 
@@ -196,7 +196,7 @@ class StoredFormatsIT {
       RecoveryRig.run(node, "revert", "--commit", "1", "-y").succeeded();
       assertThat(node.status().getRows()).isLessThan(rows);
       RecoveryRig.run(node, "revert", "--commit", "" + node.status().getCommit(), "-y").succeeded();
-      assertReads(node, "get.csv", "get", "-f", "csv");
+      assertReads(node, "get.csv", "get", "--qc", "keep", "-f", "csv");
     }
   }
 

@@ -17,10 +17,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.Federation;
 import org.mesohub.node.NodeFixture;
-import org.mesohub.observation.Column;
-import org.mesohub.observation.notice.Notice;
-import org.mesohub.storage.scan.Conditions;
-import org.mesohub.storage.scan.WhereParser;
 
 /** Values with an interval or of a related variable are found under the plain name. */
 class PlainNamesIT {
@@ -232,14 +228,6 @@ class PlainNamesIT {
     assertThat(client.table("mad", "network," + PRECIPITATION + "&orderBySum(\"network\")"))
         .containsExactly("mad,4.0");
     assertThat(client.table("mad", "station&" + PRECIPITATION + ">2")).containsExactly("M2");
-    assertThat(
-            Conditions.unitNotes(
-                List.of(WhereParser.parse("rain>2")),
-                List.of(Column.decimal(SINCE_LOCAL_MIDNIGHT, 0, "mm"))))
-        .map(Notice::text)
-        .singleElement()
-        .asString()
-        .contains("not the rain counter; name " + SINCE_LOCAL_MIDNIGHT);
   }
 
   @Test

@@ -410,8 +410,7 @@ class RulesOverHttpIT {
   void aSeriesListsItsMarkedRows() {
     thermometer("PAGE");
     assertThat(get("/pages/series?station=own/PAGE&to=2021-06-02"))
-        .contains(
-            "\"values\":[10,11,15,null],\"refused\":[],\"bad\":[3],\"suspect\":[2],\"adjusted\":[1]}")
+        .contains("\"values\":[10,11,15,null],\"bad\":[3],\"suspect\":[2],\"adjusted\":[1]}")
         .doesNotContain("\"variable\":\"adjusted\"");
   }
 

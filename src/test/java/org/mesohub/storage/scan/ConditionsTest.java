@@ -1,13 +1,13 @@
 package org.mesohub.storage.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.notice.Notice;
 
 class ConditionsTest {
   @ParameterizedTest
@@ -22,9 +22,9 @@ class ConditionsTest {
           rain>1                      | english                      | [in_i]
           precipitation_gauge_total>1 | precipitation=cm             | cm
           wind_speed>30               | english,SKNT=km/h            | km/h
-          wind_speed>30               | air_temperature=F            |
+          wind_speed>30               | air_temperature=F            | source
           air_temperature>0 K         | english                      | K
-          air_temperature>20          | source                       |
+          air_temperature>20          | source                       | source
           TMPF>70                     | metric                       |
           sknt>20                     | metric,wind_speed=km/h       |
           gust>20                     | metric                       | m/s
@@ -38,25 +38,6 @@ class ConditionsTest {
 
     assertThat(stated.unit()).isEqualTo(unit == null ? "" : unit);
     assertThat(Conditions.inUnits(stated, choice)).isEqualTo(stated);
-  }
-
-  @Test
-  void a_note_spells_the_condition_in_the_unit_shown() {
-    List<Column> shown =
-        List.of(
-            Column.decimal("surface_air_pressure", 0, "hPa"),
-            Column.decimal("lwe_thickness_of_precipitation_amount", 3_600, "[in_i]"),
-            Column.decimal("air_temperature", 0, "[degF]"));
-    List<Condition> where =
-        List.of("surface_air_pressure<1000", "air_temperature>0 C", "TMPF>70", "rain>0", "RELH>9")
-            .stream()
-            .map(WhereParser::parse)
-            .toList();
-
-    assertThat(Notice.texts(Conditions.unitNotes(where, shown)))
-        .containsExactly(
-            "where: 'surface_air_pressure<1000' compares in Pa, but the values are in hPa; to compare in"
-                + " hPa, write \"surface_air_pressure<1000 hPa\"");
   }
 
   @ParameterizedTest
@@ -80,5 +61,21 @@ class ConditionsTest {
     assertThat(Suggestions.nearest("TMPF", known)).startsWith("air_temperature");
     assertThat(Suggestions.nearest("Rain", known)).startsWith("precip_accum_one_hour");
     assertThat(VariableNames.common("RAIN")).isEmpty();
+  }
+
+  @Test
+  void without_a_choice_a_bare_number_takes_the_stored_unit() {
+    List<Column> stored =
+        List.of(
+            Column.decimal("surface_air_pressure", 0, "hPa"),
+            Column.decimal("wind_speed", 0, "m/s"),
+            Column.decimal("wind_speed", 0, "[kn_i]"));
+
+    assertThat(Conditions.asStored(WhereParser.parse("surface_air_pressure<1000"), stored).unit())
+        .isEqualTo("hPa");
+    assertThat(Conditions.asStored(WhereParser.parse("wind_speed>0"), stored).unit())
+        .isEqualTo("[kn_i]");
+    assertThatThrownBy(() -> Conditions.asStored(WhereParser.parse("wind_speed>5"), stored))
+        .hasMessageContaining("stored in [kn_i] and m/s; add the unit");
   }
 }

@@ -26,7 +26,7 @@ import org.mesohub.weather.statistics.RequestZone;
  * @param zone of the times shown
  * @param variables empty for all
  * @param asOfCommit 0 for the latest
- * @param quality {@link Quality#MARK} or {@link Quality#REMOVE}
+ * @param showsRejected whether values that their source rejects are marked instead of left out
  * @param raw whether flags and adjustments are ignored
  * @param derived those of the variables that are computed where a row lacks them
  */
@@ -38,7 +38,7 @@ public record SeriesRequest(
     @Internal ZoneId zone,
     @Internal List<String> variables,
     @Internal long asOfCommit,
-    @Internal Quality quality,
+    boolean showsRejected,
     @Internal boolean raw,
     List<Derived> derived) {
   /** The parameter with which the pages read derived variables, and no others. */
@@ -98,9 +98,9 @@ public record SeriesRequest(
             ? PlotVariables.of(params.list("var"))
             : derived.stream().map(Derived::variable).toList(),
         params.commit("as-of"),
-        params.choice("qc", "mark", "remove").equals("mark") && derived.isEmpty()
-            ? Quality.MARK
-            : Quality.REMOVE,
+        params.has("qc")
+            ? params.choice("qc", "remove", "mark").equals("mark")
+            : params.isSet("raw"),
         params.isSet("raw"),
         derived);
   }
@@ -171,6 +171,7 @@ public record SeriesRequest(
             .history(history)
             .rules(raw ? RuleMode.RAW : RuleMode.APPLY)
             .build();
-    return history ? query : query.with(quality);
+    // The table leaves out what is marked, but no value may be derived from it.
+    return history ? query : query.with(derived.isEmpty() ? Quality.MARK : Quality.REMOVE);
   }
 }

@@ -25,9 +25,9 @@ import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.ValueMark;
 
 /**
- * The rows of one station with their quantities side by side, without impossible and bad values and
- * the directions of calms. Of very many rows those stay that a picture of the whole time needs.
- * Used by one thread at a time.
+ * The rows of one station with their quantities side by side, without values that fail quality
+ * control and the directions of calms. Of very many rows those stay that a picture of the whole
+ * time needs. Used by one thread at a time.
  */
 public final class SeriesTable {
   /** The marks that are listed only for a column that has any. */
@@ -45,6 +45,7 @@ public final class SeriesTable {
 
   private final DisplayUnits units;
   private final TimeRange range;
+  private final boolean showsRejected;
   private final List<Doubts> doubts = new ArrayList<>();
   private final List<Long> times = new ArrayList<>();
   private final Map<Column, List<@Nullable Object>> cells = new LinkedHashMap<>();
@@ -61,7 +62,11 @@ public final class SeriesTable {
   private final Map<String, Doubts> parsed = new HashMap<>();
   private long intervalMicros;
 
-  public SeriesTable(DisplayUnits units, TimeRange range) {
+  /**
+   * @param showsRejected whether values that only their source rejects stay
+   */
+  public SeriesTable(DisplayUnits units, TimeRange range, boolean showsRejected) {
+    this.showsRejected = showsRejected;
     this.units = units;
     this.range = range;
   }
@@ -111,14 +116,16 @@ public final class SeriesTable {
   /** Counts a value, and returns its cell. */
   private @Nullable Object admit(Object value, Column column, long timeMicros, Doubts failed) {
     stored.computeIfAbsent(column, absent -> new LongSummaryStatistics()).accept(timeMicros);
-    boolean outOfRange = failed.has(ValueMark.RANGE, column);
-    if (outOfRange) {
+    boolean fails =
+        failed.has(ValueMark.RANGE, column)
+            || (!showsRejected && failed.has(ValueMark.SOURCE, column));
+    if (fails) {
       impossible.merge(column.variable(), 1, Integer::sum);
     }
     if (failed.has(ValueMark.BAD, column)) {
       return new Bad(value);
     }
-    return outOfRange ? null : value;
+    return fails ? null : value;
   }
 
   private void clearCalms(Column direction, int from) {
@@ -221,11 +228,10 @@ public final class SeriesTable {
 
   /**
    * Appends {@code "spacing":seconds,"impossible":{"variable":values left out...},
-   * "time":[seconds...],"columns":[{...,"values":[...],"refused":[rows...]}...]}. A column with
-   * such values also has the rows {@code bad}, {@code suspect} and {@code adjusted}. {@code
-   * badValues} has the values of the rows {@code bad}, which are null in {@code values}. {@code
-   * stored} has the number of a column's values before any is left out, and their first and last
-   * time.
+   * "time":[seconds...],"columns":[{...,"values":[...]}...]}. A column with marked values also has
+   * the rows {@code bad}, {@code suspect} and {@code adjusted}. {@code badValues} has the values of
+   * the rows {@code bad}, which are null in {@code values}. {@code stored} has the number of a
+   * column's values before any is left out, and their first and last time.
    */
   public void append(ByteBuilder out) {
     out.append("\"spacing\":" + spacingSeconds() + ",");
@@ -249,8 +255,7 @@ public final class SeriesTable {
           row -> json(values.get(row) instanceof Bad bad ? bad.value() : null));
       out.append(",\"values\":");
       array(out, values, value -> json(value instanceof Bad ? null : value));
-      out.append(",\"refused\":");
-      array(out, marked(ValueMark.SOURCE, column), String::valueOf);
+
       for (String word : OF_RULES) {
         List<Integer> rows = marked(word, column);
         if (!rows.isEmpty()) {

@@ -2,6 +2,7 @@ package org.mesohub.http.wire.statistics;
 
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
@@ -50,7 +51,9 @@ public final class StatisticsParams {
     var options = new StatisticsOptions();
     options.selection = selection(params);
     options.quality =
-        params.choice("qc", "remove", "keep").equals("keep") ? Quality.KEEP : Quality.REMOVE;
+        params.has("qc")
+            ? Quality.valueOf(params.choice("qc", "remove", "keep").toUpperCase(Locale.ROOT))
+            : Quality.byDefault(params.isSet("raw"));
     for (StatisticsOption option : StatisticsOption.ALL) {
       String name = option.name();
       if (option.type() == boolean.class) {

@@ -12,10 +12,12 @@ import java.util.function.UnaryOperator;
 import org.mesohub.observation.CellLimits;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.scan.Answer;
 import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.EmptiedRows;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.Selection;
@@ -49,6 +51,7 @@ public final class LatestRead {
   private final ResultShapes shapes;
   private final long commit;
   private final RenamedIds renamed;
+  private final Query asked;
   private final Query query;
 
   public LatestRead(Scans scans, CatalogueState at, Query asked) {
@@ -57,6 +60,7 @@ public final class LatestRead {
     this.shapes = new ResultShapes(scans, at);
     this.commit = Scans.commit(at, asked.asOfCommit());
     this.renamed = RenamedIds.of(at, asked);
+    this.asked = asked;
     this.query = asked.selecting(renamed.selection());
   }
 
@@ -106,7 +110,46 @@ public final class LatestRead {
     int columns = shape.projection().columns().size();
     var pages =
         new LatestResultCursor(columns, keys, page -> rows(page, shape.projection(), keeps));
-    return new ScanResultCursor(shape.header(commit), pages, /* limit= */ 0);
+    return new ScanResultCursor(
+        shape.header(commit),
+        pages.map(page -> withoutEmptied(page, shape.projection())),
+        /* limit= */ 0);
+  }
+
+  /** Applies the rule of {@link EmptiedRows}. Only their stations are searched again. */
+  private AnswerBatch withoutEmptied(AnswerBatch page, Projection projection) {
+    List<StationSelector> stations =
+        EmptiedRows.of(page).keySet().stream()
+            .map(key -> new StationSelector(key.network(), key.station()))
+            .toList();
+    if (stations.isEmpty()) {
+      return page;
+    }
+    var again =
+        new LatestRead(scans, at, asked.selecting(asked.selection().withStations(stations)));
+    return EmptiedRows.replaced(page, again.measuredRows(projection));
+  }
+
+  /** Each station's latest matching row that has one of the measurements of a projection. */
+  private List<AnswerBatch> measuredRows(Projection projection) {
+    var plan = new QueryPlan(List.of(), scans.caches().planColumns().of(at, query.selection()));
+    List<Column> measured =
+        projection.sources().stream()
+            .flatMap(List::stream)
+            .filter(column -> EmptiedRows.isMeasured(column) && plan.columns().contains(column))
+            .toList();
+    RowPredicate predicate = scans.predicate(at, query, plan, all -> all.requiringAny(measured));
+    var found = new ArrayList<AnswerBatch>();
+    try (var pages =
+        new LatestResultCursor(
+            projection.columns().size(),
+            () -> latestKeys(plan, predicate, /* backwards= */ true, /* keeps= */ true),
+            page -> rows(page, projection, /* keeps= */ true))) {
+      for (AnswerBatch page; (page = pages.next()) != null; ) {
+        found.add(page);
+      }
+    }
+    return found;
   }
 
   /** The time of each station's latest row. */

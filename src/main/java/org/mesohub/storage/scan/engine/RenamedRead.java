@@ -203,12 +203,7 @@ record RenamedRead(Scans scans, CatalogueState at, RenamedIds ids, ScanContext s
   }
 
   private AnswerBatch relabelled(AnswerBatch batch) {
-    return new AnswerBatch(
-        ids.relabelled(batch.rows()),
-        batch.flags(),
-        batch.origins(),
-        batch.origin(),
-        batch.sources());
+    return batch.withRows(ids.relabelled(batch.rows()));
   }
 
   /**

@@ -249,6 +249,14 @@ public record Scans(
   }
 
   RowPredicate predicate(CatalogueState at, Query query, QueryPlan plan) {
+    return predicate(at, query, plan, UnaryOperator.identity());
+  }
+
+  /**
+   * @param narrowed adds conditions, which also test reviewed values
+   */
+  RowPredicate predicate(
+      CatalogueState at, Query query, QueryPlan plan, UnaryOperator<RowPredicate> narrowed) {
     Selection selection = query.selection();
     caches.planner.demandKnown(
         at,
@@ -264,7 +272,8 @@ public record Scans(
                 box,
                 selection.range().intersect(TimeRange.ALL));
     Review review = review(at, query, plan);
-    return PredicateCompiler.compile(selection, plan.columns(), inside)
+    return narrowed
+        .apply(PredicateCompiler.compile(selection, plan.columns(), inside))
         .checking(review, plan.columns())
         .withHint(query, review, currentIds(at, at.commit()), plan.columns());
   }

@@ -61,6 +61,21 @@ sealed interface ColumnPredicate {
     }
   }
 
+  /** Any value satisfies it. */
+  record Present(Column column) implements ColumnPredicate {
+    @Override
+    public boolean mayMatch(double min, double max) {
+      return true;
+    }
+
+    @Override
+    public void mark(ColumnVector cells, int rows, boolean[] hit) {
+      for (int row = 0; row < rows; row++) {
+        hit[row] |= cells.isPresent(row);
+      }
+    }
+  }
+
   /** Decimals against decimals of the same unit, exactly. */
   record Exact(Column column, Comparison comparison) implements ColumnPredicate {
     @Override

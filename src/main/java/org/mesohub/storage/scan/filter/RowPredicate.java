@@ -55,6 +55,13 @@ public record RowPredicate(
     this(clauses, box, null, Review.NONE, List.of(), null, List.of());
   }
 
+  /** With the condition that one of some columns has a value. Call it before {@link #checking}. */
+  public RowPredicate requiringAny(List<Column> columns) {
+    var all = new ArrayList<>(clauses);
+    all.add(columns.stream().<ColumnPredicate>map(ColumnPredicate.Present::new).toList());
+    return new RowPredicate(all, box, exempt, review, flags, stations, intervals);
+  }
+
   /** Tests values after the review of a query over some stored columns. */
   public RowPredicate checking(Review all, List<Column> stored) {
     if (all.isIdentity() || (clauses.isEmpty() && (box == null || all.moves().isEmpty()))) {

@@ -49,6 +49,9 @@ public final class ResultFingerprint {
   /** Changes with the rules of the quality checks, because caches outlive a release. */
   private static final int CHECKS_REVISION = 2;
 
+  /** Changes with what a response says of removed values, and with the choice of latest rows. */
+  private static final int REMOVAL_REVISION = 1;
+
   private final MessageDigest digest = Sha256.newDigest();
 
   private ResultFingerprint() {}
@@ -194,6 +197,10 @@ public final class ResultFingerprint {
     add(query.quality().name());
     if (query.quality() != Quality.KEEP) {
       add(CHECKS_REVISION);
+    }
+    // Its own revision, since exports store the fingerprints of reads that mark.
+    if (query.quality() == Quality.REMOVE) {
+      add(REMOVAL_REVISION);
     }
     add(String.valueOf(query.versions()));
     if (!query.hint().equals(ScanHint.NONE)) {

@@ -23,6 +23,7 @@ import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.GaugeRules;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.RemovedCells;
 import org.mesohub.storage.scan.RowSources;
 import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.UnitChoice;
@@ -124,9 +125,10 @@ public record Projection(
     int[] picks = hits.picks();
     int rows = hits.count();
     RuleCoverage coverage = review.coverPicked(hits);
+    var removed = new RemovedCells();
     var vectors = new ArrayList<ColumnVector>(columns.size());
     for (int i = 0; i < columns.size(); i++) {
-      ColumnVector given = given(columns.get(i), sources.get(i), hits, coverage);
+      ColumnVector given = given(columns.get(i), sources.get(i), hits, coverage, removed, 0);
       vectors.add(given == null ? EmptyVectors.absent(columns.get(i), rows) : given);
     }
     int[] station = picks == null ? hits.station() : SelectionVector.gather(hits.station(), picks);
@@ -143,7 +145,8 @@ public record Projection(
         picks == null || flags == null ? flags : SelectionVector.gather(flags, picks),
         hits.origins(),
         picks == null || origin == null ? origin : SelectionVector.gather(origin, picks),
-        hits.sources(this::stored));
+        hits.sources(this::stored),
+        removed);
   }
 
   /** The rows that matched of several hits with the same dictionary of stations, no origins. */
@@ -153,11 +156,15 @@ public record Projection(
     }
     int rows = hits.stream().mapToInt(Hits::count).sum();
     List<RuleCoverage> coverages = hits.stream().map(review::coverPicked).toList();
+    var removed = new RemovedCells();
     var vectors = new ArrayList<ColumnVector>(columns.size());
     for (int i = 0; i < columns.size(); i++) {
       var parts = new ArrayList<@Nullable ColumnVector>(hits.size());
+      int offset = 0;
       for (Hits some : hits) {
-        parts.add(given(columns.get(i), sources.get(i), some, coverages.get(parts.size())));
+        RuleCoverage coverage = coverages.get(parts.size());
+        parts.add(given(columns.get(i), sources.get(i), some, coverage, removed, offset));
+        offset += some.count();
       }
       vectors.add(Vectors.concat(columns.get(i), parts, hits, rows));
     }
@@ -187,12 +194,22 @@ public record Projection(
         flags,
         List.of(),
         null,
-        RowSources.concat(hits, some -> some.sources(this::stored), Hits::count));
+        RowSources.concat(hits, some -> some.sources(this::stored), Hits::count),
+        removed);
   }
 
-  /** The cells of a column; null when all are absent. */
+  /**
+   * The cells of a column; null when all are absent.
+   *
+   * @param removed receives the cells that fail, from the row {@code offset} on
+   */
   private @Nullable ColumnVector given(
-      Column target, List<Column> sources, Hits hits, RuleCoverage coverage) {
+      Column target,
+      List<Column> sources,
+      Hits hits,
+      RuleCoverage coverage,
+      RemovedCells removed,
+      int offset) {
     int rows = hits.count();
     if (target.equals(Quality.FAILED_CHECKS)) {
       return ValueChecks.marks(hits, review.quality(), coverage, columns, this.sources, rows);
@@ -214,19 +231,15 @@ public record Projection(
           && !columns.contains(Quality.ADJUSTED)) {
         coverage.adjust(picked); // throws for an inapplicable rule, which sums cannot mark
       }
-      ColumnVector converted =
-          CellConversion.apply(
-              review.isIdentity()
-                  ? picked
-                  : review
-                      .moves()
-                      .apply(
-                          ValueChecks.reviewedOfPicked(review, coverage, hits, picked, rows),
-                          rows,
-                          hits,
-                          hits.picks()),
-              rows,
-              target);
+      ColumnVector shown = picked;
+      if (!review.isIdentity()) {
+        ColumnVector reviewed = ValueChecks.reviewedOfPicked(review, coverage, hits, picked, rows);
+        if (review.quality() == Quality.REMOVE) {
+          removed.add(target, picked, reviewed, rows, offset);
+        }
+        shown = review.moves().apply(reviewed, rows, hits, hits.picks());
+      }
+      ColumnVector converted = CellConversion.apply(shown, rows, target);
       result = result == null ? converted : Vectors.coalesce(result, converted, rows);
     }
     return result;

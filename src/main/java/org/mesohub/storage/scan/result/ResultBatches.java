@@ -11,6 +11,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.RemovedCells;
 import org.mesohub.storage.scan.RowSources;
 import org.mesohub.storage.segment.Batches;
 import org.mesohub.storage.segment.Origin;
@@ -114,8 +115,10 @@ public final class ResultBatches {
     ObservationBatch rows =
         Batches.select(Sorter.concat(batches.stream().map(AnswerBatch::rows).toList()), columns);
     byte[] flags = null;
+    var removed = new RemovedCells();
     int at = 0;
     for (AnswerBatch batch : batches) {
+      removed.add(batch.removed(), at);
       if (batch.flags() != null) {
         flags = flags == null ? new byte[rows.rows()] : flags;
         System.arraycopy(batch.flags(), 0, flags, at, batch.rows().rows());
@@ -125,12 +128,12 @@ public final class ResultBatches {
     RowSources sources =
         RowSources.concat(batches, AnswerBatch::sources, batch -> batch.rows().rows());
     if (batches.stream().allMatch(batch -> batch.origin() == null)) {
-      return new AnswerBatch(rows, flags, List.of(), null, sources);
+      return new AnswerBatch(rows, flags, List.of(), null, sources, removed);
     }
     var table = new LinkedHashMap<Origin, Integer>();
     var origin = new int[rows.rows()];
     origins(batches, table, origin);
-    return new AnswerBatch(rows, flags, List.copyOf(table.keySet()), origin, sources);
+    return new AnswerBatch(rows, flags, List.copyOf(table.keySet()), origin, sources, removed);
   }
 
   private static void origins(List<AnswerBatch> batches, Map<Origin, Integer> table, int[] origin) {

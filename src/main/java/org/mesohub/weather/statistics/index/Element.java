@@ -182,11 +182,12 @@ record Element(
   private static Element degreeDays(Matcher parts, boolean english) {
     String type = parts.group(1).toUpperCase(Locale.ROOT).replace("COLD", "cold");
     boolean growing = type.equals("GDD");
-    String usual = english ? (growing ? "50F" : "65F") : (growing ? "10C" : "18C");
-    String written = parts.group(2) == null ? usual : parts.group(2).toUpperCase(Locale.ROOT);
+    String written = parts.group(2) == null ? "" : parts.group(2).toUpperCase(Locale.ROOT);
     boolean fahrenheit = written.endsWith("F") || (english && !written.endsWith("C"));
     String unit = fahrenheit ? FAHRENHEIT : CELSIUS;
-    double base = Threshold.of(written).in(unit, DegreeDays.BASE_MAX);
+    double base =
+        (written.isEmpty() ? DegreeDays.defaultBase(growing, unit) : Threshold.of(written))
+            .in(unit, DegreeDays.BASE_MAX);
     double cap = parts.group(3) == null ? Double.NaN : Threshold.of(parts.group(3)).in(unit);
     if (parts.group(3) != null && (!growing || cap <= base)) {
       throw new InvalidQueryException(

@@ -53,8 +53,8 @@ final class DayStatistics {
     this.isHigh = input.daily.hasBothExtremes() || input.daily.element().equals("max");
     this.conversion =
         Units.conversion(input.unit, Units.convertible(input.unit, unit) ? unit : input.unit);
-    this.heatingBase = input.request.base(Measure.HDD).in(unit, DegreeDays.BASE_MAX);
-    this.growingBase = input.request.base(Measure.GDD).in(unit, DegreeDays.BASE_MAX);
+    this.heatingBase = input.request.base(Measure.HDD, unit).in(unit, DegreeDays.BASE_MAX);
+    this.growingBase = input.request.base(Measure.GDD, unit).in(unit, DegreeDays.BASE_MAX);
     Threshold limit = input.request.cap();
     this.cap = limit == null ? Double.NaN : limit.in(unit);
     StatisticsRequest.refuse(

@@ -9,11 +9,10 @@ import { interval, variable } from "./words.js";
 /** @typedef {{count: number, first: number, last: number}} Extent All values of a column, also those that are omitted. */
 /** @typedef {Quantity & Extent & {date?: string}} Stored `date` is that of the first value, if it is from a daily table. */
 /**
- * @typedef {object} Cells `refused`, `bad`, `suspect` and `adjusted` list rows.
+ * @typedef {object} Cells `bad`, `suspect` and `adjusted` list rows.
  * @property {string} unit
  * @property {(number | string | null)[]} values
  * @property {Extent} stored
- * @property {number[]} refused flagged by their source
  * @property {number[]} [bad] these are null in `values`
  * @property {(number | string | null)[]} badValues those of the rows `bad`
  * @property {number[]} [suspect]

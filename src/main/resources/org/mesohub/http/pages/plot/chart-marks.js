@@ -8,7 +8,6 @@ const ARROW_SPACING = 16;
 const HATCH_SPACING = 7;
 export const DOT = new Path2D("M0.8 0A0.8 0.8 0 1 0 -0.8 0A0.8 0.8 0 1 0 0.8 0");
 export const RING = new Path2D("M3.5 0A3.5 3.5 0 1 0 -3.5 0A3.5 3.5 0 1 0 3.5 0");
-export const CROSS = new Path2D("M-4 -4L4 4M-4 4L4 -4");
 
 /** @type {(plot: Plot, shape: Path2D, colour: string, x: number, y: number, degrees?: number) => void} */
 function stamp({ ctx }, shape, colour, x, y, degrees = 0) {

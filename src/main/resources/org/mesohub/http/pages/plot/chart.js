@@ -1,7 +1,7 @@
 /** Time-series charts on uPlot. */
 
 import uPlot from "../uplot.js";
-import { CROSS, DOT, RING, drawArrows, drawBand, drawLevel, drawShade, drawSpans, drawSymbols } from "./chart-marks.js";
+import { DOT, RING, drawArrows, drawBand, drawLevel, drawShade, drawSpans, drawSymbols } from "./chart-marks.js";
 import { attachDrag, highlight, selectionBand } from "./chart-select.js";
 import { MARKS, MARK_NAMES } from "./marks.js";
 import { wholeDays } from "../common/range.js";
@@ -18,7 +18,6 @@ import { h, number, unit } from "../common/words.js";
  * @property {"line" | "dots" | "bars" | "steps" | "low" | "high" | "direction" | "coverage"} style "low" then "high" make a band
  * @property {boolean} [dashed]
  * @property {import("./chart-marks.js").Point[]} [corrected]
- * @property {import("./chart-marks.js").Point[]} [flagged] by their source
  * @property {import("./chart-marks.js").Point[]} [omitted] flagged as bad
  */
 /**
@@ -362,11 +361,10 @@ function tickLabel(time, step, zone) {
 
 /** @type {(plot: uPlot, spec: Chart, range: Range) => void} */
 function drawMarks(plot, { traces, series = [] }, range) {
-  for (const { style, points, corrected = [], flagged = [], omitted = [] } of traces) {
+  for (const { style, points, corrected = [], omitted = [] } of traces) {
     if (style === "direction") drawArrows(plot, points, colour("--muted"));
     else drawSymbols(plot, DOT, omitted, colour("--muted"));
     drawSymbols(plot, RING, corrected, colour("--bad"));
-    drawSymbols(plot, CROSS, flagged, colour("--bad"));
   }
   drawSpans(
     plot,

@@ -267,7 +267,7 @@ function reportPoints(series, column) {
 
 /**
  * The points and symbols of a column. An amount counts where it ends, as in the range's total.
- * @type {(series: Series, column: Column, range: Context["range"]) => Pick<Trace, "points" | "corrected" | "flagged" | "omitted">}
+ * @type {(series: Series, column: Column, range: Context["range"]) => Pick<Trace, "points" | "corrected" | "omitted">}
  */
 export function plotted(series, column, { from, to }) {
   const { time, corrections } = series;
@@ -280,9 +280,6 @@ export function plotted(series, column, { from, to }) {
       corrections
         .filter((one) => one.variable === column.variable && sameSensor(one, column) && typeof one.was === "number")
         .map((one) => [one.time, Number(one.was)]),
-    ),
-    flagged: inRange(
-      column.refused.filter((row) => column.values[row] !== null).map((row) => [time[row], Number(column.values[row])]),
     ),
     omitted: inRange(
       column.bad?.flatMap((row, i) =>

@@ -102,9 +102,7 @@ const markWords = (words) => words.map((word) => h("em", { className: "mark" }, 
 function reportCells(column) {
   const bad = new Map(column.bad?.map((row, i) => [row, column.badValues[i]]));
   return (row) => [
-    bad.has(row)
-      ? h("s", {}, cell(bad.get(row), column.unit))
-      : cell(column.values[row], column.unit) + (column.refused.includes(row) ? " ×" : ""),
+    bad.has(row) ? h("s", {}, cell(bad.get(row), column.unit)) : cell(column.values[row], column.unit),
     ...markWords(MARK_NAMES.filter((mark) => column[mark]?.includes(row))),
   ];
 }
@@ -166,14 +164,12 @@ export function periodTable(periods, every, station, context) {
  * @type {(series: Series, zone: Zone, prefix: string) => HTMLElement[]}
  */
 export function qualityNotes({ columns, impossible, corrections, spacing }, zone, prefix) {
-  const flagged = sum(columns.map(({ refused }) => refused.length));
   const omitted = sum(Object.values(impossible));
   const names = Object.keys(impossible)
     .map((id) => variable(id).toLowerCase())
     .join(", ");
   const remarks = note(
     spacing && `${prefix}The reports are thinned, keeping their extremes; a shorter range has all.`,
-    flagged && `${prefix}Crosses are values that their source flagged as suspect: ${count(flagged)} in this period.`,
     columns.some(({ bad }) => bad) &&
       `${prefix}Values that are flagged bad are left out of all statistics; they are grey dots in charts, and struck out in the table.`,
     omitted &&

@@ -60,10 +60,8 @@ function reportRows({ time, columns }, zone) {
   for (const column of columns) {
     const label = columnLabel(column);
     rows.forEach((row, i) => row.set(heading(label, column.unit), cell(column.values[i], column.unit)));
-    for (const [mark, marked] of [
-      ...MARK_NAMES.map((name) => /** @type {const} */ ([name, column[name] ?? []])),
-      /** @type {const} */ (["doubted by the source", column.refused]),
-    ]) {
+    for (const mark of MARK_NAMES) {
+      const marked = column[mark] ?? [];
       for (const i of marked) rows[i].set(MARKS, [rows[i].get(MARKS), `${label}: ${mark}`].filter(Boolean).join("; "));
     }
   }

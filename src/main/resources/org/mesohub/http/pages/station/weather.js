@@ -87,7 +87,6 @@ function tile(series, column, health) {
     now() / 1000 - time > Math.max(gapSeconds(series, column), 3 * column.interval, 3 * (health?.interval ?? 0));
   const marks = new Set([
     ...MARK_NAMES.filter((mark) => column[mark]?.includes(row)),
-    column.refused.includes(row) && "suspect",
     column.bad?.some((later) => later > row) && "newer ones flagged bad",
   ]);
   return [

@@ -37,7 +37,7 @@ class DoubtsTest {
 
   @Test
   void ofSeveralSensorsTheOneThatFailedIsLeftOut() {
-    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), TimeRange.ALL);
+    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), TimeRange.ALL, false);
     table.begin(List.of(LOW, HIGH, Quality.FAILED_CHECKS));
     table.rows(
         new ObservationBatch(

@@ -39,7 +39,7 @@ class MeteogramTest {
       time[i] = i * HOUR;
       tens[i] = 10L * i;
     }
-    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), request().range());
+    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), request().range(), true);
     table.begin(List.of(column));
     table.rows(
         new ObservationBatch(
@@ -70,7 +70,7 @@ class MeteogramTest {
   private static byte[] wind(long speed, long direction) {
     Column speeds = Column.decimal("wind_speed", 0, "m/s");
     Column directions = Column.decimal("wind_from_direction", 0, "deg");
-    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), request().range());
+    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), request().range(), true);
     table.begin(List.of(speeds, directions));
     table.rows(
         new ObservationBatch(
@@ -88,7 +88,7 @@ class MeteogramTest {
   /** Four hourly temperatures, of which the middle two have a mark in a column of texts. */
   private static SeriesTable marked(Column marks, String mark) {
     Column column = Column.decimal("air_temperature", 0, "Cel");
-    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), request().range());
+    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), request().range(), true);
     table.begin(List.of(column, marks));
     table.rows(
         new ObservationBatch(
@@ -169,7 +169,7 @@ class MeteogramTest {
     }
     values[12_345] = 40;
     values[287_654] = -40;
-    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), request().range());
+    var table = new SeriesTable(DisplayUnits.of(UnitSystem.METRIC), request().range(), true);
     table.begin(List.of(column));
     for (int from = 0; from < rows; from += 5_000) {
       table.rows(

@@ -11,7 +11,6 @@ import org.mesohub.http.wire.Params;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.storage.scan.InvalidQueryException;
-import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
 
 class SeriesRequestTest {
@@ -40,7 +39,10 @@ class SeriesRequestTest {
     assertThat(query.variables())
         .containsExactly(
             "air_temperature", "wind_speed", "wind_speed_of_gust", "wind_from_direction");
-    assertThat(query.quality()).isEqualTo(Quality.REMOVE);
+    assertThat(parse("").showsRejected()).isFalse();
+    assertThat(parse("qc=mark").showsRejected()).isTrue();
+    assertThat(parse("raw=true").showsRejected()).isTrue();
+    assertThat(parse("raw=true&qc=remove").showsRejected()).isFalse();
     assertThat(query.asOfCommit()).isEqualTo(7);
   }
 
