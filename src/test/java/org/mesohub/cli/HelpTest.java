@@ -138,8 +138,8 @@ class HelpTest {
         "stats | --zone | UTC",
         "indices | --zone | station,solar,UTC",
         "workbook | --zone | station,solar,UTC",
-        "get | --qc | keep",
-        "stats | --qc | remove",
+        "get | --qc | remove, or keep with --raw, --history or --format mesowest",
+        "stats | --qc | remove, or keep with --raw",
         "get | --var | all",
         "export | --format | parquet",
       })

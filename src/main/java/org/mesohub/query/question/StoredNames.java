@@ -17,12 +17,12 @@ import org.mesohub.observation.CustomNames;
 import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.ReadCode;
 import org.mesohub.observation.notice.Severity;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.Condition;
+import org.mesohub.storage.scan.ConditionProbe;
 import org.mesohub.storage.scan.Conditions;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
@@ -197,11 +197,11 @@ public final class StoredNames {
           .map(all -> new Derivation(shown, List.of(tested), all, new Elevations(Map.of())))
           .map(derivation -> Conditions.asStored(bare, derivation.columns()));
     }
+    // Any other name may also be that of a user's own column, which need not exist.
     List<String> variables =
-        Conditions.variables(bare).stream()
-            .filter(name -> VariableDictionary.named(name).isPresent())
-            .distinct()
-            .toList();
+        Conditions.isPortable(bare)
+            ? ConditionProbe.column(bare).map(Column::variable).stream().toList()
+            : List.of();
     return Conditions.isOwn(bare)
         ? Future.succeededFuture(bare)
         : columns(context, stored, variables).map(all -> Conditions.asStored(bare, all));

@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -98,7 +99,11 @@ class ExportIT {
 
   private void assertSameAsGet(Object... options) throws SQLException {
     Path csv = folder.resolve("get.csv");
-    cli(List.of("get", "-f", "csv", "-o", csv), options).expect(0);
+    var get = new ArrayList<Object>(List.of("get", "-f", "csv", "-o", csv));
+    if (!List.of(options).contains("--qc")) {
+      get.add("--qc=keep");
+    }
+    cli(get, options).expect(0);
     DuckDb.assertSameRows(out, csv);
   }
 

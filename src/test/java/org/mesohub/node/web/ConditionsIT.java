@@ -69,7 +69,8 @@ class ConditionsIT {
       textBlock =
           """
           air_temperature<=32       | english | 2
-          air_temperature<=32       | source  | 3
+          air_temperature<=32       | source  | 2
+          air_temperature<=32       | metric  | 3
           TMPF>31                   | metric  | 2
           rain>0.2                  | english | 1
           Battery<11.8              | english | 1
@@ -137,7 +138,7 @@ class ConditionsIT {
       textBlock =
           """
           own&var=temp                          | air_temperature,degF,70.0
-          own&var=temp&where=temp%3C5           | air_temperature,degF,32.0
+          own&var=temp&where=temp%3C40          | air_temperature,degF,32.0
           own&var=Rainfall                      | precipitation,[in_i],0.5
           tips&var=rain                         | rain,1,7.0
           tips&var=precip                       | precip,1,3.0
