@@ -35,6 +35,7 @@ import org.mesohub.node.DamageableNode;
 import org.mesohub.node.DamageableNode.Run;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
+import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryRequest;
 
 /** Exports of a real node, read by DuckDB and compared with {@code get}. */
@@ -124,7 +125,13 @@ class ExportIT {
     var address = new HostPort("127.0.0.1", node.node.port());
     try (var client = new NodeClient(address, null, Duration.ofMinutes(1));
         var target = new ExportFolder(out, afterStep)) {
-      var source = new ExportSource(client, QueryRequest.newBuilder().setUnits("source").build());
+      var source =
+          new ExportSource(
+              client,
+              QueryRequest.newBuilder()
+                  .setUnits("source")
+                  .setQuality(Quality.QUALITY_KEEP)
+                  .build());
       return new ExportRun(source, target, false, progress).run();
     }
   }

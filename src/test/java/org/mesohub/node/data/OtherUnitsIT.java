@@ -117,17 +117,18 @@ class OtherUnitsIT {
     double left =
         last(mesohub(node, "get", "--units", "metric", "--var", "TMPF", "--qc", "remove"));
     assertThat(Double.isNaN(left)).isEqualTo(!isGood);
-    assertThat(mesohub(node, "get", "--var", "TMPF").lines().toList().get(1) + ",")
+    assertThat(mesohub(node, "get", "--var", "TMPF", "--qc", "keep").lines().toList().get(1) + ",")
         .startsWith("default,WBB,2018-03-16T22:50:00Z," + fahrenheit + ",");
     assertThat(last(get(node, "/erddap/tabledap/observations.csv0?time,air_temperature")))
         .isEqualTo(celsius);
     assertThat(get(node, "/v2/stations/latest?stid=wbb&vars=air_temp"))
         .contains("\"value\":" + celsius + ",");
     JsonObject series =
-        new JsonObject(get(node, "/pages/series?station=default/WBB&to=2018-03-17"));
+        new JsonObject(get(node, "/pages/series?station=default/WBB&to=2018-03-17&qc=mark"));
     JsonObject column = series.getJsonArray("columns").getJsonObject(0);
     assertThat(column.getJsonArray("values").getDouble(0)).isEqualTo(celsius);
-    assertThat(column.getJsonArray("refused")).hasSize(isGood ? 0 : 1);
+    assertThat(get(node, "/pages/series?station=default/WBB&to=2018-03-17"))
+        .contains(isGood ? "\"impossible\":{}" : "\"air_temperature\":1");
     assertThat(Double.parseDouble(contract(node).split(",")[6])).isEqualTo(celsius * 9 / 5 + 32);
     assertThat(get(node, "/v2/stations/metadata?stid=wbb"))
         .containsPattern("\"ELEVATION\":\"480[0-9]\\.[0-9]\"");

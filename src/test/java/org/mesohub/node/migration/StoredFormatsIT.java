@@ -294,7 +294,14 @@ class StoredFormatsIT {
           "the rows",
           () ->
               assertThat(
-                      RecoveryRig.run(client, "get", "-f", "csv", "--token", "the-current-token")
+                      RecoveryRig.run(
+                              client,
+                              "get",
+                              "--qc=keep",
+                              "-f",
+                              "csv",
+                              "--token",
+                              "the-current-token")
                           .out())
                   .isEqualTo(rows));
     } finally {

@@ -29,6 +29,7 @@ import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
 import org.mesohub.proto.v1.Condition;
 import org.mesohub.proto.v1.ObservationServiceGrpcClient;
+import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.Selection;
 import org.mesohub.proto.v1.StationFields;
 import org.mesohub.proto.v1.StatsRequest;
@@ -299,10 +300,12 @@ class OneMeaningIT {
     String command =
         "stats -s %s -v %s --stat %s --units metric"
             .formatted(question.station, variable, statistics);
-    assertAnswer(question, ofCsv(command(command + question.rawOption(" --raw")), all), all);
+    assertAnswer(
+        question, ofCsv(command(command + question.rawOption(" --raw --qc remove")), all), all);
 
     String url =
-        "/stats.csv?station=%s&var=%s&stat=%s&units=metric" + question.rawOption("&raw=true");
+        "/stats.csv?station=%s&var=%s&stat=%s&units=metric"
+            + question.rawOption("&raw=true&qc=remove");
     assertAnswer(
         question, ofCsv(get(url.formatted(question.station, variable, statistics)), all), all);
 
@@ -313,6 +316,7 @@ class OneMeaningIT {
             .addVariables(variable)
             .addAllStatistics(names)
             .setRaw(question.raw)
+            .setQuality(Quality.QUALITY_REMOVE)
             .setUnits("metric");
     var answer = new Answer();
     for (StatsResponse response :
@@ -382,7 +386,8 @@ class OneMeaningIT {
     assertThat(command("get -v air_temperature" + options).lines().skip(1)).hasSize((int) expected);
     assertThat(total(command("stats -v temp --stat count" + options))).isEqualTo(expected);
     String url = "/stats.csv?var=temp&stat=count&units=english&where=temp%3C=50.4&station=";
-    assertThat(total(get(url + station + question.rawOption("&raw")))).isEqualTo(expected);
+    assertThat(total(get(url + station + question.rawOption("&raw&qc=remove"))))
+        .isEqualTo(expected);
     String table =
         "/erddap/tabledap/observations.csv0?time&air_temperature%3C=50.4&.units=english&.qc=remove"
             + question.rawOption("&.raw");
@@ -391,6 +396,7 @@ class OneMeaningIT {
     var request = StatsRequest.newBuilder().addVariables("air_temperature").addStatistics("count");
     request
         .setRaw(question.raw)
+        .setQuality(Quality.QUALITY_REMOVE)
         .setUnits("english")
         .getSelectionBuilder()
         .addStations(station)
@@ -467,7 +473,7 @@ class OneMeaningIT {
             get(
                 "/pages/series?to=2021-06-06T00:00Z&hours=120&units=metric&station=one/"
                     + question.station
-                    + question.rawOption("&raw=true")));
+                    + question.rawOption("&raw=true&qc=remove")));
     JsonObject column =
         series.getJsonArray("columns").stream()
             .map(JsonObject.class::cast)
@@ -478,7 +484,6 @@ class OneMeaningIT {
     var values = new TreeMap<Long, Double>();
     IntStream.range(0, times.size())
         .filter(row -> column.getJsonArray("values").getValue(row) != null)
-        .filter(row -> !column.getJsonArray("refused").contains(row))
         .forEach(
             row -> values.put(times.getLong(row), column.getJsonArray("values").getDouble(row)));
     assertAnswer(question, oracle(question, values), question.kind.statistics);

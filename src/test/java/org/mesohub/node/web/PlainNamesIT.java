@@ -206,7 +206,7 @@ class PlainNamesIT {
   void amounts_in_inches_have_a_plain_column_of_the_shortest_period() {
     assertThat(client.table("air", "%s,%1$s_1h,%1$s_1d".formatted(PRECIPITATION)))
         .containsExactly("0.254,0.254,25.4");
-    assertThat(count("air", PRECIPITATION + ">20")).isEqualTo("1");
+    assertThat(count("air", PRECIPITATION + ">20mm")).isEqualTo("1");
   }
 
   @Test
