@@ -193,7 +193,7 @@ public final class StoredNames {
     if (Derived.isTested(bare, derived)) {
       Derived tested = Derived.testedBy(bare).orElseThrow();
       Query shown = Query.builder(Selection.ALL).variables(List.of(tested.variable())).build();
-      return columns(context, stored, List.of())
+      return columns(context, stored, Derivation.inputQuery(shown, List.of(tested)).variables())
           .map(all -> new Derivation(shown, List.of(tested), all, new Elevations(Map.of())))
           .map(derivation -> Conditions.asStored(bare, derivation.columns()));
     }

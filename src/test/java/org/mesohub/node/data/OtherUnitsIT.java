@@ -111,11 +111,14 @@ class OtherUnitsIT {
    */
   private static void tells(NodeFixture node, String fahrenheit, double celsius, boolean isGood)
       throws Exception {
-    assertThat(last(mesohub(node, "get", "--units", "metric", "--var", "TMPF"))).isEqualTo(celsius);
-    assertThat(last(mesohub(node, "latest", "--units", "metric", "--var", "TMPF", "-f", "csv")))
+    assertThat(last(mesohub(node, "get", "--units", "metric", "--var", "TMPF", "--raw")))
         .isEqualTo(celsius);
-    double left =
-        last(mesohub(node, "get", "--units", "metric", "--var", "TMPF", "--qc", "remove"));
+    assertThat(
+            last(
+                mesohub(
+                    node, "latest", "--units", "metric", "--var", "TMPF", "--raw", "-f", "csv")))
+        .isEqualTo(celsius);
+    double left = last(mesohub(node, "get", "--units", "metric", "--var", "TMPF"));
     assertThat(Double.isNaN(left)).isEqualTo(!isGood);
     assertThat(mesohub(node, "get", "--var", "TMPF", "--qc", "keep").lines().toList().get(1) + ",")
         .startsWith("default,WBB,2018-03-16T22:50:00Z," + fahrenheit + ",");
