@@ -58,7 +58,7 @@ class OtherUnitsIT {
 
       assertThat(corrected.getCorrected()).isOne();
       tells(node, "", 10, true);
-      assertThat(mesohub(node, "get", "--var", "air_temperature", "--as-of", "1"))
+      assertThat(mesohub(node, "get", "--var", "air_temperature", "--raw", "--as-of", "1"))
           .contains("Z,77.00,");
       assertThat(mesohub(node, "get", "--where", "TMPF > 60")).doesNotContain("WBB");
       assertThat(node.put(CORRECTED.getBytes(StandardCharsets.UTF_8)).getUnchanged()).isOne();
