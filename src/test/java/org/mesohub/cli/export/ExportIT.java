@@ -14,6 +14,7 @@ import java.nio.file.StandardOpenOption;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -34,6 +35,7 @@ import org.mesohub.node.DamageableNode;
 import org.mesohub.node.DamageableNode.Run;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.node.RecoveryRig;
+import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryRequest;
 
 /** Exports of a real node, read by DuckDB and compared with {@code get}. */
@@ -98,7 +100,11 @@ class ExportIT {
 
   private void assertSameAsGet(Object... options) throws SQLException {
     Path csv = folder.resolve("get.csv");
-    cli(List.of("get", "-f", "csv", "-o", csv), options).expect(0);
+    var get = new ArrayList<Object>(List.of("get", "-f", "csv", "-o", csv));
+    if (!List.of(options).contains("--qc")) {
+      get.add("--qc=keep");
+    }
+    cli(get, options).expect(0);
     DuckDb.assertSameRows(out, csv);
   }
 
@@ -119,7 +125,13 @@ class ExportIT {
     var address = new HostPort("127.0.0.1", node.node.port());
     try (var client = new NodeClient(address, null, Duration.ofMinutes(1));
         var target = new ExportFolder(out, afterStep)) {
-      var source = new ExportSource(client, QueryRequest.newBuilder().setUnits("source").build());
+      var source =
+          new ExportSource(
+              client,
+              QueryRequest.newBuilder()
+                  .setUnits("source")
+                  .setQuality(Quality.QUALITY_KEEP)
+                  .build());
       return new ExportRun(source, target, false, progress).run();
     }
   }

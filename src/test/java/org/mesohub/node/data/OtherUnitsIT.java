@@ -58,7 +58,7 @@ class OtherUnitsIT {
 
       assertThat(corrected.getCorrected()).isOne();
       tells(node, "", 10, true);
-      assertThat(mesohub(node, "get", "--var", "air_temperature", "--as-of", "1"))
+      assertThat(mesohub(node, "get", "--var", "air_temperature", "--raw", "--as-of", "1"))
           .contains("Z,77.00,");
       assertThat(mesohub(node, "get", "--where", "TMPF > 60")).doesNotContain("WBB");
       assertThat(node.put(CORRECTED.getBytes(StandardCharsets.UTF_8)).getUnchanged()).isOne();
@@ -111,23 +111,27 @@ class OtherUnitsIT {
    */
   private static void tells(NodeFixture node, String fahrenheit, double celsius, boolean isGood)
       throws Exception {
-    assertThat(last(mesohub(node, "get", "--units", "metric", "--var", "TMPF"))).isEqualTo(celsius);
-    assertThat(last(mesohub(node, "latest", "--units", "metric", "--var", "TMPF", "-f", "csv")))
+    assertThat(last(mesohub(node, "get", "--units", "metric", "--var", "TMPF", "--raw")))
         .isEqualTo(celsius);
-    double left =
-        last(mesohub(node, "get", "--units", "metric", "--var", "TMPF", "--qc", "remove"));
+    assertThat(
+            last(
+                mesohub(
+                    node, "latest", "--units", "metric", "--var", "TMPF", "--raw", "-f", "csv")))
+        .isEqualTo(celsius);
+    double left = last(mesohub(node, "get", "--units", "metric", "--var", "TMPF"));
     assertThat(Double.isNaN(left)).isEqualTo(!isGood);
-    assertThat(mesohub(node, "get", "--var", "TMPF").lines().toList().get(1) + ",")
+    assertThat(mesohub(node, "get", "--var", "TMPF", "--qc", "keep").lines().toList().get(1) + ",")
         .startsWith("default,WBB,2018-03-16T22:50:00Z," + fahrenheit + ",");
     assertThat(last(get(node, "/erddap/tabledap/observations.csv0?time,air_temperature")))
         .isEqualTo(celsius);
     assertThat(get(node, "/v2/stations/latest?stid=wbb&vars=air_temp"))
         .contains("\"value\":" + celsius + ",");
     JsonObject series =
-        new JsonObject(get(node, "/pages/series?station=default/WBB&to=2018-03-17"));
+        new JsonObject(get(node, "/pages/series?station=default/WBB&to=2018-03-17&qc=mark"));
     JsonObject column = series.getJsonArray("columns").getJsonObject(0);
     assertThat(column.getJsonArray("values").getDouble(0)).isEqualTo(celsius);
-    assertThat(column.getJsonArray("refused")).hasSize(isGood ? 0 : 1);
+    assertThat(get(node, "/pages/series?station=default/WBB&to=2018-03-17"))
+        .contains(isGood ? "\"impossible\":{}" : "\"air_temperature\":1");
     assertThat(Double.parseDouble(contract(node).split(",")[6])).isEqualTo(celsius * 9 / 5 + 32);
     assertThat(get(node, "/v2/stations/metadata?stid=wbb"))
         .containsPattern("\"ELEVATION\":\"480[0-9]\\.[0-9]\"");
