@@ -465,6 +465,11 @@ public interface FederationApi {
     return List.of();
   }
 
+  /** By peer, what it listed last. Each value is the same instance until it changes. */
+  default Map<String, ListedSettings> listedSettings() {
+    return Map.of();
+  }
+
   /** By network, the warning for each copy that is no longer updated; empty for a deleted one. */
   default Map<String, String> frozenCopies() {
     return Map.of();

@@ -11,6 +11,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
@@ -418,6 +419,7 @@ public interface NodeApi {
    * @param places position history from its rows, in time order
    * @param listed the current position of its records
    * @param history its records, which apply to rows without a position
+   * @param held the columns in which each value holds until the next one
    */
   record StationInfo(
       StationKey key,
@@ -429,9 +431,34 @@ public interface NodeApi {
       List<String> variables,
       List<StationPlace> places,
       ListedPlace listed,
-      RecordHistory history)
+      RecordHistory history,
+      Set<Column> held)
       implements Located {
-    public StationInfo {}
+    /** Without held columns. */
+    public StationInfo(
+        StationKey key,
+        Description description,
+        long firstMicros,
+        long lastMicros,
+        long rows,
+        String source,
+        List<String> variables,
+        List<StationPlace> places,
+        ListedPlace listed,
+        RecordHistory history) {
+      this(
+          key,
+          description,
+          firstMicros,
+          lastMicros,
+          rows,
+          source,
+          variables,
+          places,
+          listed,
+          history,
+          Set.of());
+    }
 
     public String elevationMetres() {
       return elevation();

@@ -25,6 +25,7 @@ import org.mesohub.api.Commits;
 import org.mesohub.api.CopyHolder;
 import org.mesohub.api.DayFingerprints;
 import org.mesohub.api.Listed;
+import org.mesohub.api.ListedSettings;
 import org.mesohub.api.NetworkScope;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
@@ -634,7 +635,7 @@ record FederatedNode(
 
       @Override
       public Future<Map<StationKey, Set<Column>>> held(Predicate<String> networks) {
-        return localEdits.held(networks);
+        return localEdits.held(networks).map(own -> withHeldAtPeers(own, networks));
       }
 
       @Override
@@ -643,6 +644,20 @@ record FederatedNode(
         return localEdits.digest(range, asOfCommit, withRecords, networks);
       }
     };
+  }
+
+  /** Adds the held columns that peers have last listed; makes no request. */
+  private Map<StationKey, Set<Column>> withHeldAtPeers(
+      Map<StationKey, Set<Column>> own, Predicate<String> networks) {
+    var all = new HashMap<StationKey, Set<Column>>();
+    Stream.concat(
+            Stream.of(own), federation.listedSettings().values().stream().map(ListedSettings::held))
+        .flatMap(held -> held.entrySet().stream())
+        .filter(one -> networks.test(one.getKey().network()))
+        .forEach(
+            one ->
+                all.computeIfAbsent(one.getKey(), key -> new HashSet<>()).addAll(one.getValue()));
+    return all;
   }
 
   private StationEdits.Outcome withOlderHolders(

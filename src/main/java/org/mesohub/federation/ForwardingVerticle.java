@@ -34,6 +34,7 @@ import org.mesohub.api.FederationApi.Told;
 import org.mesohub.api.KnownHoldings;
 import org.mesohub.api.LinkEnd;
 import org.mesohub.api.Listed;
+import org.mesohub.api.ListedSettings;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.ObjectApi;
 import org.mesohub.api.Overflow;
@@ -523,6 +524,13 @@ public final class ForwardingVerticle extends VerticleBase implements Federation
         .filter(tracker -> tracker.peer().dial() == FederationSettings.Dial.CONTRACT)
         .map(PeerTracker::cluster)
         .toList();
+  }
+
+  @Override
+  public Map<String, ListedSettings> listedSettings() {
+    var byPeer = new HashMap<String, ListedSettings>();
+    trackers().forEach(peer -> byPeer.put(peer.cluster(), peer.listedSettings()));
+    return byPeer;
   }
 
   @Override

@@ -6,12 +6,15 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi;
+import org.mesohub.grpc.wire.ColumnCodec;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.station.Description;
+import org.mesohub.observation.station.ImpliedZones;
 import org.mesohub.observation.station.Period;
 import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.proto.v1.DayInfo;
@@ -51,7 +54,7 @@ public final class ListCodec {
     Period recorded = Period.always(description.withPositionOf(recorded(station, description)));
     return new NodeApi.StationInfo(
         new StationKey(network, id),
-        description,
+        description.with(impliedZones(station)),
         station.getFirstUs(),
         station.getLastUs(),
         Math.max(0, station.getRows()),
@@ -71,7 +74,12 @@ public final class ListCodec {
         new NodeApi.ListedPlace(recorded.latitude(), recorded.longitude(), recorded.elevation()),
         station.hasHistory()
             ? PeerEditCodec.read(station.getHistory(), new StationKey(network, id))
-            : recorded.isBlank() ? RecordHistory.NONE : RecordHistory.of(recorded.description()));
+            : recorded.isBlank() ? RecordHistory.NONE : RecordHistory.of(recorded.description()),
+        Set.copyOf(ColumnCodec.read(station.getHeldList())));
+  }
+
+  public static ImpliedZones impliedZones(StationInfo station) {
+    return new ImpliedZones(station.getFileZone(), station.getSiteZone());
   }
 
   /** The position from the station's records, which is absent if it is the listed one. */

@@ -57,6 +57,11 @@ record MonitoredStore(
   }
 
   @Override
+  public long settingsVersion() {
+    return directory.settingsVersion();
+  }
+
+  @Override
   public NodeApi node() {
     return peers.get().clientApi();
   }

@@ -52,6 +52,7 @@ import org.mesohub.query.local.Pins;
 import org.mesohub.query.local.Preparer;
 import org.mesohub.query.local.Retrieval;
 import org.mesohub.query.local.StationDirectory;
+import org.mesohub.query.local.StationSettingsView;
 import org.mesohub.query.local.StoredColumns;
 import org.mesohub.query.monitor.StationMonitor;
 import org.mesohub.storage.placement.Members;
@@ -155,6 +156,13 @@ final class NodeServices {
     tokens.follow(catalogue, names);
     FederationModule federation = federation(engine, local, maintenance.upkeep, cluster);
     peers = federation;
+    engine.directory.follow(
+        new StationSettingsView(
+            settings,
+            remembered.records(),
+            () -> catalogue.state().edits().ledger().renames(),
+            names,
+            () -> federation.api().listedSettings()));
     if (cluster != null && config.cluster().followerReads()) {
       cluster.reads.start(federation::isAlone); // only the leader is sure to reach peers
     }

@@ -30,6 +30,7 @@ import org.mesohub.api.PutSession;
 import org.mesohub.api.Reach;
 import org.mesohub.api.SplitRead;
 import org.mesohub.api.StationEdits;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Disclosure;
@@ -73,7 +74,16 @@ public record DisclosedNode(
               List.of(network, one.variables()),
               absent -> one.variables().stream().filter(disclosure::shows).toList());
       RecordHistory history = disclosure.history(one.history());
-      boolean isSame = ids.size() == one.variables().size() && history.equals(one.history());
+      Set<Column> held =
+          one.held().isEmpty()
+              ? one.held()
+              : one.held().stream()
+                  .filter(column -> disclosure.shows(column.variable()))
+                  .collect(Collectors.toSet());
+      boolean isSame =
+          ids.size() == one.variables().size()
+              && held.size() == one.held().size()
+              && history.equals(one.history());
       isChanged |= !isSame;
       shown.add(
           isSame
@@ -88,7 +98,8 @@ public record DisclosedNode(
                   ids,
                   one.places(),
                   one.listed(),
-                  history));
+                  history,
+                  held));
     }
     return isChanged ? Collections.unmodifiableList(shown) : all;
   }

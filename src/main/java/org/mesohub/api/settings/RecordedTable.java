@@ -1,6 +1,9 @@
 package org.mesohub.api.settings;
 
+import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.format.FieldChanges;
 import org.mesohub.format.SensorRecord;
+import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.proto.internal.v1.StoredSensors;
 import org.mesohub.proto.v1.RememberedAnswer;
@@ -162,6 +166,38 @@ public record RecordedTable(
     ofPuts(stations).forEach(entry -> all.putAll(entry.getSettingsMap()));
     all.values().removeIf(String::isEmpty);
     return all;
+  }
+
+  /**
+   * By present id, the zone in which each station's rows were read; empty for UTC and for none. An
+   * empty id stands for the stations that are not listed.
+   */
+  Map<String, String> localZones() {
+    String shared = "";
+    var own = new HashMap<String, String>();
+    answer.getZonesMap().forEach((id, zone) -> own.put(current.apply(id), zone));
+    for (StoredSensors.Entry entry : stored.getEntriesList()) {
+      if (!entry.hasChange() && entry.containsSettings("zone")) {
+        String zone = entry.getSettingsOrThrow("zone").replaceFirst("^[^:=]*[:=]", "").strip();
+        shared = entry.getStationsCount() == 0 ? zone : shared;
+        entry.getStationsList().forEach(id -> own.put(current.apply(id), zone));
+      }
+    }
+    for (String id : stored.getStationsList()) {
+      own.putIfAbsent(current.apply(id), shared);
+    }
+    if (isFull() || stored.getHasUnlisted()) {
+      own.putIfAbsent("", shared);
+    }
+    own.replaceAll(
+        (id, name) ->
+            name.isEmpty()
+                ? ""
+                : TimeExpression.zone(name)
+                    .filter(zone -> !zone.normalized().equals(ZoneOffset.UTC))
+                    .map(ZoneId::getId)
+                    .orElse(""));
+    return own;
   }
 
   /** The readings in which stations differ from the network, for all times. */

@@ -2,6 +2,7 @@ package org.mesohub.api.settings;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,6 +32,7 @@ import org.mesohub.observation.FieldMeaning;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.Notice;
+import org.mesohub.observation.station.ImpliedZones;
 import org.mesohub.proto.internal.v1.StoredSensors;
 import org.mesohub.proto.v1.RememberedAnswer;
 import org.mesohub.storage.catalog.Registers;
@@ -243,6 +245,33 @@ public final class SensorStore implements SensorRecords {
       }
     }
     return columns;
+  }
+
+  /**
+   * By station, the local zone in which its files were read. If a table has more stations than it
+   * lists, an empty id stands for the unlisted ones of its network, and an empty zone for none.
+   */
+  public Map<StationKey, String> fileZones() {
+    var zones = new HashMap<StationKey, String>();
+    for (RecordedTable table : tables()) {
+      String network = network(table);
+      table
+          .localZones()
+          .forEach(
+              (id, zone) ->
+                  new StationKey(network, id)
+                      .forms()
+                      .forEach(form -> zones.merge(form, zone, ImpliedZones::either)));
+    }
+    Set<String> open =
+        zones.entrySet().stream()
+            .filter(one -> one.getKey().station().isEmpty() && !one.getValue().isEmpty())
+            .map(one -> one.getKey().network())
+            .collect(Collectors.toSet());
+    zones
+        .entrySet()
+        .removeIf(one -> one.getValue().isEmpty() && !open.contains(one.getKey().network()));
+    return zones;
   }
 
   private StationKey present(String network, String station) {

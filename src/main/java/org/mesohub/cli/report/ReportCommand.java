@@ -34,7 +34,7 @@ import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.weather.report.Report;
 import org.mesohub.weather.report.ReportJson;
 import org.mesohub.weather.report.ReportRequest;
-import org.mesohub.weather.statistics.index.IndexRequest;
+import org.mesohub.weather.statistics.StationZones;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -88,7 +88,7 @@ public final class ReportCommand extends ClientCommand {
   String maxMissing = "";
 
   @Mixin UnitsOption units = new UnitsOption(UnitsOption.Choice.SYSTEM, "metric");
-  @Mixin ZoneOption zone = new ZoneOption(ZoneOption.Use.EACH, IndexRequest.DEFAULT_ZONE);
+  @Mixin ZoneOption zone = new ZoneOption(ZoneOption.Use.EACH, StationZones.OWN);
   @Mixin OutputOption output = new OutputOption(Formats.REPORT);
   @Mixin StaleOption stale = new StaleOption();
   @Mixin ScopeOption scope = new ScopeOption();

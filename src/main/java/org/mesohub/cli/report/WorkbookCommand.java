@@ -17,7 +17,7 @@ import org.mesohub.cli.option.ZoneOption;
 import org.mesohub.cli.terminal.ExitCode;
 import org.mesohub.proto.v1.ReportServiceGrpcClient;
 import org.mesohub.proto.v1.WorkbookRequest;
-import org.mesohub.weather.statistics.index.IndexRequest;
+import org.mesohub.weather.statistics.StationZones;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 public final class WorkbookCommand extends ClientCommand {
   @Mixin StationOptions selected = new StationOptions();
   @Mixin UnitsOption units = new UnitsOption(UnitsOption.Choice.SYSTEM, "metric");
-  @Mixin ZoneOption zone = new ZoneOption(ZoneOption.Use.EACH, IndexRequest.DEFAULT_ZONE);
+  @Mixin ZoneOption zone = new ZoneOption(ZoneOption.Use.EACH, StationZones.OWN);
   @Mixin OutputOption output = new OutputOption(Formats.WORKBOOK);
   @Mixin ScopeOption scope = new ScopeOption();
   @Mixin StaleOption stale = new StaleOption();

@@ -27,7 +27,6 @@ import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.StationPositions;
 import org.mesohub.storage.scan.StationTimeline;
 import org.mesohub.weather.statistics.StationZones;
-import org.mesohub.weather.statistics.index.IndexRequest;
 
 /**
  * The records of a station, and what its rows say.
@@ -101,9 +100,9 @@ record KnownStation(StationKey key, RecordHistory history, StationInfo listed) {
         history.withAll(edits), hasRows() ? ListCodec.station(listed).places() : List.of());
   }
 
-  /** The zone of its reports at a time: the recorded one, else that of its longitude, else UTC. */
+  /** The zone of its days at a time. */
   ZoneId zoneAt(long timeMicros) {
-    return zoneOf(IndexRequest.DEFAULT_ZONE, timeMicros);
+    return zoneOf(StationZones.OWN, timeMicros);
   }
 
   /** Its zone by the option {@code --zone} at the first bound of a period, or else now. */
@@ -123,7 +122,9 @@ record KnownStation(StationKey key, RecordHistory history, StationInfo listed) {
     StationTimeline timeline =
         StationTimeline.of(
             history,
-            hasRows() ? ListCodec.station(listed).description() : history.listedAt(timeMicros),
+            hasRows()
+                ? ListCodec.station(listed).description()
+                : history.listedAt(timeMicros).with(ListCodec.impliedZones(listed)),
             positions(List.of()).places());
     return StationZones.of(option, key, timeline.at(timeMicros));
   }

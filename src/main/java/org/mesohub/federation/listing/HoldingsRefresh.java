@@ -194,7 +194,11 @@ public final class HoldingsRefresh {
                 lists
                     .workers()
                     .executeBlocking(
-                        () -> before.with(stations.result(), days.result(), owned), false))
+                        () -> {
+                          peer.rememberSettings(stations.result());
+                          return before.with(stations.result(), days.result(), owned);
+                        },
+                        false))
         .map(
             listed -> {
               progress.stations = listed.stations().values().stream().mapToLong(Set::size).sum();

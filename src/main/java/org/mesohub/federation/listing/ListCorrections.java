@@ -222,7 +222,8 @@ public record ListCorrections(
         lastMicros == null ? List.of() : station.variables(),
         station.places(),
         station.listed(),
-        station.history());
+        station.history(),
+        station.held());
   }
 
   private static boolean isCorrectable(Listed<?> list) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
@@ -21,6 +22,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Description;
 import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.ImpliedZones;
 import org.mesohub.observation.station.Period;
 import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.observation.station.Renames;
@@ -74,7 +76,11 @@ public record StationListing(
   private StationInfo accepted(StationInfo station) {
     StationKey key = station.key();
     return owned.test(key.network())
-        ? with(station, station.keys().skip(1).findFirst().orElse(key), RecordHistory.NONE)
+        ? with(
+            station,
+            station.keys().skip(1).findFirst().orElse(key),
+            station.description().with(ImpliedZones.NONE),
+            RecordHistory.NONE)
         : station;
   }
 
@@ -107,9 +113,14 @@ public record StationListing(
   }
 
   private static StationInfo with(StationInfo one, StationKey key, RecordHistory history) {
+    return with(one, key, one.description(), history);
+  }
+
+  private static StationInfo with(
+      StationInfo one, StationKey key, Description description, RecordHistory history) {
     return new StationInfo(
         key,
-        one.description(),
+        description,
         one.firstMicros(),
         one.lastMicros(),
         one.rows(),
@@ -117,13 +128,14 @@ public record StationListing(
         one.variables(),
         one.places(),
         one.listed(),
-        history);
+        history,
+        one.held());
   }
 
   /** A station's history, rebuilt from its description if the peer omitted it as redundant. */
   private static RecordHistory history(StationInfo one) {
     return one.history().equals(RecordHistory.NONE) && !one.source().isEmpty()
-        ? RecordHistory.of(one.description())
+        ? RecordHistory.of(one.description().with(ImpliedZones.NONE))
         : one.history();
   }
 
@@ -171,7 +183,8 @@ public record StationListing(
         new StationPositions(history, places)
             .listedAt(
                 System.currentTimeMillis() * 1_000,
-                description.withPositionOf((moved ? primary : positioned).description())),
+                description.withPositionOf((moved ? primary : positioned).description()))
+            .with(one.description().implied().and(other.description().implied())),
         one.rows() == 0
             ? other.firstMicros()
             : other.rows() == 0
@@ -189,7 +202,9 @@ public record StationListing(
             .toList(),
         places,
         primary.listed().latitude().isEmpty() ? secondary.listed() : primary.listed(),
-        history);
+        history,
+        Stream.concat(one.held().stream(), other.held().stream())
+            .collect(Collectors.toUnmodifiableSet()));
   }
 
   @Override

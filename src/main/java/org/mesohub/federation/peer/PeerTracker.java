@@ -25,6 +25,8 @@ import org.mesohub.api.FederationApi.Reachable;
 import org.mesohub.api.FederationApi.Seen;
 import org.mesohub.api.FederationApi.Told;
 import org.mesohub.api.KnownHoldings;
+import org.mesohub.api.Listed;
+import org.mesohub.api.ListedSettings;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.routing.About;
 import org.mesohub.api.routing.Choice;
@@ -117,6 +119,7 @@ public final class PeerTracker {
           .completeOnTimeout(false, SILENCE_MAX.toNanos(), TimeUnit.NANOSECONDS);
   private volatile PeerHoldings remembered = PeerHoldings.UNKNOWN;
   private volatile List<NodeApi.StationInfo> stations = List.of();
+  private volatile ListedSettings listedSettings = ListedSettings.NONE;
   private volatile boolean contacted;
   private volatile boolean negotiated;
   private volatile boolean incompatible;
@@ -431,6 +434,15 @@ public final class PeerTracker {
   /** The last station list of the peer and the clusters behind it; empty if it is too large. */
   public List<NodeApi.StationInfo> stations() {
     return stations;
+  }
+
+  public ListedSettings listedSettings() {
+    return listedSettings;
+  }
+
+  /** Takes the settings of a station list; one call at a time, in time proportional to the list. */
+  public void rememberSettings(Listed<NodeApi.StationInfo> list) {
+    listedSettings = listedSettings.with(list);
   }
 
   public synchronized void onListed(PeerHoldings listed, List<NodeApi.StationInfo> list) {

@@ -195,6 +195,9 @@ public final class ResponseCodec {
         .setNetworkName(station.networkName())
         .setStatus(station.status())
         .setTimeZone(station.timeZone())
+        .setFileZone(station.description().implied().ofFiles())
+        .setSiteZone(station.description().implied().ofSite())
+        .addAllHeld(station.held().stream().sorted().map(ColumnCodec::identity).toList())
         .setSource(station.source())
         .addAllVariables(station.variables())
         .build();

@@ -33,7 +33,7 @@ import org.mesohub.storage.scan.AnswerSources.Source;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.support.concurrent.WorkerPools;
-import org.mesohub.weather.statistics.RequestZone;
+import org.mesohub.weather.statistics.StationZones;
 
 /** Serves {@code /plot.png}: the meteogram of a station as an image with a stable URL. */
 public final class PlotRoute {
@@ -160,8 +160,8 @@ public final class PlotRoute {
 
   private static SeriesRequest parse(Exchange exchange, StationSelector named, Site site) {
     Params params = exchange.params();
-    double longitude = site.hasPosition() ? Double.parseDouble(site.longitude()) : Double.NaN;
-    ZoneId zone = RequestZone.ofStation(params.get("zone"), site.key(), site.timeZone(), longitude);
+    String option = params.get("zone").isEmpty() ? StationZones.OWN : params.get("zone");
+    ZoneId zone = StationZones.of(option, site.key(), site).normalized();
     return SeriesRequest.parse(params, exchange.nowMicros(), Set.of("width"), named, zone);
   }
 

@@ -13,10 +13,12 @@ import org.mesohub.http.wire.erddap.Dataset;
 import org.mesohub.http.wire.pages.FieldVariables;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.station.Located;
 import org.mesohub.observation.station.Period;
 import org.mesohub.observation.station.SearchFold;
 import org.mesohub.observation.station.SearchWords;
 import org.mesohub.storage.scan.StationTimeline;
+import org.mesohub.weather.statistics.StationZones;
 import org.mesohub.weather.statistics.index.BasePeriod;
 
 /**
@@ -119,6 +121,7 @@ final class StationLookup {
             .put("longitude", number(site.longitude()))
             .put("elevation", number(site.elevation()))
             .put("zone", site.timeZone())
+            .mergeIn(days(site.key(), site))
             .put("first", reported ? Math.floorDiv(site.firstMicros(), 1_000_000) : null)
             .put("last", reported ? Math.floorDiv(site.lastMicros() + 999_999, 1_000_000) : null)
             .put("variables", new JsonArray(site.variables()))
@@ -132,9 +135,23 @@ final class StationLookup {
     }
     List<Period> sitings = site.timeline().sitings();
     if (sitings.size() > 1) {
-      json.put("sitings", new JsonArray(sitings.stream().map(StationLookup::describe).toList()));
+      json.put(
+          "sitings",
+          new JsonArray(
+              sitings.stream()
+                  .map(siting -> describe(siting).mergeIn(days(site.key(), siting)))
+                  .toList()));
     }
     return json;
+  }
+
+  /** The zone of a station's days. */
+  private static JsonObject days(StationKey key, Located site) {
+    return JsonObject.of(
+        "dayZone",
+        StationZones.of(StationZones.OWN, key, site).getId(),
+        "solar",
+        StationZones.isSolar(site));
   }
 
   private static JsonObject describe(Period siting) {

@@ -334,9 +334,13 @@ public final class LocalNode implements NodeApi {
   public Future<Version> version() {
     return translated(
         parts.retrieval.glance(
-            state ->
-                new Version(
-                    state.runsEpoch() + parts.damage.generation(), lists(state), state.commit())));
+            state -> {
+              long settings = parts.stations.settingsVersion();
+              return new Version(
+                  state.runsEpoch() + parts.damage.generation() + settings,
+                  settings == 0 ? lists(state) : List.of(lists(state), settings),
+                  state.commit());
+            }));
   }
 
   /** An empty list without any. */

@@ -14,8 +14,10 @@ import org.mesohub.observation.TimeExpression;
  * The metadata of a station: one text for each {@link Field}, empty where it is unknown. Immutable.
  * Every other station type embeds it, so a new field needs only its constant, the list readers and
  * the codecs, whose switches do not compile without it.
+ *
+ * @param implied those of a listed station; none in records and edits
  */
-public record Description(List<String> texts) {
+public record Description(List<String> texts, ImpliedZones implied) {
   /** Append new fields: {@link Description#of} depends on the order. */
   public enum Field {
     LATITUDE,
@@ -41,7 +43,7 @@ public record Description(List<String> texts) {
   public static final Description NONE = of();
 
   public static Description from(Function<Field, String> text) {
-    return new Description(FIELDS.stream().map(text).toList());
+    return new Description(FIELDS.stream().map(text).toList(), ImpliedZones.NONE);
   }
 
   /** The leading fields in the order of {@link Field}; the others are unknown. */
@@ -53,18 +55,32 @@ public record Description(List<String> texts) {
     return texts.get(field.ordinal());
   }
 
+  public Description with(ImpliedZones zones) {
+    return zones.equals(implied) ? this : new Description(texts, zones);
+  }
+
+  /** For hashes, which stay the same for a description without implied zones. */
+  @Override
+  public String toString() {
+    return "Description[texts="
+        + texts
+        + (implied.equals(ImpliedZones.NONE) ? "" : ", " + implied)
+        + "]";
+  }
+
   /** Fills the unknown fields from another description. */
   public Description orElse(Description other) {
     return equals(NONE) || equals(other)
         ? other
-        : from(field -> get(field).isEmpty() ? other.get(field) : get(field));
+        : from(field -> get(field).isEmpty() ? other.get(field) : get(field))
+            .with(implied.and(other.implied));
   }
 
   /** Replaces all coordinates with those of another description, known or not. */
   public Description withPositionOf(Description other) {
     return equals(other)
         ? this
-        : from(field -> field.isCoordinate() ? other.get(field) : get(field));
+        : from(field -> field.isCoordinate() ? other.get(field) : get(field)).with(implied);
   }
 
   /**

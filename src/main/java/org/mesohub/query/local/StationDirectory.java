@@ -15,6 +15,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -81,6 +82,7 @@ public final class StationDirectory {
   private final Cache<Origin, List<StationInfo>> lists =
       Caffeine.newBuilder().maximumSize(1).weakValues().executor(Runnable::run).build();
 
+  private volatile Supplier<StationSettings> settings = () -> StationSettings.NONE;
   private volatile @Nullable Listing last;
   private volatile long listBytes;
 
@@ -111,22 +113,23 @@ public final class StationDirectory {
   private record Listing(
       Origin origin, long commit, Map<Day, DayEntry> days, List<StationInfo> stations) {
     /** Whether a state differs from the listed one at most in how its rows are stored. */
-    boolean hasRowsOf(CatalogueState state) {
-      Origin other = Origin.of(state);
+    boolean hasRowsOf(CatalogueState state, Origin other) {
       return origin.equals(other)
           || (commit == state.commit()
-              && origin.equals(new Origin(origin.days, other.tombstones, other.pages, other.edits))
+              && origin.equals(
+                  new Origin(
+                      origin.days, other.tombstones, other.pages, other.edits, other.settings))
               && days.size() == state.days().size()
               && days.entrySet().stream()
                   .allMatch(day -> isSame(day.getValue(), state.days().get(day.getKey()))));
     }
 
     /** Whether a state has all listed stations: since the list, rows were at most added. */
-    boolean isPartOf(CatalogueState state) {
-      Origin other = Origin.of(state);
+    boolean isPartOf(CatalogueState state, Origin other) {
       // Retention removes the earliest days first.
       return commit <= state.commit()
-          && origin.equals(new Origin(origin.days, other.tombstones, other.pages, other.edits))
+          && origin.equals(
+              new Origin(origin.days, other.tombstones, other.pages, other.edits, other.settings))
           && days.keySet().stream().limit(1).allMatch(state.days()::containsKey);
     }
 
@@ -136,11 +139,7 @@ public final class StationDirectory {
   }
 
   /** What a list is made of, compared by identity: a new state shares what did not change. */
-  record Origin(Object days, Object tombstones, Object pages, Object edits) {
-    static Origin of(CatalogueState state) {
-      return new Origin(
-          state.days(), state.tombstones(), state.stationPages(), state.edits().batches());
-    }
+  record Origin(Object days, Object tombstones, Object pages, Object edits, Object settings) {
 
     @Override
     public boolean equals(Object other) {
@@ -148,7 +147,8 @@ public final class StationDirectory {
           && days == origin.days
           && tombstones == origin.tombstones
           && pages == origin.pages
-          && edits == origin.edits;
+          && edits == origin.edits
+          && settings == origin.settings;
     }
 
     @Override
@@ -174,6 +174,25 @@ public final class StationDirectory {
             IdleThreads.pool(Runtime.getRuntime().availableProcessors(), "mesohub-stations"),
             saved,
             STATIONS_MAX);
+  }
+
+  /** Sets the source of the zones and held columns that stations are listed with. */
+  public void follow(Supplier<StationSettings> source) {
+    settings = source;
+  }
+
+  /** See {@link StationSettings#version}. */
+  public long settingsVersion() {
+    return settings.get().version();
+  }
+
+  Origin origin(CatalogueState state) {
+    return new Origin(
+        state.days(),
+        state.tombstones(),
+        state.stationPages(),
+        state.edits().batches(),
+        settings.get());
   }
 
   /** The stations that have rows, under their stored ids. */
@@ -222,7 +241,7 @@ public final class StationDirectory {
       return read(state, state.commit(), selection);
     }
     if (!selection.equals(Selection.ALL)) {
-      Origin origin = Origin.of(state);
+      Origin origin = origin(state);
       selected
           .asMap()
           .keySet()
@@ -231,7 +250,9 @@ public final class StationDirectory {
     }
     // Compacting an archive takes many steps, and changes only the numbers of row versions.
     Listing known = last;
-    return known != null && state.rows() >= StationPreparation.ROWS_MIN && known.hasRowsOf(state)
+    return known != null
+            && state.rows() >= StationPreparation.ROWS_MIN
+            && known.hasRowsOf(state, origin(state))
         ? known.stations
         : refresh(state);
   }
@@ -245,7 +266,7 @@ public final class StationDirectory {
   /** See {@code NodeApi.knownStations}. Does not block. */
   public List<StationInfo> known(CatalogueState state, Selection selection) {
     Listing known = last;
-    return known != null && known.isPartOf(state)
+    return known != null && known.isPartOf(state, origin(state))
         ? SortedStations.find(known.stations, selection)
         : List.of();
   }
@@ -263,7 +284,7 @@ public final class StationDirectory {
 
   /** All stations, with the numbers of row versions of this very state; blocks. */
   List<StationInfo> refresh(CatalogueState state) {
-    Origin origin = Origin.of(state);
+    Origin origin = origin(state);
     List<StationInfo> stations = lists.get(origin, same -> readMany(state, Selection.ALL));
     last = new Listing(origin, state.commit(), state.days(), stations);
     return stations;
@@ -361,6 +382,7 @@ public final class StationDirectory {
     DescribedStations latest = register.described(state);
     DescribedStations described = commit < state.edits().commit() ? latest.asOf(commit) : latest;
     long now = StationRegister.now(state);
+    StationSettings added = settings.get();
     NetworkSpellings rows = NetworkSpellings.ofRows(state);
     // Rows in any spelling decide whether a described station has rows.
 
@@ -397,7 +419,7 @@ public final class StationDirectory {
     seen.forEach(
         (key, summary) -> {
           if (meant.covers(key)) {
-            add.accept(info(key, summary, described, now, names));
+            add.accept(info(key, summary, described, added, now, names));
           }
         });
     for (StationKey listed : described.keys()) {
@@ -407,7 +429,7 @@ public final class StationDirectory {
           && !seen.containsKey(key)
           && described.matches(listed.network(), rows).stream()
               .noneMatch(network -> seen.containsKey(new StationKey(network, key.station())))) {
-        add.accept(info(key, NOT_SEEN, described, now, names));
+        add.accept(info(key, NOT_SEEN, described, added, now, names));
       }
     }
     if (selection.equals(Selection.ALL) && commit == state.commit()) {
@@ -442,6 +464,7 @@ public final class StationDirectory {
       StationKey key,
       StationSummary rows,
       DescribedStations described,
+      StationSettings settings,
       long nowMicros,
       Map<List<String>, List<String>> names) {
     RecordHistory history = described.history(key);
@@ -453,7 +476,8 @@ public final class StationDirectory {
     return new StationInfo(
         key,
         new StationPositions(history, rows.places())
-            .listedAt(nowMicros, observed.orElse(list.description())),
+            .listedAt(nowMicros, observed.orElse(list.description()))
+            .with(settings.zones(key)),
         rows.firstMicros(),
         rows.lastMicros(),
         rows.rows(),
@@ -461,7 +485,8 @@ public final class StationDirectory {
         names.computeIfAbsent(rows.variables(), StationDirectory::withPlainNames),
         rows.places(),
         new ListedPlace(list.latitude(), list.longitude(), list.elevation()),
-        history);
+        history,
+        settings.held(key));
   }
 
   /** Adds the variables under whose plain names a query finds the others. */

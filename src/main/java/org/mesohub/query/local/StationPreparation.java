@@ -51,7 +51,7 @@ public final class StationPreparation implements Preparer.Step {
   public boolean isDue(CatalogueState at) {
     return !hasTooManyStations
         && nanos.getAsLong() - notBeforeNanos >= 0
-        && !StationDirectory.Origin.of(at).equals(done)
+        && !directory.origin(at).equals(done)
         && at.rows() >= ROWS_MIN;
   }
 
@@ -99,6 +99,6 @@ public final class StationPreparation implements Preparer.Step {
     }
     long end = nanos.getAsLong();
     notBeforeNanos = end + Math.max(pause.toNanos(), PAUSE_FACTOR * (end - start));
-    done = StationDirectory.Origin.of(at);
+    done = directory.origin(at);
   }
 }

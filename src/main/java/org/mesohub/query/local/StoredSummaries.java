@@ -16,7 +16,6 @@ import org.mesohub.weather.statistics.StationFacts;
 import org.mesohub.weather.statistics.StationZones;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Subject;
-import org.mesohub.weather.statistics.index.IndexRequest;
 
 /**
  * The daily summaries of a node.
@@ -26,11 +25,10 @@ import org.mesohub.weather.statistics.index.IndexRequest;
 public record StoredSummaries(
     StationDirectory directory, StationPreparation listing, String release)
     implements DaySummaries {
-  /** What indices and reports read, then what statistics read in their own default zone. */
+  /** What indices and reports read, then what statistics read. */
   private static final List<Recipe> DEFAULTS =
       Stream.of(
               DayRecipes.of(
-                  IndexRequest.DEFAULT_ZONE,
                   List.of(),
                   "air_temperature.max",
                   "air_temperature.min",
@@ -40,8 +38,8 @@ public record StoredSummaries(
                   "wind_speed_of_gust.max",
                   "peak_wind_speed.max",
                   "thickness_of_snowfall_amount"),
-              DayRecipes.of("", List.of(), "air_temperature", "daily_temperature"),
-              DayRecipes.of("", List.of("mean"), "air_temperature"))
+              DayRecipes.of(List.of(), "air_temperature", "daily_temperature"),
+              DayRecipes.of(List.of("mean"), "air_temperature"))
           .flatMap(List::stream)
           .toList();
 

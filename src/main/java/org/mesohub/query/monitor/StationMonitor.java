@@ -77,6 +77,9 @@ public final class StationMonitor implements Overviews, AutoCloseable {
 
     FederationApi federation();
 
+    /** Changes whenever settings change the zones that stations are listed with. */
+    long settingsVersion();
+
     /** The archived copies that are not among some networks. */
     default Set<String> hiddenCopies(Set<String> named) {
       return Set.of();
@@ -487,6 +490,7 @@ public final class StationMonitor implements Overviews, AutoCloseable {
       tracker.clear(); // an untracked network may fit now
     }
     updatedCommit = at.commit();
+    tracker.followSettings(store.settingsVersion());
     var limited =
         new PinnedReads(
             snapshot.state(),

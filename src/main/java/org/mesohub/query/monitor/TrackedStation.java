@@ -1,5 +1,6 @@
 package org.mesohub.query.monitor;
 
+import java.time.ZoneId;
 import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -35,14 +36,16 @@ final class TrackedStation {
   /** Why some of its rows could not be read; empty if all could. */
   private String failure = "";
 
-  private String recordedZone;
+  /** Whether the listing has changed since the zone of {@link #today} was chosen. */
+  private boolean isRelisted;
+
   private long changed;
   private long revised;
   private @Nullable Status status;
 
   TrackedStation(Listing listing, long nowMicros, long version) {
     this.listing = listing;
-    this.recordedZone = listing.recordedZoneAt(nowMicros);
+
     this.today = new Today(listing.zoneAt(nowMicros), nowMicros);
     revise(version);
   }
@@ -87,15 +90,20 @@ final class TrackedStation {
       today.invalidate(Today.Part.RAIN);
     }
     listing = next;
+    isRelisted = true;
     status = null;
   }
 
   /** Starts another day at midnight, or if the zone has changed. */
   void turnDay(long nowMicros) {
-    String recorded = listing.recordedZoneAt(nowMicros);
-    if (!today.range().contains(nowMicros) || !recorded.equals(recordedZone)) {
-      recordedZone = recorded;
-      today = new Today(listing.zoneAt(nowMicros), nowMicros);
+    boolean isOver = !today.range().contains(nowMicros);
+    if (!isOver && !isRelisted && listing.history().periods().size() == 1) {
+      return;
+    }
+    isRelisted = false;
+    ZoneId zone = listing.zoneAt(nowMicros);
+    if (isOver || !zone.equals(today.zone())) {
+      today = new Today(zone, nowMicros);
       status = null;
     }
   }

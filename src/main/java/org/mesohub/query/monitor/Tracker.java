@@ -49,6 +49,8 @@ final class Tracker {
   private volatile Set<String> ignored = Set.of();
   private long horizonMicros;
   private long version;
+  private long listedSettings;
+  private boolean isListOutdated;
 
   Tracker(ExecutorService workers) {
     this.workers = workers;
@@ -70,6 +72,7 @@ final class Tracker {
     new TrackReads(snapshot, tracks.values(), workers, nowMicros).refresh(lostUntil);
     horizonMicros = Horizon.at(nowMicros);
     basis = state;
+    isListOutdated = false;
     var values = new Current.Factory();
     return new Board(
         tracks.values().stream().map(track -> track.status(values)).toList(),
@@ -99,6 +102,12 @@ final class Tracker {
       }
       return false;
     }
+  }
+
+  /** Makes the next update list all stations again, unless it has done so for this version. */
+  void followSettings(long settingsVersion) {
+    isListOutdated |= settingsVersion != listedSettings;
+    listedSettings = settingsVersion;
   }
 
   /** Frees the state; the next update reads everything. */
@@ -141,7 +150,8 @@ final class Tracker {
   private void follow(CatalogueState before, PinnedReads snapshot, long nowMicros) {
     CatalogueState state = snapshot.state();
     boolean edited = before.edits().commit() != state.edits().commit();
-    if (!before.stationPages().equals(state.stationPages())
+    if (isListOutdated
+        || !before.stationPages().equals(state.stationPages())
         || (edited && !records(before).equals(records(state)))) {
       forgetRenamed(before.edits().ledger().renames(), state.edits().ledger().renames());
       relist(snapshot, nowMicros);

@@ -68,6 +68,7 @@ public record CheckReads(Source source, Query options) implements Observations {
     daily.selection = select(Selection.ALL, stations, TimeRange.ALL);
     daily.from = range.firstDay().toString();
     daily.to = Day.of(range.toMicros()).toString();
+    daily.zone = "UTC";
     daily.variables = List.of(Subject.PRECIPITATION);
     daily.statistics = List.of("sum", "doubt", "doubt_first", "doubt_last");
     daily.units = "metric";

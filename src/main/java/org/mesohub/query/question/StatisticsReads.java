@@ -82,7 +82,7 @@ record StatisticsReads(
     if (!request.needsStations()) {
       return withSchedules(context, request, rows);
     }
-    return SelectedStations.of(context, rows, request.query().asOfCommit())
+    return listed(context, rows, request.query().asOfCommit(), TimeRange.ALL)
         .map(
             listed -> {
               List<StationFacts> facts = facts(request, listed).toList();
@@ -109,9 +109,7 @@ record StatisticsReads(
                 || (readsCounters && hasCounterZone(one));
     Function<ReadContext, Future<StatisticsReads>> list =
         view ->
-            SelectedStations.of(view, rows, commit, range)
-                // The read of the rows reports damage within the range.
-                .recover(e -> SelectedStations.of(view.skippingDamage(), rows, commit, range))
+            listed(view, rows, commit, range)
                 .map(
                     all ->
                         new StatisticsReads(
@@ -128,13 +126,20 @@ record StatisticsReads(
                                 || (readsRain && !GaugeRecord.of(one).isEmpty()))
                 ? list.apply(context.local())
                 : Future.succeededFuture(
-                    new StatisticsReads(context, request, List.of(), described(histories)));
+                    new StatisticsReads(context, request, List.of(), List.of()));
     return (commit == 0 ? context.asksPeers(rows.withRange(range)) : Future.succeededFuture(false))
         .compose(
             asks ->
                 asks
                     ? list.apply(context.tentative(ReadCode.NO_INTERVALS))
                     : histories(context, rows, commit).compose(own));
+  }
+
+  /** Skips lost chunks: the read of the rows reports those that concern it. */
+  private static Future<List<SelectedStations.Entry>> listed(
+      ReadContext context, Selection rows, long commit, TimeRange range) {
+    return SelectedStations.of(context, rows, commit, range)
+        .recover(e -> SelectedStations.of(context.skippingDamage(), rows, commit, range));
   }
 
   /** None for a node without station records. */
@@ -150,12 +155,6 @@ record StatisticsReads(
                     : Future.failedFuture(e));
   }
 
-  private static List<Assumptions.Station> described(Map<StationKey, RecordHistory> histories) {
-    return histories.entrySet().stream()
-        .map(one -> new Assumptions.Station(one.getKey(), one.getValue(), List.of()))
-        .toList();
-  }
-
   private static List<Assumptions.Station> described(List<SelectedStations.Entry> listed) {
     return listed.stream()
         .map(SelectedStations.Entry::info)
@@ -164,7 +163,7 @@ record StatisticsReads(
   }
 
   static Assumptions.Station described(NodeApi.StationInfo station) {
-    return new Assumptions.Station(station.key(), station.history(), station.variables());
+    return new Assumptions.Station(station.key(), station.variables());
   }
 
   private static Stream<StationFacts> facts(

@@ -73,7 +73,8 @@ public record StationTimeline(
       Description filled =
           recorded.periods().size() == 1
               ? listed
-              : withStatus(record.description().orElse(listed), record.status());
+              : withStatus(record.description().orElse(listed), record.status())
+                  .with(listed.implied());
       append(periods, stay, filled.withPositionOf(positions.isTruncated() ? listed : position));
       append(unplaced, stay, filled.withPositionOf(record.description().orElse(position)));
     }
@@ -177,10 +178,11 @@ public record StationTimeline(
     for (Period period : selected) {
       Description site =
           Description.from(
-              field ->
-                  field.isCoordinate() || field == Field.TIME_ZONE
-                      ? period.description().get(field)
-                      : "");
+                  field ->
+                      field.isCoordinate() || field == Field.TIME_ZONE
+                          ? period.description().get(field)
+                          : "")
+              .with(period.description().implied());
       long from = period.range().fromMicros();
       int last = sitings.size() - 1;
       if (last >= 0

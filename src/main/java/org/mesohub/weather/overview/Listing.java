@@ -49,9 +49,10 @@ public record Listing(
     return history.at(timeMicros).status().equalsIgnoreCase("INACTIVE");
   }
 
-  /** The zone of the statistics of a day: the recorded one, else UTC. */
+  /** The zone of its days. */
   public ZoneId zoneAt(long timeMicros) {
-    return StationZones.recordedOrUtc(key, recordedZoneAt(timeMicros));
+    return StationZones.of(
+        StationZones.OWN, key, StationTimeline.of(history, description, places).at(timeMicros));
   }
 
   /** Empty if unknown. */

@@ -310,7 +310,7 @@ public final class OverviewTable {
         .filter(length -> length < Checked.RANGE_MICROS)
         .min()
         .ifPresent(length -> notices.add(FindingCode.CHECKS_SHORTENED.of(length / Day.MICROS)));
-    long inUtc = selected.stream().filter(row -> row.status().assumesUtc(nowMicros)).count();
+    long inUtc = selected.stream().filter(row -> row.status().assumesUtc()).count();
     if (inUtc > 0) {
       notices.add(FindingCode.TODAY_IN_UTC.of(share(inUtc)));
     }

@@ -1,5 +1,6 @@
 package org.mesohub.weather.overview;
 
+import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -8,6 +9,7 @@ import org.mesohub.observation.station.Description;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.storage.scan.StationPositions;
+import org.mesohub.weather.statistics.StationZones;
 
 /**
  * What the rows and records of a station say in one snapshot. Versions count snapshots.
@@ -56,10 +58,11 @@ public record Status(
     return recorded > 0 ? recorded : gapMicros;
   }
 
-  /** Whether it has figures of today, and no recorded zone for that day. */
-  boolean assumesUtc(long nowMicros) {
+  /** Whether it has figures of today, whose day is in UTC for lack of a zone and a position. */
+  boolean assumesUtc() {
     return !(Double.isNaN(today.min()) && Double.isNaN(today.rain()))
-        && listing.recordedZoneAt(nowMicros).isEmpty();
+        && today.zone().normalized().equals(ZoneOffset.UTC)
+        && StationZones.isUnknown(listing);
   }
 
   /**
@@ -89,14 +92,15 @@ public record Status(
   Status detached(long nowMicros) {
     Description present =
         Description.from(
-            field ->
-                switch (field) {
-                  case LATITUDE -> text(latitude());
-                  case LONGITUDE -> text(longitude());
-                  case ELEVATION -> text(elevation());
-                  case TIME_ZONE -> listing.recordedZoneAt(nowMicros);
-                  default -> listing.description().get(field);
-                });
+                field ->
+                    switch (field) {
+                      case LATITUDE -> text(latitude());
+                      case LONGITUDE -> text(longitude());
+                      case ELEVATION -> text(elevation());
+                      case TIME_ZONE -> listing.recordedZoneAt(nowMicros);
+                      default -> listing.description().get(field);
+                    })
+            .with(listing.description().implied());
     boolean moves = new StationPositions(listing.history(), listing.places()).followsMoves();
     List<Value> values =
         current.values().stream()

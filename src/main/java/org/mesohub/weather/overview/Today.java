@@ -59,7 +59,7 @@ public final class Today {
       options.selection = selection;
       options.variables = List.of(variable);
       options.statistics = statistics;
-      options.zone = StationZones.RECORDED_OR_UTC;
+      options.zone = StationZones.OWN;
       return options;
     }
   }

@@ -45,7 +45,7 @@ public final class DailyWorkbook {
   private static final String EXPLANATION =
       """
       Values|Each day's highest and lowest air temperature, and its rain with melted snow, as in the station's climate report.
-      Date|The day from midnight to midnight in %s. Daily tables keep their own days.
+      Date|The day from midnight to midnight in the time zone that is listed below for the station. Daily tables keep their own days.
       Empty cell|No value. This does not mean that the day was dry.
       *|Incomplete day: the true high or rain may be higher, and the true low lower.
       ?|Unreviewed: automatic checks suggest a faulty sensor, and nobody has looked at it yet. Doubtful: a step of the rain gauge may be rain or a fault. Suspect: somebody has flagged a value of the day as doubtful. Not checked: see the notice above.
@@ -227,12 +227,6 @@ public final class DailyWorkbook {
     return zones.isEmpty();
   }
 
-  private String zoneOfDays() {
-    return request.statistics().zone.equals(IndexRequest.DEFAULT_ZONE)
-        ? "the station's time zone; without one, in whole hours by its longitude, or else in UTC"
-        : "the time zone that is listed below for the station";
-  }
-
   /** Writes the sheet About, and returns the last bytes of the file. */
   public byte[] finish(
       AnswerSources sources, Function<String, NetworkDescription> networks, List<String> notices)
@@ -242,11 +236,7 @@ public final class DailyWorkbook {
     heading(about, new int[] {38, 110}, "Topic", "Description");
     notices.forEach(text -> note(about, "Notice", text));
     note(about, "Units", "High in %s, low in %s, rain in %s.".formatted(units.toArray()));
-    EXPLANATION
-        .formatted(zoneOfDays())
-        .lines()
-        .map(line -> line.split("\\|"))
-        .forEach(one -> note(about, one[0], one[1]));
+    EXPLANATION.lines().map(line -> line.split("\\|")).forEach(one -> note(about, one[0], one[1]));
     note(about, "Adjusted", hasAdjusted ? ADJUSTED : "");
     for (AnswerSources.Licensed terms : sources.licences()) {
       for (String id : terms.networks()) {

@@ -37,6 +37,7 @@ import org.mesohub.storage.scan.StationTimeline;
 import org.mesohub.weather.report.ClimateFigures.Period;
 import org.mesohub.weather.report.Report.Note;
 import org.mesohub.weather.report.Report.Provenance;
+import org.mesohub.weather.statistics.StationZones;
 
 /** The heading, the warnings and the notes of a report. */
 final class ReportText {
@@ -160,7 +161,7 @@ final class ReportText {
           "The %s is in progress. Its values and normals end with %s."
               .formatted(unitOfTime, DATE.format(end.minusDays(1))));
     }
-    if (climate.request.zone().isEmpty() && site().timeZone().isEmpty() && !site().hasPosition()) {
+    if (climate.request.zone().isEmpty() && StationZones.isUnknown(site())) {
       warnings.add(
           "Days are in UTC, except those of daily tables: the station has no time zone or position. Edit the station to give it one.");
     }

@@ -8,14 +8,11 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.ReadCode;
-import org.mesohub.observation.station.Period;
-import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.weather.statistics.time.Bound;
 import org.mesohub.weather.statistics.time.Every;
 import org.mesohub.weather.statistics.time.Micros;
@@ -31,7 +28,7 @@ public final class Assumptions {
    *
    * @param variables empty if they are not known
    */
-  public record Station(StationKey key, RecordHistory history, List<String> variables) {}
+  public record Station(StationKey key, List<String> variables) {}
 
   private Assumptions() {}
 
@@ -43,9 +40,7 @@ public final class Assumptions {
       StatisticsOptions options, StatisticsRequest request, List<Station> stations) {
     Timing timing = request.timing();
     var notes = new ArrayList<Notice>();
-    if (!timing.zoneStated() && dependsOnDays(timing)) {
-      stations.stream().flatMap(Assumptions::utcDays).findFirst().ifPresent(notes::add);
-    }
+
     notes.addAll(cuts(timing, ReadCode.CUT_AT_START, ReadCode.CUT_AT_END));
     if (options.variables.contains("air_temperature")
         && dependsOnDays(timing)
@@ -72,16 +67,6 @@ public final class Assumptions {
               || timing.from().kind() == Bound.Kind.DATE
               || timing.to().kind() == Bound.Kind.DATE;
     };
-  }
-
-  private static Stream<Notice> utcDays(Station station) {
-    return station.history.periods().stream()
-        .map(Period::timeZone)
-        .filter(zone -> !zone.isEmpty())
-        .filter(
-            zone ->
-                !StationZones.recordedOrUtc(station.key, zone).normalized().equals(ZoneOffset.UTC))
-        .map(zone -> ReadCode.UTC_DAYS.of(station.key, zone));
   }
 
   /** The notes on the range of indices, whose periods are computed whole. */

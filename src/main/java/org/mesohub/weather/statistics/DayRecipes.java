@@ -21,9 +21,9 @@ public final class DayRecipes {
   private DayRecipes() {}
 
   /** The recipes of some variables with default options. */
-  public static List<Recipe> of(String zone, List<String> statistics, String... variables) {
+  public static List<Recipe> of(List<String> statistics, String... variables) {
     var options = new StatisticsOptions();
-    options.zone = zone;
+
     options.statistics = statistics;
     options.variables = List.of(variables);
     return of(new StatisticsRequest(options, 0, false));
@@ -36,7 +36,8 @@ public final class DayRecipes {
       boolean isAmount = subject.kind() == Subject.Kind.AMOUNT;
       String ofValues = request.extremes(subject).isEmpty() ? "mean" : "max";
       // The blocks of amounts serve every calendar.
-      var words = new ArrayList<>(isAmount ? List.of("", "", "") : request.calendarOptions);
+      var words = new ArrayList<>(isAmount ? List.of("UTC", "", "") : request.calendarOptions);
+      words.set(0, words.get(0).isEmpty() ? StationZones.OWN : words.get(0));
       Collections.addAll(
           words,
           rows.quality().name(),

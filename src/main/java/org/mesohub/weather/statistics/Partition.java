@@ -245,7 +245,7 @@ final class Partition {
             choice.of(station, listed, longitude),
             choice.fallsBack(listed, longitude),
             known == null ? Collections.emptyNavigableMap() : known.intervals(),
-            listed.isEmpty() ? null : StationZones.recordedOrUtc(station, listed),
+            ZoneChoice.valid(listed),
             known == null ? GaugeRecord.NONE : known.gauges()),
         key ->
             request

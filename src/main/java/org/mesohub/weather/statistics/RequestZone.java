@@ -3,7 +3,6 @@ package org.mesohub.weather.statistics;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.weather.statistics.time.Bound;
@@ -40,19 +39,6 @@ public final class RequestZone {
     Bound start = from.isEmpty() ? Bound.EARLIEST : Bound.parse("from", from, nowMicros);
     Bound end = to.isEmpty() ? Bound.LATEST : Bound.parse("to", to, nowMicros);
     return new TimeRange(start.earliest(LocalTime.MIDNIGHT), end.latest(LocalTime.MIDNIGHT));
-  }
-
-  /**
-   * As {@link #parse}, for a request of one station, which may also name its zone or solar time.
-   *
-   * @param listedZone empty if unknown
-   * @param longitude NaN if unknown
-   */
-  public static ZoneId ofStation(
-      String text, StationKey station, String listedZone, double longitude) {
-    return text.isEmpty()
-        ? ZoneOffset.UTC
-        : ZoneChoice.parse(text).of(station, listedZone, longitude).normalized();
   }
 
   /** One end of a range, in microseconds since 1970. A year, month or date means its start. */

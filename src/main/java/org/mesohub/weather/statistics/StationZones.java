@@ -6,16 +6,18 @@ import java.util.function.Function;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.GaugeRecord;
+import org.mesohub.observation.station.Located;
 import org.mesohub.observation.station.Period;
 import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.StationTimeline;
 import org.mesohub.weather.statistics.time.ZoneChoice;
 
-/** Finds the zone and longitude that a station had in the range of a request. */
+/**
+ * Gives a station its days. By {@link #OWN} their zone is the recorded one, else the local zone of
+ * its files, else that of its owner's site, else that of its longitude, else UTC.
+ */
 public final class StationZones {
-  /** The option {@code zone} that chooses as {@link #recordedOrUtc} does. */
-  public static final String RECORDED_OR_UTC = "station,UTC";
 
   /** The option {@code zone} that gives each station its own days. */
   public static final String OWN = ZoneChoice.OWN;
@@ -23,7 +25,7 @@ public final class StationZones {
   /** The word in the basis of a station whose zone changed in the range. */
   public static final String ASSUMED = "zone_assumed";
 
-  private static final ZoneChoice CHOICE = ZoneChoice.parse(RECORDED_OR_UTC);
+  private static final ZoneChoice CHOICE = ZoneChoice.parse(OWN);
 
   private StationZones() {}
 
@@ -56,8 +58,7 @@ public final class StationZones {
                   period ->
                       period.hasPosition() || (choice.listed() && !period.timeZone().isEmpty()));
       if (!read.selected().isEmpty()) {
-        Function<Period, ZoneId> zones =
-            period -> choice.of(key, period.timeZone(), longitude(period));
+        Function<Period, ZoneId> zones = period -> of(choice, key, period);
         site = read.inMainZone(zones, zone -> timing.in(zone).range().intersect(rows));
         ZoneId main = zones.apply(site);
         changed =
@@ -67,7 +68,7 @@ public final class StationZones {
     }
     return new StationFacts(
         key,
-        site.timeZone(),
+        choice.named(site),
         longitude(site),
         rows.fromMicros(),
         rows.toMicros() - 1,
@@ -78,11 +79,25 @@ public final class StationZones {
   }
 
   /** The zone of a site by the option {@code zone}. Throws {@link InvalidQueryException}. */
-  public static ZoneId of(String option, StationKey key, Period site) {
-    return ZoneChoice.parse(option).of(key, site.timeZone(), longitude(site));
+  public static ZoneId of(String option, StationKey key, Located site) {
+    return of(ZoneChoice.parse(option), key, site);
   }
 
-  private static double longitude(Period site) {
+  private static ZoneId of(ZoneChoice choice, StationKey key, Located site) {
+    return choice.of(key, choice.named(site), longitude(site));
+  }
+
+  /** Whether {@link #OWN} takes the zone from the longitude. */
+  public static boolean isSolar(Located site) {
+    return CHOICE.named(site).isEmpty() && !isUnknown(site);
+  }
+
+  /** Whether {@link #OWN} gives UTC because nothing says where the station is. */
+  public static boolean isUnknown(Located site) {
+    return CHOICE.fallsBack(CHOICE.named(site), longitude(site));
+  }
+
+  private static double longitude(Located site) {
     return site.longitude().isEmpty() ? Double.NaN : Double.parseDouble(site.longitude());
   }
 }

@@ -44,8 +44,7 @@ public final class StatisticsOptions {
   @Declared(
       name = "zone",
       common = true,
-      stats = "UTC (the default), a name, an offset, station or solar.",
-      indices = "station,solar,UTC (the default), a name or an offset.")
+      help = "station (the default: each station's own days), UTC, a name, an offset or solar.")
   public String zone = "";
 
   @Declared(

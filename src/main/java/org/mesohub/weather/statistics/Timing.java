@@ -15,7 +15,6 @@ import org.mesohub.weather.statistics.time.ZoneChoice;
  * The times of a request, before a station's zone is known.
  *
  * @param fromStart whether periods count from {@code from}
- * @param zoneStated whether the request names a zone
  * @param isDailyCycle whether the whole range is divided by the hour of the day
  * @param now where the future begins; Long.MAX_VALUE to measure every period whole
  */
@@ -28,7 +27,6 @@ public record Timing(
     ZoneChoice zone,
     LocalTime dayStart,
     boolean fromStart,
-    boolean zoneStated,
     boolean isDailyCycle,
     long now) {
   private static final TimeRange NONE = new TimeRange(0, 0);
@@ -49,15 +47,14 @@ public record Timing(
     // A spreadsheet takes a bare -07:00 for a formula.
     ZoneId named = chosen instanceof ZoneOffset offset ? ZoneId.ofOffset("UTC", offset) : chosen;
     return new Periods(every, named, dayStart, range(chosen), fromStart)
-        .asRequested(zoneStated && !isFallback, now);
+        .asRequested(zone.dependsOnStation() && !isFallback, now);
   }
 
   /** The clock is rounded down, so that results can be cached. */
   Timing measuredUntil(long nowMicros) {
     long step = (every.seconds() < 3_600 ? 1 : 15) * Micros.MINUTE;
     long rounded = nowMicros - Math.floorMod(nowMicros, step);
-    return new Timing(
-        from, to, within, every, zone, dayStart, fromStart, zoneStated, isDailyCycle, rounded);
+    return new Timing(from, to, within, every, zone, dayStart, fromStart, isDailyCycle, rounded);
   }
 
   /** Contains the rows of every period in progress; empty if no period can be. */

@@ -77,7 +77,7 @@ public final class WindowTotals {
             meant.size() > 1 ? Subject.PRECIPITATION : meant.isEmpty() ? variable : meant.get(0));
     options.statistics = List.of("sum");
     options.every = "hour";
-    options.zone = StationZones.RECORDED_OR_UTC;
+    options.zone = StationZones.OWN;
     this.request = new StatisticsRequest(options, range.toMicros(), false);
     this.window = window;
     this.zones = zones;
@@ -113,7 +113,7 @@ public final class WindowTotals {
     Timing timing = request.timing();
     var periods =
         timing
-            .in(StationZones.recordedOrUtc(key, zone), timing.zone().fallsBack(zone, Double.NaN))
+            .in(timing.zone().of(key, zone, Double.NaN), timing.zone().fallsBack(zone, Double.NaN))
             .withGauges(gauges.apply(key));
     var reports = new ArrayList<Amount>();
     var counts = new HashMap<Integer, Integer>();

@@ -49,8 +49,6 @@ class StatedDefaultsIT {
       textBlock =
           """
       station=MAST&var=temp                                               |
-      station=PORT&var=temp&stat=mean                                     | utc_days
-      network=n&var=temp&stat=mean                                        | utc_days
       station=PORT&var=temp&stat=mean&every=hour                          |
       station=PORT&var=temp&stat=mean&zone=UTC                            |
       station=PORT&var=temp&stat=max&zone=station                         | reported_extremes
@@ -92,15 +90,6 @@ class StatedDefaultsIT {
     String header = http.get(url + "&station=MAST").expect(200).header("mesohub-notices");
     assertThat(CODE.matcher(header).results().map(one -> one.group(1)))
         .containsExactlyElementsOf(Stream.ofNullable(expected).toList());
-  }
-
-  @Test
-  void eachInterfaceWordsTheRemedy() {
-    assertThat(http.get("/stats.csv?station=PORT&var=temp").header("mesohub-notices"))
-        .contains("add zone=station", "\"network\":\"n\",\"station\":\"PORT\"");
-    assertThat(all.attempt("one", "stats -s PORT -v temp".split(" ")).err())
-        .contains("n/PORT has the time zone America/New_York", "add --zone station");
-    assertThat(all.attempt("one", "stats -s PORT -v temp -q".split(" ")).err()).isEmpty();
   }
 
   @Test

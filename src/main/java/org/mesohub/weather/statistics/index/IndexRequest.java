@@ -30,6 +30,7 @@ import org.mesohub.storage.scan.derived.Derived;
 import org.mesohub.weather.statistics.Assumptions;
 import org.mesohub.weather.statistics.Measure;
 import org.mesohub.weather.statistics.Stage;
+import org.mesohub.weather.statistics.StationZones;
 import org.mesohub.weather.statistics.Statistic;
 import org.mesohub.weather.statistics.StatisticsOption;
 import org.mesohub.weather.statistics.StatisticsOptions;
@@ -44,7 +45,7 @@ import org.mesohub.weather.statistics.time.Micros;
 /** A validated request for indices. */
 public final class IndexRequest {
   /** Indices are defined on local days. */
-  public static final String DEFAULT_ZONE = "station,solar,UTC";
+  public static final String DEFAULT_ZONE = StationZones.OWN;
 
   private static final long YEAR = 366 * Micros.DAY;
 
@@ -102,7 +103,7 @@ public final class IndexRequest {
   public IndexRequest(StatisticsOptions options, long nowMicros) {
     this.options = options;
     options.every = options.every.isEmpty() ? "year" : options.every;
-    options.zone = options.zone.isEmpty() ? DEFAULT_ZONE : options.zone;
+
     this.timing = Timing.of(options, nowMicros);
     this.nowMicros = nowMicros - Math.floorMod(nowMicros, 15 * Micros.MINUTE);
     Every every = timing.every();

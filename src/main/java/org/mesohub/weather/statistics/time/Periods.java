@@ -64,7 +64,7 @@ public final class Periods {
   /**
    * Completes the construction.
    *
-   * @param stated whether the user chose the zone; without this call, UTC is taken as a default
+   * @param stated whether the zone is the station's; any zone but UTC is taken to be
    * @param nowMicros where the future begins
    */
   public Periods asRequested(boolean stated, long nowMicros) {

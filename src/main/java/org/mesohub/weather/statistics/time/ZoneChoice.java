@@ -10,19 +10,22 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.Severity;
+import org.mesohub.observation.station.Described;
+import org.mesohub.observation.station.ImpliedZones;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Suggestions;
 
 /**
  * Which time zone a station's periods are in: the first of these that it has.
  *
- * @param listed that of its station list
+ * @param listed its own: the recorded one, else that of its files
+ * @param site that of its owner's site
  * @param solar the whole hours nearest to its longitude
  */
-public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) {
-  public static final ZoneChoice UTC = new ZoneChoice(false, false, ZoneId.of("UTC"));
+public record ZoneChoice(boolean listed, boolean site, boolean solar, @Nullable ZoneId fixed) {
+  public static final ZoneChoice UTC = new ZoneChoice(false, false, false, ZoneId.of("UTC"));
 
-  /** The option {@code zone} that gives each station its own days. */
+  /** The option {@code zone} that gives each station its days, from every source in turn. */
   public static final String OWN = "station";
 
   /** Parses {@code station}, {@code solar} and a zone, or several in this order. */
@@ -31,12 +34,13 @@ public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) 
       return UTC;
     }
     if (text.strip().equals(OWN)) {
-      return new ZoneChoice(true, true, UTC.fixed);
+      return new ZoneChoice(true, true, true, UTC.fixed);
     }
     var parts = new ArrayDeque<>(List.of(text.strip().split(" *, *", -1)));
     boolean listed = "station".equals(parts.peek()) && parts.remove("station");
     boolean solar = "solar".equals(parts.peek()) && parts.remove("solar");
-    return new ZoneChoice(listed, solar, parts.isEmpty() ? null : zone(String.join(",", parts)));
+    return new ZoneChoice(
+        listed, false, solar, parts.isEmpty() ? null : zone(String.join(",", parts)));
   }
 
   /** Parses one zone for all stations. */
@@ -75,9 +79,21 @@ public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) 
   }
 
   /**
+   * The zone that a station has by name, for {@link #of}; empty for none. Under a fixed zone it is
+   * the recorded one, in which daily counters reset.
+   */
+  public String named(Described station) {
+    if (!listed || valid(station.timeZone()) != null) {
+      return station.timeZone();
+    }
+    ImpliedZones implied = station.description().implied();
+    return valid(implied.ofFiles()) != null ? implied.ofFiles() : site ? implied.ofSite() : "";
+  }
+
+  /**
    * Throws {@link InvalidQueryException} if none applies.
    *
-   * @param listedZone empty if unknown
+   * @param listedZone from {@link #named}
    * @param longitude NaN if unknown
    */
   public ZoneId of(StationKey station, String listedZone, double longitude) {
@@ -90,7 +106,7 @@ public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) 
     }
     if (fixed == null) {
       String text =
-          "station %s has no %s; put a station list that has it, or add a fallback as in station,America/Denver or station,solar,UTC"
+          "station %s has no %s; put a station list that has it, or use station alone, or add a fallback as in station,America/Denver"
               .formatted(station, solar ? "longitude" : "time zone");
       throw new InvalidQueryException(Notice.plain(Severity.ERROR, text).at("zone"));
     }
@@ -104,7 +120,8 @@ public record ZoneChoice(boolean listed, boolean solar, @Nullable ZoneId fixed) 
         && !(solar && Math.abs(longitude) <= 180);
   }
 
-  private static @Nullable ZoneId valid(String name) {
+  /** Null for an empty or invalid name. */
+  public static @Nullable ZoneId valid(String name) {
     return name.isEmpty() ? null : TimeExpression.zone(name).orElse(null);
   }
 }

@@ -1,6 +1,5 @@
 /** Degree days, chill hours, ET0 and rain, accumulated by /indices against their normals. */
 
-import { STATION_ZONES, site } from "../common/site.js";
 import { Refused } from "../common/ask.js";
 import { chart, periodPoints } from "../plot/chart.js";
 import { colourAt, figureTable, memoized, nameOf } from "./lines.js";
@@ -188,7 +187,7 @@ export function totalsView({ index, label, inputs, hasBase, hasCap, unit: ownUni
     "max-missing": ANY_MISSING,
     from: first,
     to: addDays(last, 1),
-    zone: state.zone ? zone.id : (site.zone && STATION_ZONES) || "",
+    zone: state.zone ? zone.id : "",
     units,
   };
   const load = memoized((station) => season(station, params, context).catch(withoutInput));

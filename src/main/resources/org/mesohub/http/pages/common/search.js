@@ -18,7 +18,9 @@ const DEBOUNCE_MS = 120;
  * @property {number | null} latitude
  * @property {number | null} longitude
  * @property {number | null} elevation metres
- * @property {string} zone empty if unknown
+ * @property {string} zone the recorded one; empty if unknown
+ * @property {string} [dayZone] the zone of its days
+ * @property {boolean} [solar] whether that is estimated from the longitude
  * @property {number | null} first time of its first report
  * @property {number | null} last
  * @property {string} [firstDay] present if the first report is of a whole day: its date in a daily table, else empty
@@ -31,7 +33,7 @@ const DEBOUNCE_MS = 120;
  * @property {Siting[]} [sitings] in time order; absent if its position and zone never changed
  */
 
-/** @typedef {Pick<Station, "latitude" | "longitude" | "elevation" | "zone"> & {from: number, to: number}} Siting */
+/** @typedef {Pick<Station, "latitude" | "longitude" | "elevation" | "zone" | "dayZone" | "solar"> & {from: number, to: number}} Siting */
 
 /** @type {(text: string, signal?: AbortSignal) => Promise<{stations: Station[], incomplete: boolean}>} */
 async function search(text, signal) {

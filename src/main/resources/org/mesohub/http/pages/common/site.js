@@ -32,4 +32,4 @@ export function chooseUnits(units) {
 export const followUnits = (units) => sessionStorage.setItem(CHOICE_KEY, units);
 
 /** The option `zone` of a request, by which each station has the zone that `stationZone` gives it. */
-export const STATION_ZONES = site.zone ? `station,${site.zone}` : "station,solar,UTC";
+export const STATION_ZONES = "station";

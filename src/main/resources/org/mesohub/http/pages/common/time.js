@@ -78,7 +78,7 @@ const offsetLabel = (seconds) => `UTC${seconds < 0 ? "−" : "+"}${iso(Math.abs(
 /**
  * The zone that an address names, else that of the station.
  * @param {string | undefined} id a name, or an offset such as `-07:00`
- * @param {{zone: string, longitude: number | null}} station
+ * @param {{dayZone?: string, solar?: boolean}} station
  * @returns {Zone}
  */
 export function chosenZone(id, station) {
@@ -98,14 +98,13 @@ export const siteZone = () => (site.zone && site.zone !== "UTC" && namedZone(sit
 export const siteTime = (instant) => `${localTime(instant, siteZone())} ${siteZone().label}`;
 
 /**
- * The station's own zone, else the site's, else the longitude in whole hours, else UTC.
- * @param {{zone: string, longitude: number | null}} station
+ * The zone of a station's days, as the node has chosen it.
+ * @param {{dayZone?: string, solar?: boolean}} station
  * @returns {Zone}
  */
-export function stationZone({ zone, longitude }) {
-  return (
-    (zone && namedZone(zone)) || (site.zone || longitude === null ? siteZone() : solarZone(Math.round(longitude / 15)))
-  );
+export function stationZone({ dayZone = "UTC", solar }) {
+  if (solar) return solarZone(Number.parseInt(dayZone, 10) || 0);
+  return (dayZone !== "UTC" && namedZone(dayZone)) || UTC;
 }
 
 /** @type {(hours: number) => Zone} */

@@ -1,6 +1,6 @@
 /** The download form. It offers the variables that its stations have. */
 
-import { STATION_ZONES, site } from "../common/site.js";
+import { STATION_ZONES } from "../common/site.js";
 import { askPartial } from "../common/ask.js";
 import { selectionParams, statisticsUrl, tableUrl } from "../common/download-url.js";
 import { findingsNotice } from "./findings.js";
@@ -24,7 +24,7 @@ const EVERY = {
   month: "Monthly statistics",
   year: "Yearly statistics",
 };
-const ZONES = { [STATION_ZONES]: `Station's, else ${site.zone || "solar"}`, UTC: "UTC" };
+const ZONES = { [STATION_ZONES]: "Station's", UTC: "UTC" };
 const UNITS = Object.fromEntries(
   Object.entries(UNIT_CHOICES).map(([name, text]) => [
     name,

@@ -1,6 +1,5 @@
 /** The form for the workbook of daily highs, lows and rain. */
 
-import { STATION_ZONES, site } from "../common/site.js";
 import { url } from "../common/ask.js";
 import { now } from "../common/clock.js";
 import { FieldError, form } from "../common/form.js";
@@ -65,7 +64,6 @@ export function workbookForm(networks, params) {
             from: first,
             to: addDays(last, 1),
             units: system,
-            zone: site.zone && STATION_ZONES,
           }),
         ),
         name,

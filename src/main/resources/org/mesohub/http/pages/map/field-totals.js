@@ -1,6 +1,5 @@
 /** Rain totals for the map, from the node's statistics. */
 
-import { STATION_ZONES } from "../common/site.js";
 import { showPartial } from "../common/ask.js";
 import { TOTAL_DAYS } from "../begin.js";
 import { records, request } from "../common/statistics.js";
@@ -34,7 +33,6 @@ export async function withTotals(field, keys, { variable, network, units }, sign
       every: "all",
       from: iso(end - length),
       to: iso(end),
-      zone: STATION_ZONES,
       units: displayUnits(units),
     },
     { signal, peers },

@@ -49,7 +49,7 @@ export function show(page) {
           type: "text",
           options: Intl.supportedValuesOf("timeZone").map((id) => [id, id]),
           value: site.zone,
-          hint: "Such as America/Denver. A station's own zone prevails.",
+          hint: "Such as America/Denver. It gives days to stations without a zone of their own.",
         },
       ],
       submit: "Save",

@@ -1,6 +1,5 @@
 /** Links to the climate reports of a station. */
 
-import { STATION_ZONES, site } from "../common/site.js";
 import { token, url } from "../common/ask.js";
 import { now } from "../common/clock.js";
 import { downloadLink } from "../common/snippets.js";
@@ -14,7 +13,7 @@ function links({ stations: [station], state, units }, kind, period) {
   const options = {
     station: station.key,
     [kind]: period,
-    zone: state.zone || (site.zone && STATION_ZONES),
+    zone: state.zone,
     "base-period": station.basePeriod,
   };
   const href = (/** @type {string} */ format) => String(url(`report.${format}`, { ...options, units }));

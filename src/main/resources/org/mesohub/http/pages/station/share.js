@@ -1,6 +1,5 @@
 /** Links and HTML that show a station on other sites. None of them carries a token. */
 
-import { site } from "../common/site.js";
 import { token, url } from "../common/ask.js";
 import { now } from "../common/clock.js";
 import { daysIn } from "../common/range.js";
@@ -92,7 +91,7 @@ export function shareOffers(context, { live, restricted, onLive }) {
     url("pages/embed.html", {
       station: station.key,
       hours: liveHours(context, EMBEDDED_DAYS_MAX),
-      zone: state.zone || (site.zone && zone.id),
+      zone: state.zone,
       units,
     }),
   );

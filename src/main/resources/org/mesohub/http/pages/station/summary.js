@@ -1,7 +1,6 @@
 /** The head of a station: its metadata and its state. */
 
 import { isVisitor } from "../common/session.js";
-import { site } from "../common/site.js";
 import { ageText, otherDayStart } from "./weather.js";
 import { now } from "../common/clock.js";
 import { withFindingsIn } from "../common/overview-request.js";
@@ -111,7 +110,7 @@ export function metadata(station, { range, units, zone }) {
 export function zoneNote(station, health, { state, zone }) {
   if (station.zone) return "";
   const reasons = [
-    !state.zone && !site.zone && zone !== UTC && "times are estimated from the longitude",
+    !state.zone && station.solar && "times are estimated from the longitude",
     health &&
       (health.today_min ?? health.today_rain) !== null &&
       otherDayStart(health, zone) &&
