@@ -160,8 +160,7 @@ public final class PlotRoute {
 
   private static SeriesRequest parse(Exchange exchange, StationSelector named, Site site) {
     Params params = exchange.params();
-    String option = params.get("zone").isEmpty() ? StationZones.OWN : params.get("zone");
-    ZoneId zone = StationZones.of(option, site.key(), site).normalized();
+    ZoneId zone = StationZones.of(params.get("zone"), site.key(), site).normalized();
     return SeriesRequest.parse(params, exchange.nowMicros(), Set.of("width"), named, zone);
   }
 

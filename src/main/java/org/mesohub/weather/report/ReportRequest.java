@@ -187,7 +187,7 @@ public record ReportRequest(
   }
 
   private ZoneId zone(ReportStation site, Period period) {
-    return StationZones.of(zone.isEmpty() ? StationZones.OWN : zone, site.key(), period);
+    return StationZones.of(zone, site.key(), period);
   }
 
   /** The month or year. */

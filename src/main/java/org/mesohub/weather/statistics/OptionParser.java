@@ -25,14 +25,14 @@ final class OptionParser {
 
   static Timing timing(StatisticsOptions options, long nowMicros) {
     boolean isDailyCycle = options.every.replace('_', '-').equalsIgnoreCase("hour-of-day");
-    ZoneChoice zone = ZoneChoice.parse(options.zone.isEmpty() ? ZoneChoice.OWN : options.zone);
+
     var timing =
         new Timing(
             options.from.isEmpty() ? Bound.EARLIEST : Bound.parse("from", options.from, nowMicros),
             options.to.isEmpty() ? Bound.LATEST : Bound.parse("to", options.to, nowMicros),
             options.selection.range().intersect(TimeRange.ALL),
             options.every.isEmpty() ? Every.DAY : Every.parse(isDailyCycle ? "all" : options.every),
-            zone,
+            ZoneChoice.parse(options.zone),
             dayStart(options.dayStarts),
             options.fromStart,
             isDailyCycle,

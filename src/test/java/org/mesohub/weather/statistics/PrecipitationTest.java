@@ -260,6 +260,7 @@ class PrecipitationTest {
         data.add(Observations.STATION, time, kind.equals("gauge") ? GAUGE : LOCAL, parts[0]);
       }
     }
+    recordZone("UTC");
     StatisticsRow row = data.run("var=precipitation&every=all&zone=UTC").get(0);
     assertThat(row.values()[0]).as(name).isEqualTo(millimetres);
     assertThat(row.coverage() == 1 && !row.basis().contains("doubtful"))
@@ -357,8 +358,23 @@ class PrecipitationTest {
     }
   }
 
+  private void recordZone(String zone) {
+    data.stations.add(
+        new StationFacts(
+            Observations.STATION,
+            zone,
+            Double.NaN,
+            0,
+            0,
+            List.of(),
+            false,
+            Collections.emptyNavigableMap(),
+            GaugeRecord.NONE));
+  }
+
   @Test
-  void anExplicitUtcIsTheZoneOfTheReset() {
+  void aRecordedUtcIsTheZoneOfTheReset() {
+    recordZone("UTC");
     data.add(LOCAL, "1T18:00=2 1T20:00=2 2T03:00=5 2T04:00=5");
     assertThat(data.run("var=precipitation&zone=UTC"))
         .map(row -> row.values()[0])
@@ -634,19 +650,9 @@ class PrecipitationTest {
 
   @Test
   void hoursOfTheDayUseTheRecordedZoneOfACounter() {
-    data.stations.add(
-        new StationFacts(
-            Observations.STATION,
-            "America/Phoenix",
-            Double.NaN,
-            0,
-            0,
-            List.of(),
-            false,
-            Collections.emptyNavigableMap(),
-            GaugeRecord.NONE));
+    recordZone("America/Phoenix");
     data.add(LOCAL, "1T05:00=0 1T06:00=2 1T07:00=2 1T08:00=5 1T09:00=5");
-    assertThat(data.run("var=precipitation&stat=sum&every=hour-of-day"))
+    assertThat(data.run("var=precipitation&stat=sum&every=hour-of-day&zone=UTC"))
         .map(row -> row.values()[0])
         .containsExactly(2d, 0d, 5d, 0d);
   }

@@ -94,7 +94,9 @@ class StatisticsTest {
     assertThat(data.run(query + ",solar"))
         .map(row -> row.zone() + " " + row.values()[0])
         .containsExactly("America/Denver 1.0", "UTC+09:00 0.0");
-    assertThatThrownBy(() -> data.run(query)).hasMessageContaining("n/T has no time zone");
+    assertThat(data.run(query))
+        .map(StatisticsRow::zone)
+        .containsExactly("America/Denver", "UTC+09:00");
   }
 
   @Test

@@ -28,12 +28,15 @@ public record ZoneChoice(boolean listed, boolean site, boolean solar, @Nullable 
   /** The option {@code zone} that gives each station its days, from every source in turn. */
   public static final String OWN = "station";
 
-  /** Parses {@code station}, {@code solar} and a zone, or several in this order. */
+  /**
+   * Parses {@code station}, {@code solar} and a zone, or several in this order. An empty text is
+   * {@link #OWN}.
+   */
   public static ZoneChoice parse(String text) {
     if (text.equals("UTC")) {
       return UTC;
     }
-    if (text.strip().equals(OWN)) {
+    if (text.isEmpty() || text.strip().equals(OWN)) {
       return new ZoneChoice(true, true, true, UTC.fixed);
     }
     var parts = new ArrayDeque<>(List.of(text.strip().split(" *, *", -1)));
