@@ -52,7 +52,6 @@ import org.mesohub.query.local.Pins;
 import org.mesohub.query.local.Preparer;
 import org.mesohub.query.local.Retrieval;
 import org.mesohub.query.local.StationDirectory;
-import org.mesohub.query.local.StationSettingsView;
 import org.mesohub.query.local.StoredColumns;
 import org.mesohub.query.monitor.StationMonitor;
 import org.mesohub.storage.placement.Members;

@@ -11,7 +11,8 @@ import org.mesohub.observation.station.ImpliedZones;
  * What the settings of their owners add to the stations of this cluster. Immutable.
  *
  * @param version increases with every change, on this node
- * @param fileZones see {@link SensorStore#fileZones}
+ * @param fileZones by station; an empty id stands for the stations of its network that have no
+ *     entry
  * @param othersNetworks those that another cluster is configured to own
  * @param ofOwners the zones that other clusters have listed for their own stations
  */
@@ -22,7 +23,7 @@ public record StationSettings(
     Map<StationKey, Set<Column>> held,
     Set<String> othersNetworks,
     Map<StationKey, ImpliedZones> ofOwners) {
-  static final StationSettings NONE =
+  public static final StationSettings NONE =
       new StationSettings(0, "", Map.of(), Map.of(), Set.of(), Map.of());
 
   /** A copy of another cluster's station has the zones of its owner, and never this site's. */
@@ -41,7 +42,8 @@ public record StationSettings(
     return held.getOrDefault(station, Set.of());
   }
 
-  StationSettings next() {
+  /** The same settings as the next version. */
+  public StationSettings next() {
     return new StationSettings(version + 1, siteZone, fileZones, held, othersNetworks, ofOwners);
   }
 }

@@ -243,8 +243,6 @@ class ReadOptionsIT {
   @CsvSource(
       delimiter = '|',
       value = {
-        "get --zone station | has no time zone",
-        "delete -s UM01 --dry-run --zone station | has no time zone",
         "days --zone UTC | --zone does not apply",
         "latest --zone Denver | America/Denver",
         "get -f mesowest --zone -07:00 | UTC times",

@@ -194,7 +194,7 @@ class SharedOptionsIT {
     assertThat(body("/report.json?network=old&station=us/JFK", 400)).contains("network: 'old'");
     assertThat(run("report -s JFK --month 2019-01").err).contains("mesohub: --month: station");
     assertThat(run("report -s NONE").err).contains("mesohub: --station: 'NONE'");
-    assertThat(run("report -s OLD --zone station").err).contains("mesohub: --zone: station");
+    assertThat(run("report -s OLD --zone solar").err).contains("mesohub: --zone: station");
   }
 
   @Test

@@ -246,7 +246,8 @@ class FederatedStatisticsIT {
     assertThat(isComputedByPeers("station=F2&zone=station,UTC&" + DAILY)).isFalse();
     assertThat(isComputedByPeers("station=F2&var=wet_bulb_temperature")).isFalse();
     assertThat(isComputedByPeers("station=F1&raw&" + DAILY)).isTrue();
-    assertThat(isComputedByPeers("station=F2,F3,F4&" + DAILY)).isTrue();
+    assertThat(isComputedByPeers("station=F2,F3,F4&zone=UTC&" + DAILY)).isTrue();
+    assertThat(isComputedByPeers("station=F2&" + DAILY)).isFalse();
   }
 
   @Test

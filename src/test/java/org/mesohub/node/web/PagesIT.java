@@ -136,7 +136,7 @@ class PagesIT {
     assertThat(get(path + "station,solar").body())
         .isEqualTo(get(path + "-07:00").body())
         .isNotEqualTo(get(path + "UTC").body());
-    assertThat(get(path + "station").body()).contains("station 1/KSLC has no time zone");
+    assertThat(get(path.replace("&zone=", "")).body()).isEqualTo(get(path + "-07:00").body());
   }
 
   @Test

@@ -272,7 +272,8 @@ class VisitorIT {
       visitor.press("Climate").sees("unsmoothed means of 1991–2020", "Record high").press("All");
       visitor.sees("Highest %.0f °F".formatted(high));
       assertThat(visitor.browser().value("document.querySelector('#reports a').href"))
-          .contains("units=us", "base-period=1991-2020", "zone=station%2CAmerica%2FNew_York");
+          .contains("units=us", "base-period=1991-2020")
+          .doesNotContain("zone=");
     }
     try (User visitor = atStation(europe, "nyc@us/" + DAILY)) {
       assertThat(figure(visitor, "Rain in 2022", "mm")).isCloseTo(25.4 * rain, within(0.06));

@@ -78,6 +78,7 @@ class MergedStatisticsTest {
                 });
     var options = new StatisticsOptions();
     options.variables = List.of("air_temperature");
+    options.zone = "UTC";
     var request = new StatisticsRequest(options, 0, false);
     String hash = StatisticsHashes.ofRequest(request, request.query());
     var node = new AtomicReference<NodeApi>();

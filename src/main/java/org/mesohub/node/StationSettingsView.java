@@ -1,4 +1,4 @@
-package org.mesohub.query.local;
+package org.mesohub.node;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -17,12 +17,13 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.station.ImpliedZones;
 import org.mesohub.observation.station.Renames;
 import org.mesohub.proto.v1.SiteSetting;
+import org.mesohub.query.local.StationSettings;
 
 /**
  * Supplies the current {@link StationSettings}: the same instance until they change. Cheap enough
  * for every request. Thread-safe.
  */
-public final class StationSettingsView implements Supplier<StationSettings> {
+final class StationSettingsView implements Supplier<StationSettings> {
   private final SensorStore sensors;
   private final Supplier<String> siteZone;
   private final Supplier<Renames> renames;
@@ -36,7 +37,7 @@ public final class StationSettingsView implements Supplier<StationSettings> {
   /**
    * @param peers what each peer listed last
    */
-  public StationSettingsView(
+  StationSettingsView(
       Settings settings,
       SensorStore sensors,
       Supplier<Renames> renames,
