@@ -8,6 +8,7 @@ import io.vertx.core.json.JsonObject;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
@@ -114,7 +115,10 @@ class OverviewOracleIT {
 
   private String row(int station, long time) {
     int kind = station / 2;
-    ZoneId zone = ZoneId.of(zone(station).isEmpty() ? "UTC" : zone(station));
+    ZoneId zone =
+        zone(station).isEmpty()
+            ? ZoneOffset.ofHours((int) Math.round(10 * station / 15.0))
+            : ZoneId.of(zone(station));
     boolean wet = (time / 21_600 + station) % 3 == 0 && station % 4 != 1;
     double amount = wet ? random.nextInt(4) / 10.0 : 0;
     boolean reset =
@@ -202,8 +206,7 @@ class OverviewOracleIT {
     Instant now = Instant.ofEpochSecond(seconds.get());
     var today = new HashMap<String, JsonObject>();
     for (JsonObject row :
-        lines(
-            "/stats.ndjson?var=daily_temperature,precipitation&stat=min,max,sum&zone=station,UTC&units=metric")) {
+        lines("/stats.ndjson?var=daily_temperature,precipitation&stat=min,max,sum&units=metric")) {
       if (!row.getInstant("start").isAfter(now) && row.getInstant("end").isAfter(now)) {
         today.putIfAbsent(row.getString("station") + row.getString("variable").charAt(0), row);
       }

@@ -289,7 +289,7 @@ function render({ cluster, total, counts, typed_notices: sentences, units: codes
   if (lacksZone !== notices.contains(setZone)) (lacksZone ? noticeLine : order).after(setZone);
   setZone.hidden =
     !may("curate", view.network) ||
-    !(lacksZone || stations.some((row) => row.zone === "UTC" && may("curate", row.network)));
+    !(lacksZone || stations.some((row) => row.zone?.startsWith("UTC") && may("curate", row.network)));
   retired.update(view, all);
   setText(updated, `as of ${rendered.time}`);
   for (const chip of chips) {
