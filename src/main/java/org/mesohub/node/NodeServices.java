@@ -155,6 +155,13 @@ final class NodeServices {
     tokens.follow(catalogue, names);
     FederationModule federation = federation(engine, local, maintenance.upkeep, cluster);
     peers = federation;
+    engine.directory.follow(
+        new StationSettingsView(
+            settings,
+            remembered.records(),
+            () -> catalogue.state().edits().ledger().renames(),
+            names,
+            () -> federation.api().listedSettings()));
     if (cluster != null && config.cluster().followerReads()) {
       cluster.reads.start(federation::isAlone); // only the leader is sure to reach peers
     }
