@@ -1,6 +1,7 @@
 package org.mesohub.http.mesonet;
 
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
@@ -11,24 +12,32 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.Refusal;
+import org.mesohub.api.ResultDrain;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodySource;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.RowMemory;
+import org.mesohub.http.mesonet.MesonetReads.Opened;
 import org.mesohub.http.wire.mesonet.MesonetAnswer;
+import org.mesohub.http.wire.mesonet.MesonetPlan;
 import org.mesohub.http.wire.mesonet.MesonetPlan.Step;
 import org.mesohub.http.wire.mesonet.MesonetRequest;
 import org.mesohub.http.wire.mesonet.StationFilter.Found;
+import org.mesohub.http.wire.mesonet.StatisticsRead;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.query.context.Notices;
+import org.mesohub.query.question.StatisticsResult;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.AnswerSources;
 import org.mesohub.storage.scan.InvalidQueryException;
@@ -51,6 +60,8 @@ final class MesonetBody implements BodySource {
   private final MesonetRequest request;
   private final Deque<PreparedRead> reads;
   private final Deque<Step> steps;
+  private final Function<StatisticsRead, Future<Opened>> statistics;
+  private final Set<Opened> open = ConcurrentHashMap.newKeySet();
   private final int errorCode;
   private final MesonetAnswer json;
   private final BodyEncoder encoder;
@@ -71,12 +82,12 @@ final class MesonetBody implements BodySource {
   private int nextRow;
 
   private boolean ended;
-  private boolean closed;
+  private volatile boolean closed;
   private boolean begun;
   private @Nullable Throwable truncation;
 
   /**
-   * @param reads one for each step
+   * @param reads begins with one for each step of rows
    * @param errorCode the {@code RESPONSE_CODE} of a failure after the first station
    */
   MesonetBody(
@@ -84,6 +95,7 @@ final class MesonetBody implements BodySource {
       MesonetRequest request,
       List<Step> steps,
       List<PreparedRead> reads,
+      Function<StatisticsRead, Future<Opened>> statistics,
       int errorCode,
       MesonetAnswer json,
       BodyEncoder encoder,
@@ -94,6 +106,7 @@ final class MesonetBody implements BodySource {
     this.request = request;
     this.reads = new ArrayDeque<>(reads);
     this.steps = new ArrayDeque<>(steps);
+    this.statistics = statistics;
     this.errorCode = errorCode;
     this.json = json;
     this.encoder = encoder;
@@ -133,7 +146,9 @@ final class MesonetBody implements BodySource {
     if (first != null) {
       return first.compose(
           batch -> {
-            json.begin(Objects.requireNonNull(result).header().columns(), steps.element());
+            json.begin(
+                Objects.requireNonNull(result).header().columns(),
+                (MesonetPlan.Rows) steps.element());
             return take(batch);
           });
     }
@@ -141,11 +156,60 @@ final class MesonetBody implements BodySource {
       // Not encoded in the callback, which reads ahead while this batch is still being sent.
       return result.next(batch -> batch).compose(this::take);
     }
+    if (!json.isFull() && steps.peek() instanceof MesonetPlan.Statistics step) {
+      return Future.all(MesonetReads.together(step.reads(), this::collect))
+          .compose(all -> endStep());
+    }
     if (ended) {
       return Future.succeededFuture(null);
     }
     ended = true;
     return vertx.executeBlocking(this::tail, false);
+  }
+
+  /** Reads statistics to their end. */
+  private Future<Void> collect(StatisticsRead read) {
+    return statistics
+        .apply(read)
+        .compose(
+            opened -> {
+              open.add(opened);
+              return Future.<Void>future(end -> drain(read, opened.result(), end))
+                  .andThen(
+                      done -> {
+                        open.remove(opened);
+                        opened.close().run();
+                      })
+                  .map(
+                      done -> {
+                        StatisticsResult result = opened.result();
+                        json.statisticsEnded(read, result.sources(), result.removedValues());
+                        result.peers().forEach(this::add);
+                        return done;
+                      });
+            });
+  }
+
+  private void drain(StatisticsRead read, StatisticsResult from, Promise<Void> end) {
+    if (closed) {
+      end.fail(ResultDrain.cancelled());
+      return;
+    }
+    from.next(
+            rows -> {
+              json.statistics(read, from.columns(), rows);
+              charge();
+              return rows.isEmpty();
+            })
+        .onComplete(
+            last -> {
+              if (last) {
+                end.complete();
+              } else {
+                drain(read, from, end);
+              }
+            },
+            end::fail);
   }
 
   private Future<@Nullable Buffer> take(@Nullable AnswerBatch batch) {
@@ -161,9 +225,10 @@ final class MesonetBody implements BodySource {
     return Future.succeededFuture(part);
   }
 
-  /** Begins the next read, and returns its first batch; null if no read is left. */
+  /** Begins the next read, and returns its first batch; null unless the next step reads rows. */
   private @Nullable Future<@Nullable AnswerBatch> openNext() {
-    PreparedRead read = json.isFull() ? null : reads.poll();
+    PreparedRead read =
+        !json.isFull() && steps.peek() instanceof MesonetPlan.Rows ? reads.poll() : null;
     if (read == null) {
       return null;
     }
@@ -221,6 +286,10 @@ final class MesonetBody implements BodySource {
     result = null;
 
     done.peers().forEach(this::add);
+    return endStep();
+  }
+
+  private Future<@Nullable Buffer> endStep() {
     List<Found> completed = steps.remove().completes();
     // With a limit, it is not yet known whether another read is needed.
     ahead = request.filter().limit() == 0 ? openNext() : null;
@@ -240,7 +309,7 @@ final class MesonetBody implements BodySource {
   }
 
   /** The summary lists each cluster once, with the rows of all steps. */
-  private void add(PeerOutcome ofStep) {
+  private synchronized void add(PeerOutcome ofStep) {
     peers.merge(
         ofStep.cluster(),
         ofStep,
@@ -281,6 +350,7 @@ final class MesonetBody implements BodySource {
   public void close() {
     closed = true;
     memory.close();
+    open.forEach(one -> one.close().run());
     AnswerStream current = result;
     if (current != null) {
       current.close();

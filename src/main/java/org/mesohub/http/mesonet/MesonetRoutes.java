@@ -3,8 +3,6 @@ package org.mesohub.http.mesonet;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
-import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,7 +14,6 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
-import org.mesohub.api.PreparedRead;
 import org.mesohub.api.routing.Scope;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.http.HttpInterface;
@@ -29,7 +26,6 @@ import org.mesohub.http.body.BufferedBody;
 import org.mesohub.http.body.Content;
 import org.mesohub.http.body.Exchange;
 import org.mesohub.http.body.OptionSyntax;
-import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.ResponseMetadata;
 import org.mesohub.http.body.TextHash;
 import org.mesohub.http.metadata.MetadataCaches;
@@ -49,9 +45,7 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.ReadCode;
-import org.mesohub.query.context.ReadContext;
 import org.mesohub.query.context.Selected;
-import org.mesohub.query.question.RainReads;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Selection;
 
@@ -61,12 +55,6 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
 
   /** Heap per station while metadata is written: the text, its growing buffer and a copy. */
   private static final long METADATA_BYTES = 2_048;
-
-  /** Most reads that are prepared up front, which makes a response cacheable. */
-  private static final int PREPARED_MAX = 16;
-
-  /** Replaces {@link #PREPARED_MAX} for latest values, which take one read per variable. */
-  private static final int PREPARED_LATEST_MAX = 128;
 
   /** Most candidates for a small limit whose response is cached. */
   private static final int KEYED_CANDIDATES_MAX = 2_000;
@@ -278,7 +266,7 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
     List<Found> found = candidates(request, sites.all(), selected);
     Future<Void> reserved = exchange.reserve(MesonetPlan.heapBytes(request, found));
     if (reserved.succeeded()) {
-      serve(exchange, request, new Stations(sites.version(), found, selected));
+      serve(exchange, request, new Stations(sites.version(), found));
     } else {
       // Selected again: a waiting request must not hold the list.
       exchange.then(
@@ -287,13 +275,12 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
               serve(
                   exchange,
                   request,
-                  new Stations(
-                      sites.version(), candidates(request, sites.all(), selected), selected)));
+                  new Stations(sites.version(), candidates(request, sites.all(), selected))));
     }
   }
 
   /** The stations of a request for observations. */
-  private record Stations(String listVersion, List<Found> found, Selected selected) {}
+  private record Stations(String listVersion, List<Found> found) {}
 
   private static void serve(Exchange exchange, MesonetRequest request, Stations selection) {
     if (request.isAnyAge()) {
@@ -310,97 +297,67 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
   private static void serve(
       Exchange exchange, MesonetRequest request, Stations selection, TimeRange times) {
     List<Found> found = selection.found;
-    ReadContext context = exchange.context();
     int errorCode = MesonetErrors.code(exchange.request());
     int limit = request.filter().limit();
     // With a small limit, hashing all candidates would cost more than the reads. The ETag then
     // takes the version of the whole list, which changes too often for a cache key.
     boolean uncached = limit > 0 && found.size() > Math.max(KEYED_CANDIDATES_MAX, 10L * limit);
-    String key =
-        request.range() + " " + request.attimeMicros() + " " + request.clockKey() + " " + errorCode;
+    String key = request.range() + " " + request.attimeMicros() + " " + errorCode + " " + times;
     Supplier<Future<Content>> content =
         () -> {
-          List<Step> steps = steps(request, selection, times);
-          return earlierReadings(context, request, steps)
-              .compose(
-                  earlier ->
-                      Content.of(
-                          prepare(context, steps, earlier, uncached),
-                          (reads, encoder) -> {
-                            var json = new MesonetAnswer(request, found);
-                            return new MesonetBody(
-                                exchange.vertx(),
-                                request,
-                                steps,
-                                reads,
-                                errorCode,
-                                json,
-                                encoder,
-                                exchange.memory(),
-                                exchange.notices());
-                          }));
+          List<Step> steps =
+              MesonetPlan.steps(request, found).stream()
+                  .map(step -> step instanceof MesonetPlan.Rows rows ? rows.within(times) : step)
+                  .toList();
+          var questions = new MesonetReads(exchange, request);
+          return Content.of(
+              questions.prepare(steps, uncached),
+              (reads, encoder) ->
+                  new MesonetBody(
+                      exchange.vertx(),
+                      request,
+                      steps,
+                      reads,
+                      questions::open,
+                      errorCode,
+                      new MesonetAnswer(request, found),
+                      encoder,
+                      exchange.memory(),
+                      exchange.notices()));
         };
-    TimeRange usual = request.dependsOn();
-    TimeRange days =
-        request.readsGauge(found)
-            ? new TimeRange(TimeRange.TIME_MIN_MICROS, usual.toMicros())
-            : usual;
-    exchange.then(
+    Future<String> version =
         uncached
             ? Future.succeededFuture(selection.listVersion)
-            : exchange.onWorker(() -> TextHash.of(found.stream().map(Found::toString))),
-        stations ->
-            exchange
-                .respond()
-                .serve(
-                    request.output().mediaType, key + " " + times + " " + stations, days, content));
+            : exchange.onWorker(() -> TextHash.of(found.stream().map(Found::toString)));
+    Future<Boolean> looksBack = looksBack(exchange, request, found);
+    exchange.then(
+        Future.all(version, looksBack),
+        both -> {
+          TimeRange read = request.readRange();
+          TimeRange days =
+              looksBack.result() ? new TimeRange(TimeRange.TIME_MIN_MICROS, read.toMicros()) : read;
+          exchange
+              .respond()
+              .serve(
+                  request.output().mediaType,
+                  key + " " + version.result(),
+                  // Only the names of their reads tell what statistics depend on.
+                  request.hasStatistics() ? null : days,
+                  content);
+        });
   }
 
-  private static List<Step> steps(MesonetRequest request, Stations selection, TimeRange times) {
-    return MesonetPlan.steps(request, selection.found).stream()
-        .map(
-            step ->
-                new Step(
-                        selection.selected.confine(step.query()),
-                        step.latest(),
-                        step.completes(),
-                        step.extremes())
-                    .within(times))
-        .toList();
-  }
-
-  /** By the position of each step that has running totals. */
-  private static Future<Map<Integer, RainReads>> earlierReadings(
-      ReadContext context, MesonetRequest request, List<Step> steps) {
-    var earlier = new HashMap<Integer, RainReads>();
-    Future<?> done = Future.succeededFuture();
-    for (int i = 0; i < steps.size(); i++) {
-      int position = i;
-      List<Found> stations = steps.get(i).completes();
-      if (stations != null && request.readsGauge(stations)) {
-        done =
-            done.compose(before -> RainReads.of(context, steps.get(position).query()))
-                .map(found -> earlier.put(position, found));
-      }
-    }
-    return done.map(earlier);
-  }
-
-  /** Too many reads are deferred until their turn comes; their response is then not cached. */
-  static Future<PreparedReads> prepare(
-      ReadContext context, List<Step> steps, Map<Integer, RainReads> earlier, boolean defer) {
-    int max = steps.stream().anyMatch(Step::latest) ? PREPARED_LATEST_MAX : PREPARED_MAX;
-    boolean defers = defer || steps.size() > max;
-    var reads = new ArrayList<Future<PreparedRead>>();
-    for (Step step : steps) {
-      RainReads rain = earlier.getOrDefault(reads.size(), RainReads.NONE);
-      reads.add(
-          defers
-              ? Future.succeededFuture(
-                  rain.before(PreparedReads.deferred(context, step.query(), step.latest())))
-              : PreparedReads.restartable(
-                  () -> context.prepare(step.query(), step.latest()).map(rain::before)));
-    }
-    return PreparedReads.all(reads);
+  /** Whether the response depends on rows of any age, as held values and running totals do. */
+  private static Future<Boolean> looksBack(
+      Exchange exchange, MesonetRequest request, List<Found> found) {
+    return request.readsGauge(found)
+        ? Future.succeededFuture(true)
+        : exchange
+            .local()
+            .held()
+            .map(
+                held ->
+                    !held.isEmpty()
+                        && found.stream().anyMatch(one -> held.containsKey(one.site().key())));
   }
 }

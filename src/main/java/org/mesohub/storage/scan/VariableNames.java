@@ -62,6 +62,15 @@ public final class VariableNames {
     if (!parts.matches() || !VariableDictionary.everydayLabels().containsKey(parts.group(1))) {
       return Wording.label(name);
     }
+    return parse(name).map(Wording::name).orElse(name);
+  }
+
+  /** The quantity, without a unit, for which {@link #of} writes a name. */
+  public static Optional<Column> parse(String name) {
+    Matcher parts = PARTS.matcher(name);
+    if (!parts.matches()) {
+      return Optional.empty();
+    }
     int seconds =
         parts.group(2) == null
             ? 0
@@ -70,9 +79,9 @@ public final class VariableNames {
     int sensor = parts.group(5) == null ? 0 : Integer.parseInt(parts.group(5)) - 1;
     try {
       var column = new Column(parts.group(1), level, sensor, seconds, "", ValueKind.DECIMAL);
-      return of(column).equals(name) ? Wording.name(column) : name;
+      return Optional.of(column).filter(one -> of(one).equals(name));
     } catch (IllegalArgumentException noColumn) {
-      return name;
+      return Optional.empty();
     }
   }
 

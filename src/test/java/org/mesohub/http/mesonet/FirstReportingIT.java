@@ -71,6 +71,7 @@ class FirstReportingIT {
                       case "checkAccess" -> null;
                       case "canonical" -> values[0];
                       case "knownStations" -> Future.succeededFuture(stations());
+                      case "edits" -> Future.succeededFuture(List.of());
                       case "days" -> Future.succeededFuture(List.of());
                       case "query" -> Future.succeededFuture(answer(reads, (Query) values[0]));
                       case "prepare" ->

@@ -33,13 +33,12 @@ import org.mesohub.http.StallWatch;
 import org.mesohub.http.body.BodyEncoder;
 import org.mesohub.http.body.BodyPump;
 import org.mesohub.http.body.BodySource;
-import org.mesohub.http.body.PreparedReads;
 import org.mesohub.http.body.RowMemory;
 import org.mesohub.http.body.TagSeed;
 import org.mesohub.http.wire.Params;
 import org.mesohub.http.wire.Site;
 import org.mesohub.http.wire.mesonet.MesonetAnswer;
-import org.mesohub.http.wire.mesonet.MesonetPlan.Step;
+import org.mesohub.http.wire.mesonet.MesonetPlan.Rows;
 import org.mesohub.http.wire.mesonet.MesonetRequest;
 import org.mesohub.http.wire.mesonet.MesonetRequest.Kind;
 import org.mesohub.http.wire.mesonet.MesonetText;
@@ -126,8 +125,9 @@ class MesonetBodyTest {
         vertx,
         request,
         Collections.nCopies(
-            reads.size(), new Step(request.query(request.listing()), false, List.of())),
+            reads.size(), new Rows(request.query(request.listing()), false, List.of())),
         reads,
+        read -> Future.failedFuture("no statistics are planned"),
         MesonetText.REFUSED,
         new MesonetAnswer(request, request.stations(sites)),
         new BodyEncoder(false),
@@ -143,7 +143,7 @@ class MesonetBodyTest {
                 NodeApi.class.getClassLoader(),
                 new Class<?>[] {NodeApi.class},
                 (self, query, arguments) -> Future.succeededFuture(result));
-    return PreparedReads.deferred(ReadContext.of(node, notices), Query.of(Selection.ALL), false);
+    return PreparedRead.unnamed(() -> ReadContext.of(node, notices).query(Query.of(Selection.ALL)));
   }
 
   private static ObservationBatch batch(StationKey station, int rows) {

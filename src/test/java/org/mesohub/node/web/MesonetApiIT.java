@@ -304,7 +304,7 @@ class MesonetApiIT {
     assertThat(roof.getJsonObject("OBSERVATIONS").getJsonArray("date_time").encode())
         .isEqualTo("[\"2018-03-17T00:30:00-0600\"]");
     assertThat(observed(get(url + "&stid=yard")).getJsonArray("date_time").encode())
-        .isEqualTo("[\"2018-03-17T06:30:00Z\"]");
+        .isEqualTo("[\"2018-03-17T06:30:00+0000\"]");
     assertThat(observed(get(url + "&timeformat=%25d.%25m.+%25H:%25M")).getJsonArray("date_time"))
         .containsExactly("17.03. 00:30");
     JsonArray both =

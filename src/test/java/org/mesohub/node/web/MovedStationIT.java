@@ -402,7 +402,8 @@ class MovedStationIT {
       assertThat(text(days + "&station=ROOF&as-of=" + commitBefore))
           .isEqualTo(text(days + "&station=SHED").replace("SHED", "ROOF"));
     }
-    String days = "/v2/stations/statistics?stid=ROOF&vars=air_temp&period=day&start=20240601&end=";
+    String days =
+        "/v2/stations/statistics?stid=ROOF&vars=air_temp&obtimezone=local&start=20240601&end=";
     assertThat(ids(days + "20240601")).containsExactly("ROOF");
     assertThat(text(days + "20240605")).contains("\"timezone\":\"America/Los_Angeles\"", "SITING");
   }

@@ -179,8 +179,8 @@ class SynopticParametersIT {
   void failedValuesAreRemovedBeforeLimitAndLatest() {
     String first =
         "nearesttime?attime=201803161100&within=5&network=7&limit=1&vars=relative_humidity";
-    assertThat(get(first).ids()).containsExactly("BAD");
-    for (String checks : List.of("&qc_checks=all", "&qc_checks=madis")) {
+    assertThat(get(first + "&qc_checks=sl_range_check").ids()).containsExactly("BAD");
+    for (String checks : List.of("", "&qc_checks=all", "&qc_checks=madis")) {
       assertThat(get(first + checks).ids()).containsExactly("GOOD");
       assertThat(get(first + ",metar&varsoperator=and" + checks).ids()).containsExactly("GOOD");
       assertThat(

@@ -238,8 +238,8 @@ class SynopticServicesIT {
   }
 
   @Test
-  void calendarStatisticsUseLocalDays() {
-    String query = "statistics?stid=air&vars=air_temp&";
+  void calendarStatisticsUseLocalDaysOnRequest() {
+    String query = "statistics?stid=air&vars=air_temp&obtimezone=local&";
     for (String times : List.of("start=20180315&end=20180316", "recent=2")) {
       JsonArray days = member(query + times, "STATISTICS").getJsonArray("air_temp_set_1");
       assertThat(values(days, "min max mean count"))
@@ -368,7 +368,10 @@ class SynopticServicesIT {
     assertRefused("statistics" + DAY, "type=sum", "period=day", "precip=1", "showemptyvars=1");
     assertRefused(
         "statistics?vars=air_temp&", "start=20180230&end=20180301", "statistic=median&recent=1");
-    assertRefused("climatology?", "startclim=02300000&endclim=03010000");
+    assertRefused(
+        "climatology?",
+        "startclim=02300000&endclim=03010000",
+        "type=median&startclim=02010000&endclim=03010000");
     assertRefused("latency" + DAY, "stats=x", "vars=air_temp");
     assertRefused("qcsegments" + DAY, "qc_checks=sl_windspd_maxgust_check");
     assertRefused("latest?", "minmax=8", "minmaxtype=local", "minmax=1&output=geojson");

@@ -7,28 +7,29 @@ import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.http.wire.Params;
 import org.mesohub.http.wire.Site;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.InvalidQueryException;
-import org.mesohub.weather.statistics.AmountNotices;
 
 /**
- * The present statistics service: by local day or month.
+ * The present statistics service: by day or month.
  *
  * @param period {@code day} or {@code month}
  * @param last the first date of the last period, in a zone
- * @param nowMicros rounded down to a minute
+ * @param local whether the periods are each station's own, and not those of UTC
  */
 record CalendarStatistics(
     String period,
     long periods,
     Function<ZoneId, LocalDate> last,
-    List<String> statistics,
-    long nowMicros)
-    implements Product.Summary {
+    List<String> shown,
+    boolean local)
+    implements Product.OfStatistics {
   private static final List<String> ALL = List.of("min", "max", "mean", "count");
   private static final int RECENT_MAX = 3_660;
 
@@ -44,8 +45,8 @@ record CalendarStatistics(
           !name.equals("all") && !ALL.contains(name),
           "statistic: '%s' is not one of min, max, mean, count, all".formatted(name));
     }
-    List<String> statistics = named.isEmpty() || named.contains("all") ? ALL : named;
-    long minute = nowMicros - Math.floorMod(nowMicros, Times.MINUTE);
+    List<String> shown = named.isEmpty() || named.contains("all") ? ALL : named;
+    boolean local = MesonetRequest.isLocal(params);
     if (params.has("recent")) {
       return new CalendarStatistics(
           period,
@@ -54,14 +55,14 @@ record CalendarStatistics(
             LocalDate today = Times.at(nowMicros, zone).toLocalDate();
             return period.equals("day") ? today : today.withDayOfMonth(1);
           },
-          statistics,
-          minute);
+          shown,
+          local);
     }
     LocalDate start = date(params, "start", period);
     LocalDate end = date(params, "end", period);
     Products.refuse(end.isBefore(start), "end: it is before start; swap the two");
     return new CalendarStatistics(
-        period, unit(period).between(start, end) + 1, zone -> end, statistics, minute);
+        period, unit(period).between(start, end) + 1, zone -> end, shown, local);
   }
 
   private static LocalDate date(Params params, String name, String period) {
@@ -80,66 +81,51 @@ record CalendarStatistics(
     return period.equals("day") ? ChronoUnit.DAYS : ChronoUnit.MONTHS;
   }
 
-  private TimeRange in(ZoneId zone) {
-    LocalDate end = last.apply(zone).plus(1, unit(period));
-    return new TimeRange(
-        Times.start(end.minus(periods, unit(period)), zone), Times.start(end, zone));
+  private LocalDate first(ZoneId zone) {
+    return last.apply(zone).minus(periods - 1, unit(period));
   }
 
-  /** Changes with the clock until all periods are over, as their coverage does. */
-  String clockKey() {
-    return nowMicros < range().toMicros() ? Long.toString(nowMicros) : "";
+  private LocalDate end(ZoneId zone) {
+    return last.apply(zone).plus(1, unit(period));
   }
 
-  /** Contains the range of every zone. */
+  /** Contains the range of every station. */
   @Override
   public TimeRange range() {
-    LocalDate first = last.apply(ZoneOffset.MIN).minus(periods - 1, unit(period));
-    LocalDate end = last.apply(ZoneOffset.MAX).plus(1, unit(period));
-    return new TimeRange(Times.start(first, ZoneOffset.MAX), Times.start(end, ZoneOffset.MIN));
-  }
-
-  /** A value over a day belongs to the period that has its middle. */
-  @Override
-  public long marginMicros() {
-    return Times.DAY / 2;
+    ZoneId west = local ? ZoneOffset.MIN : ZoneOffset.UTC;
+    ZoneId east = local ? ZoneOffset.MAX : ZoneOffset.UTC;
+    return new TimeRange(Times.start(first(west), east), Times.start(end(east), west));
   }
 
   @Override
-  public Inputs.Kind inputs() {
-    return Inputs.Kind.SPEEDS;
+  public Stream<Span> spans(Site site, TimeRange times) {
+    ZoneId zone = local ? Times.zone(site, site) : Times.UTC;
+    return Span.calendar(first(zone), end(zone), period, local).within(times);
   }
 
   @Override
-  public StationColumns observations(
-      MesonetRequest request, Site site, StationColumns series, AmountNotices notices) {
-    return series.retainTimes(in(Times.zone(site, this::in)));
+  public List<String> statistics() {
+    return List.of("min", "max", "mean", "count", "first_time", "last_time");
   }
 
   @Override
   public @Nullable String members(
-      MesonetRequest request, Site site, StationColumns series, SeriesStatistics engine) {
-    ZoneId zone = Times.zone(site, this::in);
+      MesonetRequest request, Site site, List<Figures> all, Map<Sensor, List<Figures>> sensors) {
     var json = new JsonMembers();
-    for (int i = 0; i < series.sensors.size(); i++) {
-      var options = SeriesStatistics.options(in(zone), period, zone, statistics);
-      var results = engine.of(site, series, i, request.checks(), options, nowMicros);
-      if (!results.isEmpty()) {
-        json.json(
-            series.sensors.get(i).series(), JsonMembers.array(results.stream().map(this::json)));
-      }
-    }
+    sensors.forEach(
+        (sensor, own) ->
+            json.json(sensor.series(), JsonMembers.array(own.stream().map(this::json))));
     return json.isEmpty() ? null : "\"STATISTICS\":" + json;
   }
 
-  private JsonMembers json(SeriesStatistics.Period result) {
+  private JsonMembers json(Figures result) {
     var time = new JsonMembers();
     time.text("type", period);
     time.text("value", result.row().period());
-    time.text("timezone", result.row().zone());
+    time.text("timezone", Times.name(ZoneId.of(result.row().zone())));
     var json = new JsonMembers();
     json.json("time_period", time);
-    for (String name : statistics) {
+    for (String name : shown) {
       double value = result.get(name);
       json.json(
           name, name.equals("count") ? Long.toString((long) value) : JsonMembers.number(value));

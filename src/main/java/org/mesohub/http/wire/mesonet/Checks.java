@@ -3,8 +3,14 @@ package org.mesohub.http.wire.mesonet;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.mesohub.http.wire.Params;
+import org.mesohub.observation.notice.Notice;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.ValueMark;
@@ -13,12 +19,28 @@ import org.mesohub.storage.scan.ValueMark;
  * What a request says of values that fail a check.
  *
  * @param applied checks that count
+ * @param omitted requested checks that the service cannot apply
  * @param told whether it is told which ones a value failed
  */
-public record Checks(Set<Check> applied, Failed failed, boolean told) {
+public record Checks(Set<Check> applied, Set<Check> omitted, Failed failed, boolean told) {
+  static final Checks NONE = new Checks(Set.of(), Set.of(), Failed.VALUE, false);
+
+  /** What the words of {@code qc_checks} mean, in every service. */
+  private static final Map<String, Set<Check>> WORDS = new TreeMap<>();
+
+  static {
+    Stream.of(Check.values()).forEach(check -> WORDS.put(check.shortName, Set.of(check)));
+    Stream.of("basic", "synoptic", "synopticlabs")
+        .forEach(word -> WORDS.put(word, EnumSet.range(Check.RANGE, Check.RATE)));
+    Stream.of("madis", "mesowest").forEach(word -> WORDS.put(word, Set.of(Check.SOURCE)));
+    WORDS.put("all", EnumSet.range(Check.RANGE, Check.SOURCE));
+  }
+
   /** Checks that there are. */
   enum Check {
     RANGE(1, "1", "sl_range_check", "SynopticLabs Range Check", "1", "SynopticLabs"),
+    PERSISTENCE(0, "3", "sl_pers_check", "Temporal Persistence Check", "1002", "Mesohub"),
+    RATE(0, "81", "sl_rate_check", "Rate of Change Check", "1002", "Mesohub"),
     SOURCE(2, "1001", "source_check", "Checks by the source of the data", "1001", "Source"),
     BAD(4, "1002", "flagged_bad", "Flagged as bad", "1002", "Mesohub"),
     /** Only marks a value. */
@@ -26,6 +48,9 @@ public record Checks(Set<Check> applied, Failed failed, boolean told) {
 
     /** The flags of people, which apply with any other check. */
     static final Set<Check> MANUAL = Set.of(BAD, SUSPECT);
+
+    /** Those that judge each value by itself; the others need a series. */
+    static final List<Check> OF_VALUES = List.of(RANGE, SOURCE, BAD, SUSPECT);
 
     /** Whether some bits have a check that fails a value. */
     static boolean fails(int bits) {
@@ -37,7 +62,7 @@ public record Checks(Set<Check> applied, Failed failed, boolean told) {
       return name().toLowerCase(Locale.ROOT);
     }
 
-    /** Its place among the bits that say what a value failed. */
+    /** Its place among the bits that say what a value failed; 0 unless {@link #OF_VALUES}. */
     final int bit;
 
     final String id;
@@ -64,7 +89,11 @@ public record Checks(Set<Check> applied, Failed failed, boolean told) {
     VALUE
   }
 
-  static Checks parse(Params params) {
+  /**
+   * @param reviewed whether the service gives the reviewed record by default, and what was stored
+   *     with {@code raw}; otherwise its default is Synoptic's range check
+   */
+  static Checks parse(Params params, boolean reviewed) {
     Failed failed =
         switch (params.choice("qc_remove_data", "on", "off", "mark")) {
           case "off" -> Failed.VALUE;
@@ -72,28 +101,45 @@ public record Checks(Set<Check> applied, Failed failed, boolean told) {
           default -> Failed.MISSING;
         };
     boolean told = params.isOn(params.has("qc_flags") ? "qc_flags" : "qc");
-    var applied = EnumSet.copyOf(Check.MANUAL);
-    for (String name : params.has("qc_checks") ? params.list("qc_checks") : List.of("synoptic")) {
-      applied.addAll(named(name.toLowerCase(Locale.ROOT)));
+    boolean byDefault = !reviewed || Quality.byDefault(params.isSet("raw")) != Quality.KEEP;
+    Set<Check> applied =
+        reviewed
+            ? named(params, Check.RANGE.shortName, Check.SOURCE.shortName)
+            : named(params, Check.RANGE.shortName);
+    if (!(params.has("qc") ? params.isOn("qc") : byDefault || params.has("qc_checks"))) {
+      return NONE;
     }
-    return !params.has("qc") || params.isOn("qc")
-        ? new Checks(applied, failed, told)
-        : new Checks(Set.of(), Failed.VALUE, false);
+    var omitted = EnumSet.copyOf(applied);
+    Check.OF_VALUES.forEach(omitted::remove);
+    applied.removeAll(omitted);
+    applied.addAll(Check.MANUAL);
+    return new Checks(applied, omitted, failed, told);
   }
 
-  private static Set<Check> named(String name) {
-    return switch (name) {
-      case "all" -> EnumSet.allOf(Check.class);
-      case "sl_range_check", "synopticlabs", "synoptic" -> Set.of(Check.RANGE);
-      case "source_check", "madis" -> Set.of(Check.SOURCE);
-      case "flagged_bad", "flagged_suspect" -> Check.MANUAL;
-      default ->
-          throw new InvalidQueryException(
-              "qc_checks: unsupported check '"
-                  + name
-                  + "'; supported checks are sl_range_check (or synoptic), source_check (or"
-                  + " madis) and all");
-    };
+  /** The checks that {@code qc_checks} names, or else some words. */
+  static Set<Check> named(Params params, String... defaults) {
+    var checks = EnumSet.noneOf(Check.class);
+    for (String word : params.has("qc_checks") ? params.list("qc_checks") : List.of(defaults)) {
+      Set<Check> meant = WORDS.get(Choice.fold(word));
+      if (meant == null) {
+        throw new InvalidQueryException(
+            "qc_checks: '%s' is not one of %s".formatted(word, String.join(", ", WORDS.keySet())));
+      }
+      checks.addAll(meant);
+    }
+    return checks;
+  }
+
+  /** Names the omitted checks, if there are any. */
+  Optional<Notice> notice() {
+    String names =
+        omitted.stream().map(check -> check.shortName).collect(Collectors.joining(" and "));
+    return omitted.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            Notice.note(
+                "qc_checks: this service does not apply %s; qcsegments lists the values that fail"
+                    .formatted(names)));
   }
 
   /** The bits of the checks whose failures are left out of computations. */
@@ -103,24 +149,21 @@ public record Checks(Set<Check> applied, Failed failed, boolean told) {
         : applied.stream().mapToInt(check -> check.bit).filter(Check::fails).sum();
   }
 
-  /** Whether values that cannot be are left out. */
-  boolean removeImpossible() {
-    return failed == Failed.MISSING && applied.contains(Check.RANGE);
-  }
-
   /** Whether values that are flagged as bad are left out. */
   boolean removeBad() {
     return failed == Failed.MISSING && applied.contains(Check.BAD);
   }
 
-  /** Whether values that their source rejects are left out. */
-  boolean removeRejected() {
-    return failed == Failed.MISSING && applied.contains(Check.SOURCE);
+  /** Whether values that fail an automatic check are left out. */
+  boolean removesValues() {
+    return failed == Failed.MISSING && !Check.MANUAL.containsAll(applied);
   }
 
-  /** The checks of a search for the latest good value: a query removes by all checks or none. */
-  Checks forLatestValues() {
-    return removeRejected() ? new Checks(EnumSet.allOf(Check.class), failed, told) : this;
+  /** The checks of a read that removes values itself, which it does by all checks or none. */
+  Checks reviewed() {
+    return removesValues()
+        ? new Checks(EnumSet.copyOf(Check.OF_VALUES), omitted, failed, told)
+        : this;
   }
 
   /** What to ask of a query. */

@@ -1,6 +1,9 @@
 package org.mesohub.http.wire.mesonet;
 
 import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.mesohub.http.wire.Params;
 import org.mesohub.http.wire.Site;
 import org.mesohub.observation.TimeRange;
@@ -37,6 +40,31 @@ record Climatology(int first, int last) implements Product {
     int minutes = (int) (Math.floorMod(micros, Times.DAY) / Times.MINUTE);
     return ((date.getMonthValue() * 100 + date.getDayOfMonth()) * 100 + minutes / 60) * 100
         + minutes % 60;
+  }
+
+  /** Its times in each year in which a station has rows. */
+  Stream<TimeRange> ranges(Site site) {
+    int from = Times.at(site.firstMicros(), Times.UTC).getYear() - 1;
+    int to = Times.at(site.lastMicros(), Times.UTC).getYear();
+    return IntStream.rangeClosed(from, to)
+        .mapToObj(
+            year ->
+                new TimeRange(
+                    time(year, first, 0),
+                    time(first <= last ? year : year + 1, last, Times.MINUTE)))
+        .filter(
+            range ->
+                site.rows() > 0 && range.overlapsClosed(site.firstMicros(), site.lastMicros()));
+  }
+
+  /** In a year without 29 February, every time of that day is the start of March. */
+  private static long time(int year, int position, long laterMicros) {
+    var month = YearMonth.of(year, position / 1_000_000);
+    int day = position / 10_000 % 100;
+    long midnight = Times.start(month.atDay(1).plusDays(day - 1), Times.UTC);
+    return month.isValidDay(day)
+        ? midnight + position / 100 % 100 * Times.HOUR + position % 100 * Times.MINUTE + laterMicros
+        : midnight;
   }
 
   private boolean contains(long micros) {

@@ -70,6 +70,31 @@ final class DerivedSensors {
     return Stream.concat(site.variables().stream(), derivable).toList();
   }
 
+  /** Whether a station lacks a requested variable that it can derive. */
+  static boolean derivesAny(Sensor.Wanted wanted, Site site) {
+    return !site.variables().containsAll(available(wanted, site));
+  }
+
+  /** A sensor of statistics whose values were derived. */
+  static Sensor of(Sensor sensor, Sensor.Wanted wanted, Site site) {
+    Column column = sensor.column();
+    List<Sensor> inputs =
+        Derived.named(column.variable()).stream()
+            .flatMap(derived -> sufficient(derived, site.variables()).stream())
+            .map(id -> Column.decimal(id, 0, ""))
+            .map(input -> new Sensor(Sensor.name(input), 1, false, input))
+            .toList();
+    return new Sensor(name(column, wanted), sensor.number(), true, column, inputs);
+  }
+
+  /** Synoptic has two names for the wet bulb. */
+  private static String name(Column column, Sensor.Wanted wanted) {
+    String id = column.variable();
+    return id.equals(Derived.WET_BULB.variable()) && wanted.variables().contains(id)
+        ? id
+        : Sensor.name(column);
+  }
+
   static StationColumns add(
       MesonetRequest request, Site site, StationColumns observed, StationColumns inputs) {
     StationColumns series = observed;
@@ -81,11 +106,10 @@ final class DerivedSensors {
       }
       ColumnVector cells = derive(request, site, derived, inputs);
       if (IntStream.range(0, inputs.rows).anyMatch(cells::isPresent)) {
-        // Synoptic has two names for the wet bulb.
-        boolean byId = derived == Derived.WET_BULB && request.wanted().variables().contains(id);
+
         var sensor =
             new Sensor(
-                byId ? id : Sensor.name(cells.column()),
+                name(cells.column(), request.wanted()),
                 1,
                 true,
                 cells.column(),

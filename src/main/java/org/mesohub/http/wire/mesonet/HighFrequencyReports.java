@@ -82,15 +82,6 @@ final class HighFrequencyReports {
     series.retain(keep);
   }
 
-  /** Removes them whatever their time. */
-  static void remove(StationColumns series) {
-    var keep = new BitSet(series.rows);
-    for (int row = 0; row < series.rows; row++) {
-      keep.set(row, !isHighFrequency(series, row));
-    }
-    series.retain(keep);
-  }
-
   private static boolean isHighFrequency(StationColumns series, int row) {
     return switch (series.evidence.get(row)) {
       case OFFICIAL -> false;

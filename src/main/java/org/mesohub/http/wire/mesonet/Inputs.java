@@ -10,8 +10,6 @@ import org.mesohub.observation.Calms;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
-import org.mesohub.observation.Day;
-import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
@@ -19,12 +17,9 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.GaugeRules;
-import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.storage.segment.Origin;
-import org.mesohub.weather.statistics.Subject;
 import org.mesohub.weather.statistics.precipitation.Reports;
-import org.mesohub.weather.statistics.time.Micros;
 
 /**
  * The columns of one result that are buffered only to compute others. They follow the requested
@@ -37,7 +32,7 @@ final class Inputs {
     NONE,
     /** Each kind of report in millimetres, with the dry hours that METAR texts imply. */
     PRECIPITATION,
-    /** The speeds that identify calms, and the extremes that are reported beside daily means. */
+    /** The speeds that identify calms. */
     SPEEDS,
     /** When each version of a row was committed. */
     ARRIVAL
@@ -51,9 +46,6 @@ final class Inputs {
   private final Kind kind;
   private final List<Sensor> sensors;
   private final int productCount;
-
-  /** Whether the last sensor is {@link Day#TABLE_DATE}. */
-  private final boolean dated;
 
   private final @Nullable Reports reports;
   private final int rulesPosition;
@@ -77,15 +69,6 @@ final class Inputs {
           .map(column -> decimal(column, "m/s"))
           .distinct()
           .forEach(columns::add);
-      requested.stream()
-          .map(Sensor::column)
-          .flatMap(
-              own ->
-                  header.stream()
-                      .filter(column -> isExtremeOf(own, column))
-                      .map(column -> decimal(column, own.unit())))
-          .distinct()
-          .forEach(columns::add);
     }
     productCount = columns.size();
     for (String id : DerivedSensors.inputs(request.wanted())) {
@@ -102,10 +85,7 @@ final class Inputs {
         columns.add(Column.decimal(id, 0, stored.size() == 1 ? stored.get(0) : usual));
       }
     }
-    dated = needsDates(kind) && header.contains(Day.TABLE_DATE);
-    if (dated) {
-      columns.add(Day.TABLE_DATE);
-    }
+
     sensors = columns.stream().map(one -> new Sensor(Sensor.name(one), 1, false, one)).toList();
   }
 
@@ -115,42 +95,11 @@ final class Inputs {
     variables.addAll(
         switch (request.product().inputs()) {
           case PRECIPITATION -> PRECIPITATION_VARIABLES;
-          case SPEEDS ->
-              Stream.concat(
-                      speeds(request.wanted().asked().stream()).stream(),
-                      request.wanted().asked().stream()
-                          .flatMap(id -> Subject.extremes(id).stream()))
-                  .toList();
+          case SPEEDS -> speeds(request.wanted().asked().stream());
           case NONE, ARRIVAL -> List.<String>of();
         });
-    if (needsDates(request.product().inputs())) {
-      variables.add(Day.TABLE_DATE.variable());
-    }
+
     return variables;
-  }
-
-  /** For rows that are held by station. Only extremes of a day or more are inputs. */
-  static ScanHint hint(MesonetRequest request) {
-    List<String> asked = List.copyOf(request.wanted().asked());
-    return request.product().inputs() == Kind.SPEEDS
-            && !asked.isEmpty()
-            && asked.stream().noneMatch(IntervalExtremes::includes)
-        ? ScanHint.Order.STATIONS_WITHOUT_SHORT_EXTREMES
-        : ScanHint.BY_STATION;
-  }
-
-  /** Totals and statistics keep the rows of a daily table on their dates. */
-  private static boolean needsDates(Kind kind) {
-    return kind == Kind.PRECIPITATION || kind == Kind.SPEEDS;
-  }
-
-  /** Whether a column holds a sensor's minimum or maximum of a day or more. */
-  static boolean isExtremeOf(Column sensor, Column column) {
-    return column.intervalSeconds() * Micros.SECOND >= Micros.DAY
-        && column.level().equals(sensor.level())
-        && column.sensor() == sensor.sensor()
-        && Subject.extremes(sensor.variable()).contains(column.variable())
-        && Units.convertible(column.unit(), sensor.unit());
   }
 
   private static List<String> speeds(Stream<String> variables) {
@@ -161,7 +110,7 @@ final class Inputs {
     return like.withUnit(unit).withKind(ValueKind.DECIMAL);
   }
 
-  /** Those of the product, those of derived variables, then the dates of a daily table. */
+  /** Those of the product, then those of derived variables. */
   List<Sensor> sensors() {
     return sensors;
   }
@@ -225,9 +174,7 @@ final class Inputs {
     int first = end - sensors.size();
     StationColumns own = all.slice(first, first + productCount);
     own.gaugeRules = all.gaugeRules;
-    if (dated) {
-      own.dates = all.textsByTime(--end);
-    }
+
     if (request.wanted().derived().isEmpty()) {
       return all.slice(0, first).withInputs(own);
     }

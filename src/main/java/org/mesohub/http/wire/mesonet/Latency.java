@@ -1,6 +1,8 @@
 package org.mesohub.http.wire.mesonet;
 
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -12,7 +14,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
 
 /** Minutes from each observation to the commit of its first version. */
-record Latency(TimeRange range, @Nullable StatisticFields statistics) implements Product.Summary {
+record Latency(TimeRange range, @Nullable StatisticFields statistics) implements Product.OfRows {
   private static final Sensor MINUTES =
       new Sensor("latency", 1, false, Column.decimal("latency", 0, "min"));
 
@@ -46,8 +48,7 @@ record Latency(TimeRange range, @Nullable StatisticFields statistics) implements
   }
 
   @Override
-  public @Nullable String members(
-      MesonetRequest request, Site site, StationColumns series, SeriesStatistics engine) {
+  public @Nullable String members(MesonetRequest request, Site site, StationColumns series) {
     if (series.rows == 0) {
       return null;
     }
@@ -71,7 +72,42 @@ record Latency(TimeRange range, @Nullable StatisticFields statistics) implements
         + json
         + (statistics == null
             ? ""
-            : ",\"STATISTICS\":" + statistics.of(request, site, minutes, 0, engine));
+            : ",\"STATISTICS\":" + summary(statistics, request.times(), site, minutes));
+  }
+
+  /** Latencies are no stored variable, so no question for statistics has them. */
+  private static JsonMembers summary(
+      StatisticFields fields, TimeText times, Site site, StationColumns minutes) {
+    long[] delays = minutes.unscaled[0];
+    List<Integer> rows =
+        IntStream.range(0, minutes.rows)
+            .filter(row -> minutes.states[0][row] >= 0)
+            .boxed()
+            .toList();
+    if (rows.isEmpty()) {
+      return new JsonMembers();
+    }
+    Comparator<Integer> byDelay = Comparator.comparingLong(row -> delays[row]);
+    double[] sorted = rows.stream().mapToDouble(row -> (double) delays[row]).sorted().toArray();
+    int count = sorted.length;
+    double mean = Arrays.stream(sorted).sum() / count;
+    double variance = Arrays.stream(sorted).map(one -> (one - mean) * (one - mean)).sum() / count;
+    return fields.json(
+        times,
+        site,
+        name ->
+            switch (name) {
+              case "min" -> sorted[0];
+              case "max" -> sorted[count - 1];
+              case "mean" -> Figures.rounded(mean);
+              case "median" -> (sorted[(count - 1) / 2] + sorted[count / 2]) / 2;
+              case "std" -> Figures.rounded(Math.sqrt(variance));
+              case "min_time" -> (double) minutes.time[Collections.min(rows, byDelay)];
+              case "max_time" -> (double) minutes.time[Collections.max(rows, byDelay)];
+              case "first_time" -> (double) minutes.time[rows.get(0)];
+              case "last_time" -> (double) minutes.time[rows.get(count - 1)];
+              default -> count;
+            });
   }
 
   private static StationColumns minutes(StationColumns versions) {

@@ -31,6 +31,8 @@ import org.mesohub.storage.scan.StationTimeline;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.storage.segment.RowKey;
 import org.mesohub.weather.statistics.AmountNotices;
+import org.mesohub.weather.statistics.Statistic;
+import org.mesohub.weather.statistics.StatisticsRow;
 
 /**
  * The JSON of observations, made of the rows of one answer or of several one after the other: a
@@ -39,9 +41,6 @@ import org.mesohub.weather.statistics.AmountNotices;
 public final class MesonetAnswer {
   /** Cells held at once, of 9 bytes each; a query that needs more is refused. */
   private static final long CELLS_MAX = 8_000_000;
-
-  /** Cells charged for the result and the text of one period of a summary. */
-  private static final long PERIOD_CELLS = 24;
 
   private final MesonetRequest request;
   private final Map<StationKey, Found> sites = new LinkedHashMap<>();
@@ -56,7 +55,8 @@ public final class MesonetAnswer {
   private final QualitySummary quality;
   private final EmptyVariables emptyVariables;
   private final AnswerSources sources = new AnswerSources();
-  private final SeriesStatistics engine = new SeriesStatistics();
+  private final AmountNotices notices = new AmountNotices();
+  private final StationFigures figures;
   private int objects;
 
   /** Selected stations whose turn has not come, in output order. */
@@ -65,20 +65,11 @@ public final class MesonetAnswer {
   /** Complete stations that wait for their turn in an ordered response. */
   private final Map<StationKey, StationColumns> waiting = new LinkedHashMap<>();
 
-  private List<Column> header = List.of();
   private List<Sensor> sensors = List.of();
   private @Nullable Channels channels;
   private @Nullable Channels positions;
   private @Nullable FailedValues failed;
   private @Nullable Inputs inputs;
-
-  /** Whether the current result is read for {@code minmax}. */
-  private boolean readsExtremes;
-
-  private final Map<StationKey, Extremes> extremes = new HashMap<>();
-  private long extremesCells;
-
-  private record Extremes(Map<Sensor, String> json, List<Source> sources) {}
 
   /** Whether the stations of the current result may come in any order. */
   private boolean isUnordered;
@@ -101,6 +92,7 @@ public final class MesonetAnswer {
   public MesonetAnswer(MesonetRequest request, List<Found> found) {
     this.request = request;
     this.json = new StationJson(request, found);
+    this.figures = new StationFigures(request, named);
     this.emptyVariables = new EmptyVariables(request, named);
     this.partial = Sitings.partial(found, request.range());
     this.remaining = found.iterator();
@@ -129,7 +121,7 @@ public final class MesonetAnswer {
             .filter(request.product()::shows)
             .toList();
     requested.forEach(sensor -> units.put(sensor.name(), sensor.unitLabel()));
-    header = columns;
+
     inputs = new Inputs(request, columns, requested);
     sensors = Stream.concat(requested.stream(), inputs.sensors().stream()).toList();
     channels = Channels.withPlainNames(columns, sensors.stream().map(Sensor::column).toList());
@@ -139,10 +131,35 @@ public final class MesonetAnswer {
   }
 
   /** The result of a step begins. */
-  public void begin(List<Column> columns, MesonetPlan.Step step) {
+  public void begin(List<Column> columns, MesonetPlan.Rows step) {
     begin(columns, step.isTogether());
-    readsExtremes = step.extremes();
     isUnordered = !step.query().hint().equals(ScanHint.NONE);
+  }
+
+  /** Takes rows of statistics. Several results may call it at once. */
+  public synchronized void statistics(
+      StatisticsRead read, List<Statistic> columns, List<StatisticsRow> rows) {
+    List<String> names = columns.stream().map(Statistic::name).toList();
+    for (StatisticsRow row : rows) {
+      var one = new Figures(read.window(), names, row);
+      figures.add(one);
+      if (isCounted(read)) {
+        quality.add((long) one.get("count"), 0);
+      }
+    }
+  }
+
+  /** A result of statistics has ended. */
+  public synchronized void statisticsEnded(
+      StatisticsRead read, AnswerSources used, long removedValues) {
+    sources.include(used);
+    if (isCounted(read)) {
+      quality.add(0, removedValues);
+    }
+  }
+
+  private boolean isCounted(StatisticsRead read) {
+    return Objects.requireNonNull(request.aggregate()).isCounted(read.window());
   }
 
   /** The rows of a batch, with what the service needs of their origins. */
@@ -172,7 +189,7 @@ public final class MesonetAnswer {
     }
     ObservationBatch cellsOf = extra.fill(wanted.apply(batch), batch);
     Product product = request.product();
-    long periods = product instanceof Product.Summary summary ? summary.periods() : 0;
+
     int requested = sensors.size() - extra.sensors().size();
     int start = out.size();
     long cellsBefore = cells;
@@ -189,29 +206,18 @@ public final class MesonetAnswer {
         continue;
       }
       StationColumns series = seriesOf(batch, row, out);
-      int before = series.rows;
-      int shift = before - row;
+      int shift = series.rows - row;
       cells += series.add(cellsOf, row, end, rowSources);
-      cells +=
-          PERIOD_CELLS
-              * Math.max(1, requested)
-              * Math.max(0, Math.min(periods, series.rows) - before);
+
       for (int i = row; !request.options().highFrequency() && i < end; i++) {
         series.evidence.add(HighFrequencyReports.evidence(batch, i));
       }
       failures.mark(series, shift, batch, row, end);
       extra.addRules(series, batch, row, end);
       if (extra.skipsAmounts(row, end, product.range())) {
-        engine.notices.add(AmountNotices.Kind.UNKNOWN_PERIOD, batch.stationAt(row));
+        notices.add(AmountNotices.Kind.UNKNOWN_PERIOD, batch.stationAt(row));
       }
-      for (int sensor = 0; (readsExtremes || periods > 0) && sensor < requested; sensor++) {
-        for (int i = wanted.isMixed(sensor) ? row : end; i < end; i++) {
-          int source = wanted.source(sensor, batch, i);
-          if (source >= 0) {
-            series.setInterval(sensor, i + shift, header.get(source).intervalSeconds());
-          }
-        }
-      }
+
       row = end;
     }
     // Inputs count against the memory budget, but do not shorten the longest series.
@@ -269,10 +275,7 @@ public final class MesonetAnswer {
       sortHeld();
     }
     held.replaceAll(this::resolve);
-    if (readsExtremes) {
-      held.forEach(this::addExtremes);
-      cells = 0;
-    } else if (isOfEach) {
+    if (isOfEach) {
       held.forEach(
           (key, series) ->
               latestCells += latest.computeIfAbsent(key, any -> new LatestValues()).add(series));
@@ -298,11 +301,7 @@ public final class MesonetAnswer {
   /** Applies {@code hfmetars}, and derives variables. */
   private StationColumns resolve(StationKey key, StationColumns read) {
     if (!request.options().highFrequency()) {
-      if (readsExtremes) {
-        HighFrequencyReports.remove(read);
-      } else {
-        HighFrequencyReports.remove(read, request);
-      }
+      HighFrequencyReports.remove(read, request);
     }
     StationColumns series =
         Objects.requireNonNull(inputs).resolve(request, found(key).site(), read);
@@ -314,24 +313,18 @@ public final class MesonetAnswer {
     return series;
   }
 
-  private void addExtremes(StationKey key, StationColumns series) {
-    Map<Sensor, String> own =
-        Objects.requireNonNull(request.options().minMax())
-            .of(request, found(key).site(), series, engine);
-    extremes.put(key, new Extremes(own, series.sources()));
-    extremesCells += own.values().stream().mapToLong(String::length).sum() / Long.BYTES;
-  }
-
   /** Appends all stations that are held: no later answer has rows of this group. */
   public void complete(List<Found> group, ByteBuilder out) {
     flush(out);
+    if (request.product() instanceof Aggregate) {
+      figures.stations().forEach(key -> waiting.put(key, new StationColumns(List.of())));
+    }
     if (request.isOrdered() && !group.isEmpty()) {
       writeInOrder(group.get(group.size() - 1), out);
     }
     latest.forEach((key, values) -> write(found(key), values.series(), out));
     waiting.forEach((key, series) -> write(found(key), series, out));
-    extremes.clear();
-    extremesCells = 0;
+    figures.clear();
     latest.clear();
     waiting.clear();
     places.clear();
@@ -392,11 +385,15 @@ public final class MesonetAnswer {
       return;
     }
     rows.number();
-    if (request.product() instanceof Product.Summary summary) {
+    if (request.product() instanceof Product.OfStatistics summary) {
+      summarize(summary, found, out);
+      return;
+    }
+    if (request.product() instanceof Product.OfRows summary) {
       summarize(summary, found, rows, out);
       return;
     }
-    StationColumns read = request.product().observations(request, site, rows, engine.notices);
+    StationColumns read = request.product().observations(request, site, rows, notices);
     quality.add(read);
     List<Integer> present = StationJson.present(read);
     var reporting = new ArrayList<>(reporting(read));
@@ -435,36 +432,60 @@ public final class MesonetAnswer {
   }
 
   private @Nullable String minMax(Site site, StationColumns series) {
-    if (request.options().minMax() == null) {
-      return null;
+    MinMax minMax = request.options().minMax();
+    return minMax == null
+        ? null
+        : minMax.member(
+            request,
+            site,
+            figures.bySensor(site),
+            json.shown(series).stream().map(series.sensors::get).toList());
+  }
+
+  private void summarize(Product.OfStatistics summary, Found found, ByteBuilder out) {
+    Site site = found.site();
+    Map<Sensor, List<Figures>> bySensor =
+        summary.totals().isEmpty() ? figures.bySensor(site) : Map.of();
+    // One row that says which sensors have values, for SENSOR_VARIABLES.
+    StationColumns series = StationColumns.at(new long[1], List.copyOf(bySensor.keySet()));
+    int position = 0;
+    for (Map.Entry<Sensor, List<Figures>> sensor : bySensor.entrySet()) {
+      units.put(sensor.getKey().name(), sensor.getKey().unitLabel());
+      series.states[position][0] = 0;
+      if (sensor.getValue().stream().anyMatch(one -> one.is("adjusted"))) {
+        series.fail(position, 0, StationColumns.ADJUSTED, false);
+      }
+      position++;
     }
-    Extremes own = extremes.getOrDefault(site.key(), new Extremes(Map.of(), List.of()));
-    if (!own.json.isEmpty()) {
-      sources.add(site.key().network(), own.sources);
+    String members = summary.members(request, site, figures.of(site), bySensor);
+    if (isShown(members, series)) {
+      writeSummary(found, series, members == null ? summary.emptyMembers() : members, out);
     }
-    return MinMax.member(own.json, json.shown(series).stream().map(series.sensors::get).toList());
   }
 
   private void summarize(
-      Product.Summary summary, Found found, StationColumns rows, ByteBuilder out) {
+      Product.OfRows summary, Found found, StationColumns rows, ByteBuilder out) {
     Site site = found.site();
-    String members = summary.members(request, site, rows, engine);
+    String members = summary.members(request, site, rows);
     List<Source> used = rows.sources();
-    StationColumns series = summary.observations(request, site, rows, engine.notices);
-    quality.add(series);
-    Sensor.Wanted wanted = request.wanted();
     boolean unknown = rows.hasUnadjustable();
-    if (members == null
-        ? !request.showEmpty() && !unknown
-        : wanted.all() && !wanted.isMet(reporting(series))) {
-      return;
+    StationColumns series = summary.observations(request, site, rows, notices);
+    quality.add(series);
+    if (isShown(members, series) || (members == null && unknown)) {
+      sources.add(site.key().network(), members == null ? List.of() : used);
+      writeSummary(found, series, members == null ? summary.emptyMembers() : members, out);
     }
-    told.add(site.key());
-    if (members != null) {
-      sources.add(site.key().network(), used);
-    }
+  }
+
+  private boolean isShown(@Nullable String members, StationColumns series) {
+    Sensor.Wanted wanted = request.wanted();
+    return members == null ? request.showEmpty() : !wanted.all() || wanted.isMet(reporting(series));
+  }
+
+  private void writeSummary(Found found, StationColumns series, String members, ByteBuilder out) {
+    told.add(found.site().key());
     out.append(objects == 0 ? "" : ",\n");
-    json.station(found, series, members == null ? summary.emptyMembers() : members, out);
+    json.station(found, series, members, out);
     objects++;
   }
 
@@ -519,7 +540,7 @@ public final class MesonetAnswer {
 
   /** Rows times sensors that are held, or what takes as much memory. */
   public long cells() {
-    return cells + extremesCells + engine.cells();
+    return cells + figures.cells();
   }
 
   /** Stations written. */
@@ -527,8 +548,8 @@ public final class MesonetAnswer {
     return objects;
   }
 
-  /** Sentences that name the stations whose values were left out or are in doubt. */
+  /** The checks that were omitted, and the stations whose amounts were left out or are in doubt. */
   public List<Notice> notices() {
-    return engine.notices.notices();
+    return Stream.concat(request.checks().notice().stream(), notices.notices().stream()).toList();
   }
 }

@@ -23,7 +23,7 @@ import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.derived.Derived;
 
 /**
- * The selections to be read one after the other for an answer. An answer has a station's rows
+ * The steps that are read one after the other for an answer. An answer has a station's rows
  * together, while rows come day by day: more than a day of many stations is read some stations at a
  * time, so that what is held stays small.
  */
@@ -39,6 +39,9 @@ public final class MesonetPlan {
 
   /** Most stations in a group of an ordered response. */
   private static final int ORDERED_STATIONS_MAX = 4_096;
+
+  /** Rows of observations that take the memory of one row of statistics. */
+  private static final long FIGURES_ROWS = 3;
 
   /** Factor by which groups grow while a limit is not reached. */
   private static final int GROWTH = 8;
@@ -64,30 +67,31 @@ public final class MesonetPlan {
     return bytes;
   }
 
+  /** What is read at once. */
+  public sealed interface Step {
+    /**
+     * The stations, in output order, that no later step reads; null while the next step continues
+     * the same group.
+     */
+    @Nullable List<Found> completes();
+  }
+
+  /** Questions for statistics, which are asked together. */
+  public record Statistics(List<StatisticsRead> reads, @Nullable List<Found> completes)
+      implements Step {}
+
   /**
-   * One query of a response.
+   * One query of observations.
    *
    * @param latest whether only each station's latest row is read
-   * @param completes the stations, in output order, that no later step reads; null while the next
-   *     step continues the same group
-   * @param extremes whether its rows are for {@code minmax} only
    */
-  public record Step(
-      Query query, boolean latest, @Nullable List<Found> completes, boolean extremes) {
-    /** A step that reads observations. */
-    public Step(Query query, boolean latest, @Nullable List<Found> completes) {
-      this(query, latest, completes, false);
-    }
-
-    /** This step for the rows in a range; a step for extremes keeps its own days. */
-    public Step within(TimeRange range) {
-      if (extremes) {
-        return this;
-      }
+  public record Rows(Query query, boolean latest, @Nullable List<Found> completes) implements Step {
+    /** This step for the rows in a range. */
+    public Rows within(TimeRange range) {
       Query part = query.within(range);
       // The stations of one day are written as they arrive, so they must come in key order.
       boolean streams = isOneDay(part.selection().range());
-      return new Step(streams ? part.hinting(ScanHint.NONE) : part, latest, completes);
+      return new Rows(streams ? part.hinting(ScanHint.NONE) : part, latest, completes);
     }
 
     /** Whether each station's rows are consecutive. */
@@ -130,7 +134,10 @@ public final class MesonetPlan {
 
   /** The queries of {@link #steps}. */
   public static List<Query> queries(MesonetRequest request, List<Found> found) {
-    return steps(request, found).stream().map(Step::query).toList();
+    return steps(request, found).stream()
+        .filter(Rows.class::isInstance)
+        .map(step -> ((Rows) step).query())
+        .toList();
   }
 
   /** What to read, in order and until the limit is reached; nothing when no station is selected. */
@@ -146,36 +153,52 @@ public final class MesonetPlan {
       return List.of(step(request, List.of(), found));
     }
     var steps = new ArrayList<Step>();
-    for (Group group : groups(request, found)) {
-      List<Step> own = steps(request, group, each);
+    List<Group> groups = groups(request, found);
+    Aggregate aggregate = request.aggregate();
+    Selection whole = groups.size() == 1 ? networks(request, found) : null;
+    for (Group group : groups) {
+      List<StatisticsRead> reads =
+          aggregate == null
+              ? List.of()
+              : StatisticsRead.of(request, aggregate, group.stations, group.unlisted, whole);
+      List<Rows> own =
+          request.product() instanceof Aggregate ? List.of() : steps(request, group, each);
+      if (!reads.isEmpty()) {
+        steps.add(new Statistics(reads, own.isEmpty() ? group.stations : null));
+      }
       if (!own.isEmpty()) {
-        MinMax minMax = request.options().minMax();
-        if (minMax != null) {
-          var days =
-              new Selection(
-                  minMax.range(), group.selectors(site -> true), Set.of(), null, List.of());
-          steps.add(new Step(request.withoutBad(request.query(days)), false, null, true));
-        }
-        Step last = own.remove(own.size() - 1);
-        steps.addAll(own);
-        steps.add(new Step(last.query, last.latest, group.stations));
+        Rows last = own.get(own.size() - 1);
+        steps.addAll(own.subList(0, own.size() - 1));
+        steps.add(new Rows(last.query, last.latest, group.stations));
       }
     }
     return steps;
   }
 
+  /** The networks of some stations; null unless the request selects all stations of those. */
+  private static @Nullable Selection networks(MesonetRequest request, List<Found> found) {
+    StationFilter filter = request.filter();
+    if (!filter.selectsNetworks() || filter.limit() > 0) {
+      return null;
+    }
+    return filter.networks().isEmpty()
+        ? Selection.ALL
+        : Selection.ALL.withNetworks(
+            found.stream().map(one -> one.site().key().network()).collect(Collectors.toSet()));
+  }
+
   /** Rows of several days are held by station anyway, so tiles need not restore their key order. */
-  private static Step step(
+  private static Rows step(
       MesonetRequest request, List<StationSelector> stations, @Nullable List<Found> completes) {
     Query query = request.query(of(request, stations));
     boolean isHeld = !request.isAnyAge() && !isOneDay(request.readRange()) && !query.history();
-    return new Step(
-        isHeld ? query.hinting(Inputs.hint(request)) : query, request.isAnyAge(), completes);
+    return new Rows(
+        isHeld ? query.hinting(ScanHint.BY_STATION) : query, request.isAnyAge(), completes);
   }
 
-  private static List<Step> steps(MesonetRequest request, Group group, List<Sensor.Wanted> each) {
+  private static List<Rows> steps(MesonetRequest request, Group group, List<Sensor.Wanted> each) {
     Predicate<Site> airport = site -> looksBack(request) && HighFrequencyReports.mayOccurAt(site);
-    var steps = new ArrayList<Step>();
+    var steps = new ArrayList<Rows>();
     if (each.isEmpty()) {
       List<StationSelector> stations = group.selectors(airport.negate());
       if (!stations.isEmpty()) {
@@ -228,31 +251,34 @@ public final class MesonetPlan {
     return stations;
   }
 
-  /**
-   * Reads a variable from the latest row that has all the required ones. Removal by {@code
-   * source_check} uses {@link Quality#REMOVE}, so it includes the range check, even of a value that
-   * is flagged as good.
-   */
-  private static Step latestValue(
+  /** Reads a variable from the latest row that has all the required ones. */
+  private static Rows latestValue(
       MesonetRequest request,
       List<StationSelector> stations,
       Sensor.Wanted variable,
       List<Sensor.Wanted> required) {
     Checks checks = request.checks();
-    List<Condition> present =
-        required.stream().flatMap(one -> one.present(checks.removeImpossible()).stream()).toList();
+    List<Condition> present = required.stream().flatMap(one -> one.present().stream()).toList();
     Query query =
         request.query(new Selection(request.range(), stations, Set.of(), null, present), variable);
     query = checks.removeBad() ? request.withoutBad(query) : query;
-    return new Step(checks.removeRejected() ? query.with(Quality.REMOVE) : query, true, null);
+    if (checks.removesValues()) {
+      // A read that removes values marks the suspect ones only on request.
+      var variables = new ArrayList<>(query.variables());
+      if (checks.told() && !variables.isEmpty()) {
+        variables.add(Quality.FAILED_CHECKS.variable());
+      }
+      query = query.toBuilder().variables(variables).quality(Quality.REMOVE).build();
+    }
+    return new Rows(query, true, null);
   }
 
-  private static Step lookBack(MesonetRequest request, List<Found> stations) {
+  private static Rows lookBack(MesonetRequest request, List<Found> stations) {
     long last = stations.stream().mapToLong(one -> one.site().lastMicros()).min().orElseThrow();
     long from = last - HighFrequencyReports.LOOKBACK_MICROS - HighFrequencyReports.NEIGHBOUR_MICROS;
     TimeRange range = new TimeRange(from, TimeRange.TIME_END_MICROS).intersect(TimeRange.ALL);
     List<StationSelector> selectors = stations.stream().map(MesonetPlan::selector).toList();
-    return new Step(
+    return new Rows(
         request.query(Selection.ALL.withRange(range).withStations(selectors)), false, null);
   }
 
@@ -263,8 +289,10 @@ public final class MesonetPlan {
   private static List<Group> groups(MesonetRequest request, List<Found> selected) {
     StationFilter filter = request.filter();
     boolean ordered = request.isOrdered();
+    Aggregate aggregate = request.aggregate();
     long rowsMax = ordered ? ORDERED_ROWS_HELD : ROWS_HELD;
     long sizeMax = ordered ? ORDERED_STATIONS_MAX : STATIONS_MAX;
+    boolean readsRows = !(request.product() instanceof Aggregate);
     long size = filter.limit() > 0 ? Math.min(filter.limit(), sizeMax) : sizeMax;
     boolean streams = !ordered && isTogether(request);
     boolean isFree = !ordered && filter.radius() == null;
@@ -275,14 +303,17 @@ public final class MesonetPlan {
                 .sorted(Comparator.comparing(one -> one.site().key().station()))
                 .toList()
             : selected;
-    MinMax minMax = request.options().minMax();
     var groups = new ArrayList<Group>();
     int from = 0;
     long rows = 0;
     for (int i = 0; i < found.size(); i++) {
-      long more = streams ? 0 : rows(found.get(i).site(), request);
-      if (minMax != null) {
-        more += found.get(i).site().rowsIn((minMax.days() + 1) * Times.DAY);
+      Site site = found.get(i).site();
+      long more = streams || !readsRows ? 0 : rows(site, request);
+      if (aggregate != null) {
+        more +=
+            FIGURES_ROWS
+                * Math.min(aggregate.periods(), site.rows())
+                * series(request, aggregate, site);
       }
       if (i > from && (rows + more > rowsMax || i - from >= size)) {
         groups.add(new Group(found.subList(from, i), List.of(), rows));
@@ -298,6 +329,14 @@ public final class MesonetPlan {
       groups.sort(Comparator.comparingLong(Group::rows).reversed());
     }
     return groups;
+  }
+
+  /** A guess of the number of series in a station's statistics. */
+  private static int series(MesonetRequest request, Aggregate aggregate, Site site) {
+    List<String> asked = request.wanted().asked();
+    return !aggregate.totals().isEmpty()
+        ? 1
+        : asked.isEmpty() ? site.variables().size() : asked.size();
   }
 
   private static StationSelector selector(Found one) {

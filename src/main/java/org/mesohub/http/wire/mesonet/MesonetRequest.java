@@ -3,7 +3,6 @@ package org.mesohub.http.wire.mesonet;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -165,9 +164,12 @@ public record MesonetRequest(
     Checks checks =
         switch (kind) {
           case QC_SEGMENTS ->
-              new Checks(EnumSet.allOf(Checks.Check.class), Checks.Failed.VALUE, true);
-          case LATENCY -> new Checks(Set.of(), Checks.Failed.VALUE, false);
-          default -> Checks.parse(params);
+              new Checks(
+                  EnumSet.copyOf(Checks.Check.OF_VALUES), Set.of(), Checks.Failed.VALUE, true);
+          case LATENCY -> Checks.NONE;
+          default ->
+              Checks.parse(
+                  params, kind != Kind.TIMESERIES || product instanceof PrecipitationSeries);
         };
     return new MesonetRequest(
         kind == Kind.NEAREST && !params.has("attime") ? Kind.LATEST : read,
@@ -180,12 +182,12 @@ public record MesonetRequest(
             kind == Kind.PRECIPITATION ? Inputs.PRECIPITATION_VARIABLES : params.list("vars"),
             params.choice("varsoperator", "or", "and").equals("and")),
         MesonetUnits.parse(params),
-        TimeText.of(
-            params.get("timeformat"), params.choice("obtimezone", "utc", "local").equals("local")),
+        TimeText.of(params.get("timeformat"), isLocal(params)),
         params.isOn("showemptystations"),
         params.isOn("sensorvars"),
-        !kind.isComputed() && range.equals(TimeRange.ALL) && params.has("vars")
-            ? checks.forLatestValues()
+        product instanceof Aggregate
+                || (!kind.isComputed() && range.equals(TimeRange.ALL) && params.has("vars"))
+            ? checks.reviewed()
             : checks,
         output,
         ResponseOptions.parse(params, output, product, nowMicros));
@@ -288,31 +290,20 @@ public record MesonetRequest(
         Times.widen(range, product().marginAfterMicros() + more).toMicros());
   }
 
-  /** All times that the response depends on. */
-  public TimeRange dependsOn() {
-    MinMax minMax = options.minMax();
-    TimeRange read = readRange();
-    return minMax == null
-        ? read
-        : new TimeRange(
-            Math.min(read.fromMicros(), minMax.range().fromMicros()),
-            Math.max(read.toMicros(), minMax.range().toMicros()));
-  }
-
-  /** Whether the response has totals of a running gauge at one of some stations. */
+  /** Whether the response has the amounts of a running gauge at one of some stations. */
   public boolean readsGauge(List<Found> stations) {
     return product().inputs() == Inputs.Kind.PRECIPITATION
         && stations.stream().anyMatch(one -> EarlierReadings.appliesTo(one.site().variables()));
   }
 
-  /** What the response takes from the clock beside its range, for cache keys and entity tags. */
-  public String clockKey() {
-    if (product() instanceof PrecipitationTotals totals) {
-      return totals.clockKey();
-    }
-    return product() instanceof CalendarStatistics calendar
-        ? calendar.clockKey()
-        : Objects.toString(options.minMax(), "");
+  /** The statistics that the response needs; null for none. */
+  @Nullable Aggregate aggregate() {
+    return product() instanceof Aggregate own ? own : options.minMax();
+  }
+
+  /** Whether the response has statistics. */
+  public boolean hasStatistics() {
+    return aggregate() != null;
   }
 
   private boolean isTold(Site site) {
@@ -389,7 +380,7 @@ public record MesonetRequest(
             .quality(checks.quality())
             .rules(options.raw() ? RuleMode.RAW : RuleMode.APPLY)
             .build();
-    // Only statistics and totals have inputs of their own.
+
     return switch (product().inputs()) {
       case NONE -> query;
       case PRECIPITATION -> with(RuleMode.FOR_TOTALS, query);
@@ -404,6 +395,10 @@ public record MesonetRequest(
 
   private Query with(RuleMode mode, Query query) {
     return options.raw() ? query : query.toBuilder().rules(mode).build();
+  }
+
+  static boolean isLocal(Params params) {
+    return params.choice("obtimezone", "utc", "local").equals("local");
   }
 
   static TimeRange series(Params params, long nowMicros) {

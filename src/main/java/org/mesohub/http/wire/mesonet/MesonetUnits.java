@@ -4,11 +4,14 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.http.wire.Params;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.Variable;
+import org.mesohub.observation.VariableDictionary;
 import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.storage.scan.derived.Derived;
 
 /** The unit of each group of variables: {@code english}, {@code temp|F,speed|kts} and the like. */
 final class MesonetUnits {
@@ -118,6 +121,17 @@ final class MesonetUnits {
           default -> null;
         };
     return group == null ? unit : units.getOrDefault(group, unit);
+  }
+
+  /** The option {@code units} that gives some variables the units of {@link #of}. */
+  String choice(List<String> ids) {
+    return ids.stream()
+        .map(Derived::unitVariable)
+        .distinct()
+        .flatMap(id -> VariableDictionary.variable(id).stream())
+        .filter(variable -> !of(variable).equals(variable.unit()))
+        .map(variable -> "," + variable.id() + "=" + of(variable))
+        .collect(Collectors.joining("", "dictionary", ""));
   }
 
   /** Name of a unit in answers. */

@@ -1,5 +1,6 @@
 package org.mesohub.http.wire.mesonet;
 
+import java.time.ZoneOffset;
 import java.util.Comparator;
 import org.mesohub.format.JsonText;
 import org.mesohub.http.wire.Site;
@@ -73,7 +74,7 @@ final class NetworkSummary {
   }
 
   private String time(long micros, TimeText times) {
-    return firstMicros > lastMicros ? "null" : JsonText.quote(times.text(micros, ""));
+    return firstMicros > lastMicros ? "null" : JsonText.quote(times.text(micros, ZoneOffset.UTC));
   }
 
   private static double percent(int part, int all) {

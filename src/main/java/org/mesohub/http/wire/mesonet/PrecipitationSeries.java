@@ -1,5 +1,6 @@
 package org.mesohub.http.wire.mesonet;
 
+import java.time.LocalTime;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +26,8 @@ import org.mesohub.weather.statistics.precipitation.Doubt;
 import org.mesohub.weather.statistics.precipitation.Gauge;
 import org.mesohub.weather.statistics.precipitation.Reconciliation;
 import org.mesohub.weather.statistics.precipitation.Reports;
+import org.mesohub.weather.statistics.time.Every;
+import org.mesohub.weather.statistics.time.Periods;
 
 /** {@code precip=1}: amounts without overlap, and their running sum, replace the reports. */
 record PrecipitationSeries(TimeRange range) implements Product {
@@ -88,7 +91,10 @@ record PrecipitationSeries(TimeRange range) implements Product {
         new Sensor(name, 1, true, column), StationColumns.decimals(column, values, series.rows));
   }
 
-  /** Millimetres by row; NaN where a row closes no amount of the range. */
+  /**
+   * Millimetres by row; NaN where a row closes no amount. They are the amounts of the total of the
+   * range, and the last row takes one that ends after it.
+   */
   private double[] amounts(
       Site site, StationColumns series, List<ColumnVector> kinds, AmountNotices notices) {
     var ownRows = new HashMap<Amount, Integer>();
@@ -97,17 +103,18 @@ record PrecipitationSeries(TimeRange range) implements Product {
       layers.addAll(
           layers(site, series, (ColumnVector.Decimals) kinds.get(kind), kind, ownRows, notices));
     }
-    Supplier<@Nullable Amount> merged =
-        Reconciliation.asReported(
-            kinds.stream().map(ColumnVector::column).toList(), layers, Times.zone(site));
+    List<Column> columns = kinds.stream().map(ColumnVector::column).toList();
+    var total = new TimeRange(range.fromMicros(), range.toMicros() - 1);
+    var whole =
+        new Periods(Every.parse("all"), Times.counterZone(site), LocalTime.MIDNIGHT, total, false);
+    Supplier<@Nullable Amount> merged = Reconciliation.of(columns, layers, whole);
     var amounts = new double[series.rows];
     Arrays.fill(amounts, Double.NaN);
+    int last = RunBounds.after(series.time, 0, series.rows, total.toMicros()) - 1;
     for (Amount amount; (amount = merged.get()) != null; ) {
       int row = rowFrom(series, amount.end());
-      row = ownRows.isEmpty() ? row : ownRows.getOrDefault(amount, row);
-      if (amount.end() > range.fromMicros()
-          && range.contains(amount.end())
-          && range.contains(series.time[row])) {
+      row = Math.min(last, ownRows.isEmpty() ? row : ownRows.getOrDefault(amount, row));
+      if (total.contains(amount.instant(columns)) && row >= 0 && range.contains(series.time[row])) {
         double before = Double.isNaN(amounts[row]) ? 0 : amounts[row];
         amounts[row] =
             amount.isWet() ? before + amount.millimetres() : Math.max(before, amount.millimetres());
@@ -138,7 +145,7 @@ record PrecipitationSeries(TimeRange range) implements Product {
             reports.column().intervalSeconds() == 0 && !Reports.isCounter(reports.column())
                 ? ownRows
                 : null);
-    var gauge = new Gauge(reports.column(), Times.zone(site), site.gauges(), decoded);
+    var gauge = new Gauge(reports.column(), Times.counterZone(site), site.gauges(), decoded);
     StationColumns inputs = series.inputs();
     for (int row = 0; row < series.rows; row++) {
       if (reports.isPresent(row)) {

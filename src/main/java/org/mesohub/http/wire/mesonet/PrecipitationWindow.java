@@ -1,15 +1,12 @@
 package org.mesohub.http.wire.mesonet;
 
-import java.time.ZoneId;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
-import java.util.List;
-import org.mesohub.http.wire.Site;
-import org.mesohub.observation.ObservationBatch;
+import java.util.stream.Stream;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
-import org.mesohub.weather.statistics.Subject;
+import org.mesohub.weather.statistics.StationZones;
 
 /**
  * A span whose precipitation is totalled: after {@code start} and up to {@code end}.
@@ -18,50 +15,57 @@ import org.mesohub.weather.statistics.Subject;
  * @param months the same in calendar months; without either there is one total
  */
 record PrecipitationWindow(long start, long end, int hours, int months) {
-  private static final List<String> STATISTICS =
-      List.of("sum", "count", "first_time", "last_time", "doubt");
-
   static String unit(MesonetUnits units) {
     return units.of(VariableDictionary.variable(PlainNames.PRECIPITATION).orElseThrow());
   }
 
-  /** The intervals that have reports, each from all kinds of them. */
-  List<SeriesStatistics.Period> totals(
-      Site site,
-      ObservationBatch reports,
-      MesonetUnits units,
-      long nowMicros,
-      SeriesStatistics engine) {
-    String every = months > 0 ? months + "months" : hours > 0 ? hours + "h" : "all";
-    ZoneId zone = zone(site);
-    var options = SeriesStatistics.options(new TimeRange(start, end), every, zone, STATISTICS);
-    options.variables = List.of(Subject.PRECIPITATION);
-    options.units = PlainNames.PRECIPITATION + "=" + unit(units);
-    options.zone = zone.equals(Times.UTC) ? "" : options.zone; // not known to be the station's
-    options.fromStart = true;
-    options.dayStarts =
-        Times.at(start, zone).toLocalTime().truncatedTo(ChronoUnit.MINUTES).toString();
-    return engine.run(options, reports, site.timeZone(), site.gauges(), nowMicros);
-  }
-
-  /**
-   * Daily counters reset in the station's zone, but intervals must not follow its clock changes.
-   */
-  private ZoneId zone(Site site) {
-    if (months > 0) {
-      return Times.UTC;
+  /** What to ask for its totals within some times. */
+  Stream<Aggregate.Span> spans(int window, TimeRange times) {
+    TimeRange part = new TimeRange(start, end).intersect(times);
+    if (part.isEmpty() || (hours == 0 && months == 0)) {
+      return Aggregate.Span.whole(window, new TimeRange(start, end)).within(times);
     }
-    return hours > 0 && hours % 24 == 0
-        ? Times.at(start, Times.zone(site)).getOffset()
-        : Times.zone(site);
+    // Periods count from the start of their range, so one that is cut is asked for by itself.
+    TimeRange first = interval(number(part.fromMicros()));
+    long aligned = first.fromMicros() == part.fromMicros() ? first.fromMicros() : first.toMicros();
+    // Days must not follow the clock changes of the station's zone.
+    boolean hasDays = hours % 24 == 0;
+    var intervals =
+        new Aggregate.Span(
+            window,
+            new TimeRange(aligned, Math.max(aligned, end)),
+            "",
+            "",
+            months > 0 ? months + "months" : hours + "h",
+            hasDays ? Aggregate.Span.UTC : StationZones.OWN,
+            hasDays ? Times.at(start, Times.UTC).toLocalTime().toString() : "00:00");
+    return Stream.concat(
+        Aggregate.Span.whole(window, new TimeRange(first.fromMicros(), aligned)).within(part),
+        intervals.within(part));
   }
 
-  /** The number, from 1, of the interval that starts at a time. */
+  /** The number, from 1, of the interval that contains a time. */
   long number(long micros) {
     if (months > 0) {
       ZonedDateTime from = Times.at(start, Times.UTC).withDayOfMonth(1);
-      return 1 + ChronoUnit.MONTHS.between(from, Times.at(micros, Times.UTC)) / months;
+      long number = 1 + ChronoUnit.MONTHS.between(from, Times.at(micros, Times.UTC)) / months;
+      return micros < bound(number - 1) ? number - 1 : number;
     }
     return hours == 0 ? 1 : 1 + (micros - start) / (hours * Times.HOUR);
+  }
+
+  /** The last one may reach beyond the end. */
+  TimeRange interval(long number) {
+    return hours == 0 && months == 0
+        ? new TimeRange(start, end)
+        : new TimeRange(bound(number - 1), bound(number));
+  }
+
+  private long bound(long intervals) {
+    return Times.at(start, Times.UTC)
+            .plusMonths(intervals * months)
+            .plusHours(intervals * hours)
+            .toEpochSecond()
+        * 1_000_000;
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.http.wire.mesonet;
 
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.http.wire.Site;
@@ -58,11 +59,8 @@ interface Product {
   /** The observations as they are. */
   record Plain(TimeRange range) implements Product {}
 
-  /** A product that is written instead of the observations, which only count for quality. */
+  /** A product that is written instead of the observations. */
   interface Summary extends Product {
-    /** Members of the station's JSON object; null if it has nothing to report. */
-    @Nullable String members(
-        MesonetRequest request, Site site, StationColumns series, SeriesStatistics engine);
 
     /** The members for {@code showemptystations=1}. */
     String emptyMembers();
@@ -71,16 +69,28 @@ interface Product {
     default String legend() {
       return "";
     }
+  }
 
-    /** About the most objects that it writes for a sensor, for the memory budget. */
-    default long periods() {
-      return 1;
-    }
+  /** A summary of the station's rows. */
+  interface OfRows extends Summary {
+    /** Members of the station's JSON object; null if it has nothing to report. */
+    @Nullable String members(MesonetRequest request, Site site, StationColumns series);
 
     @Override
     default StationColumns observations(
         MesonetRequest request, Site site, StationColumns series, AmountNotices notices) {
       return series.retainTimes(range());
     }
+  }
+
+  /** A summary that renders statistics, and reads no rows. */
+  interface OfStatistics extends Summary, Aggregate {
+    /**
+     * Members of the station's JSON object; null if it has nothing to report.
+     *
+     * @param sensors those of {@code all} that are of requested variables
+     */
+    @Nullable String members(
+        MesonetRequest request, Site site, List<Figures> all, Map<Sensor, List<Figures>> sensors);
   }
 }

@@ -3,6 +3,7 @@ package org.mesohub.http.wire.mesonet;
 import java.util.List;
 import org.mesohub.http.wire.Params;
 import org.mesohub.http.wire.mesonet.MesonetRequest.Kind;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.InvalidQueryException;
 
 /** Chooses the product of a request, and refuses the parameters that it cannot honour. */
@@ -26,13 +27,9 @@ final class Products {
                       ? MesonetRequest.nearest(params)
                       : MesonetRequest.latest(params, nowMicros));
           case METADATA -> new Product.Plain(MesonetRequest.period(params));
-          case PRECIPITATION -> PrecipitationTotals.parse(params, nowMicros);
+          case PRECIPITATION -> PrecipitationService.parse(params, nowMicros);
           case STATISTICS -> statistics(params, nowMicros);
-          case CLIMATOLOGY ->
-              params.has("type")
-                  ? new RangeStatistics(
-                      Climatology.parse(params), StatisticFields.parse(params, "type"))
-                  : Climatology.parse(params);
+          case CLIMATOLOGY -> params.has("type") ? climatology(params) : Climatology.parse(params);
           case LATENCY -> Latency.parse(params, nowMicros);
           case QC_SEGMENTS -> QcSegments.parse(params, nowMicros);
         };
@@ -55,8 +52,15 @@ final class Products {
     refuseGiven(
         params, "needs start and end as YYYYMMDD or YYYYMM, and no type", "period", "statistic");
     return new RangeStatistics(
-        new Product.Plain(MesonetRequest.series(params, nowMicros)),
-        StatisticFields.parse(params, "type"));
+        MesonetRequest.series(params, nowMicros), null, StatisticFields.parse(params, "type"));
+  }
+
+  private static Product climatology(Params params) {
+    StatisticFields fields = StatisticFields.parse(params, "type");
+    refuse(
+        fields.namesMedian(),
+        "type: a climatology has no median over the years; remove type, and compute it from the values");
+    return new RangeStatistics(TimeRange.ALL, Climatology.parse(params), fields);
   }
 
   static void refuse(boolean wrong, String message) {

@@ -2,7 +2,6 @@ package org.mesohub.http.wire.mesonet;
 
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
@@ -14,7 +13,6 @@ import org.mesohub.http.wire.mesonet.Checks.Check;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.weather.check.Finding;
 import org.mesohub.weather.check.SingleStation;
 
@@ -23,60 +21,14 @@ import org.mesohub.weather.check.SingleStation;
  *
  * @param inside whether a span must begin in the range, and not merely overlap it
  */
-record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements Product.Summary {
-  /** The checks of single values, and those that need a series. */
-  enum Flag {
-    RANGE(Check.RANGE),
-    PERSISTENCE("3", "sl_pers_check", "Temporal Persistence Check", "Mesohub"),
-    RATE("81", "sl_rate_check", "Rate of Change Check", "Mesohub"),
-    SOURCE(Check.SOURCE),
-    BAD(Check.BAD),
-    SUSPECT(Check.SUSPECT);
-
-    final String id;
-    final String shortName;
-    final String longName;
-    final String sourceName;
-
-    Flag(Check check) {
-      this(check.id, check.shortName, check.longName, check.sourceName);
-    }
-
-    Flag(String id, String shortName, String longName, String sourceName) {
-      this.id = id;
-      this.shortName = shortName;
-      this.longName = longName;
-      this.sourceName = sourceName;
-    }
-  }
-
+record QcSegments(TimeRange range, Set<Check> flags, boolean inside) implements Product.OfRows {
   /** From the first to the last value that failed. */
-  private record Segment(Flag flag, long start, long end) {}
+  private record Segment(Check flag, long start, long end) {}
 
   static QcSegments parse(Params params, long nowMicros) {
     Products.refuseGiven(params, "segments are chosen by qc_checks alone", "qc", "qc_remove_data");
-    var flags = EnumSet.noneOf(Flag.class);
-    for (String name : params.has("qc_checks") ? params.list("qc_checks") : List.of("all")) {
-      flags.addAll(named(Choice.fold(name)));
-    }
+    Set<Check> flags = Checks.named(params, "all");
     return new QcSegments(MesonetRequest.series(params, nowMicros), flags, params.isOn("inside"));
-  }
-
-  private static Set<Flag> named(String name) {
-    return switch (name) {
-      case "all" -> EnumSet.range(Flag.RANGE, Flag.SOURCE);
-      case "flagged_bad" -> Set.of(Flag.BAD);
-      case "flagged_suspect" -> Set.of(Flag.SUSPECT);
-      case "synoptic", "synopticlabs" -> EnumSet.range(Flag.RANGE, Flag.RATE);
-      case "sl_range_check" -> Set.of(Flag.RANGE);
-      case "sl_pers_check" -> Set.of(Flag.PERSISTENCE);
-      case "sl_rate_check" -> Set.of(Flag.RATE);
-      case "source_check", "madis" -> Set.of(Flag.SOURCE);
-      default ->
-          throw new InvalidQueryException(
-              "qc_checks: '%s' is not one of sl_range_check, sl_pers_check, sl_rate_check, source_check, synopticlabs, all, flagged_bad, flagged_suspect"
-                  .formatted(name));
-    };
   }
 
   /** Longer than any value may stay unchanged. */
@@ -86,8 +38,7 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
   }
 
   @Override
-  public @Nullable String members(
-      MesonetRequest request, Site site, StationColumns series, SeriesStatistics engine) {
+  public @Nullable String members(MesonetRequest request, Site site, StationColumns series) {
     var found = new ArrayList<String>();
     TimeRange read = request.inputRange();
     List<Finding> findings = findings(site, series);
@@ -134,16 +85,13 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
 
   private List<Segment> segments(List<Finding> findings, StationColumns series, int sensor) {
     var segments = new ArrayList<Segment>();
-    addRuns(series, sensor, Check.RANGE, Flag.RANGE, segments);
-    addRuns(series, sensor, Check.SOURCE, Flag.SOURCE, segments);
-    addRuns(series, sensor, Check.BAD, Flag.BAD, segments);
-    addRuns(series, sensor, Check.SUSPECT, Flag.SUSPECT, segments);
+    Check.OF_VALUES.forEach(check -> addRuns(series, sensor, check, segments));
     Column column = series.sensors.get(sensor).column();
     for (Finding one : findings) {
-      Flag flag =
+      Check flag =
           switch (one.check()) {
-            case PERSISTENCE -> Flag.PERSISTENCE;
-            case STEP -> Flag.RATE;
+            case PERSISTENCE -> Check.PERSISTENCE;
+            case STEP -> Check.RATE;
             default -> null;
           };
       if (flag != null && one.column().withKind(column.kind()).equals(column)) {
@@ -158,13 +106,12 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
         .toList();
   }
 
-  private static void addRuns(
-      StationColumns series, int sensor, Check check, Flag flag, List<Segment> out) {
+  private static void addRuns(StationColumns series, int sensor, Check check, List<Segment> out) {
     boolean open = false;
     for (int row = 0; row < series.rows; row++) {
       if ((series.failures(sensor, row) & check.bit) != 0) {
         long start = open ? out.remove(out.size() - 1).start : series.time[row];
-        out.add(new Segment(flag, start, series.time[row]));
+        out.add(new Segment(check, start, series.time[row]));
         open = true;
       } else if (series.states[sensor][row] >= 0) {
         open = false;
@@ -184,7 +131,7 @@ record QcSegments(TimeRange range, Set<Flag> flags, boolean inside) implements P
         + names("QC_SOURCENAMES", flag -> flag.sourceName);
   }
 
-  private String names(String member, Function<Flag, String> name) {
+  private String names(String member, Function<Check, String> name) {
     var json = new JsonMembers();
     flags.forEach(flag -> json.text(flag.id, name.apply(flag)));
     return ",\"" + member + "\":" + json;

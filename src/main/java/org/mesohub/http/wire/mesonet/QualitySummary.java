@@ -40,6 +40,12 @@ final class QualitySummary {
     }
   }
 
+  /** Counts values of which only the numbers are known. */
+  void add(long used, long removed) {
+    observations += used + removed;
+    flagged += removed;
+  }
+
   private static int count(byte[] states, int rows) {
     int present = 0;
     for (int row = 0; row < rows; row++) {

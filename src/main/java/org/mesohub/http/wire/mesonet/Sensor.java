@@ -10,6 +10,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.mesohub.http.wire.Site;
 import org.mesohub.http.wire.mesonet.StationFilter.Found;
 import org.mesohub.observation.Column;
@@ -53,8 +55,12 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
 
   static final Set<String> POSITION = Set.of("latitude", "longitude", "surface_altitude");
 
-  private static final Set<Column> MARKS =
-      Set.of(Quality.FAILED_CHECKS, Quality.ADJUSTED, GaugeRules.COLUMN);
+  private static final Set<String> NOTES =
+      Stream.concat(
+              Stream.of(Quality.FAILED_CHECKS, Quality.ADJUSTED, GaugeRules.COLUMN),
+              Provenance.COLUMNS.stream())
+          .map(Column::variable)
+          .collect(Collectors.toSet());
 
   /** By variable its names with the interval that each stands for. */
   private static final Map<String, Map<Integer, String>> NAMES = new HashMap<>();
@@ -132,11 +138,7 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
     for (Map.Entry<Column, List<Column>> stored : Channels.byQuantity(all).entrySet()) {
       Column quantity = stored.getKey();
       String name = name(quantity);
-      if (!POSITION.contains(quantity.variable())
-          && !quantity.variable().endsWith("_qc")
-          && !MARKS.contains(quantity)
-          && Provenance.COLUMNS.stream().noneMatch(c -> c.variable().equals(quantity.variable()))
-          && wanted.has(name, quantity.variable())) {
+      if (isVariable(quantity.variable()) && wanted.has(name, quantity.variable())) {
         for (Column own : Channels.inUnits(quantity, stored.getValue(), units::of)) {
           Column usual = told.computeIfAbsent(name, any -> usual(name, units).orElse(own));
           boolean fits = own.kind() == usual.kind() && Units.convertible(own.unit(), usual.unit());
@@ -156,6 +158,18 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
           }
         });
     return sensors;
+  }
+
+  /** Whether an id is that of observations, and not of positions, flags or notes on rows. */
+  static boolean isVariable(String id) {
+    return !POSITION.contains(id) && !id.endsWith("_qc") && !NOTES.contains(id);
+  }
+
+  /** The seconds of the intervals of a variable that have names, ascending. */
+  static Stream<Integer> namedIntervals(String variable) {
+    return NAMES.getOrDefault(variable, Map.of()).keySet().stream()
+        .filter(seconds -> seconds > 0)
+        .sorted();
   }
 
   /** What the API means by a name, which files may give to variables of their own. */
@@ -262,14 +276,10 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
     /**
      * That a row has a value, where a single variable is wanted; nothing for several, of which any
      * row of a station has one as a rule.
-     *
-     * @param possible whether values that cannot be are none
      */
-    List<Condition> present(boolean possible) {
+    List<Condition> present() {
       return asked.size() == 1
-          ? VariableDictionary.variable(asked.get(0))
-              .map(variable -> present(variable, possible))
-              .orElse(List.of())
+          ? VariableDictionary.variable(asked.get(0)).map(this::present).orElse(List.of())
           : List.of();
     }
 
@@ -300,7 +310,7 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
     }
 
     /** By its name, which may tell the interval: rain of a day and of an hour are one variable. */
-    private List<Condition> present(Variable variable, boolean possible) {
+    private List<Condition> present(Variable variable) {
       String name =
           names.stream()
               .filter(only -> names.size() == 1 && variables.isEmpty())
@@ -310,15 +320,7 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
       if (variable.kind() == ValueKind.TEXT) {
         return List.of(new Condition(name, Condition.Op.NE, List.of(""), ""));
       }
-      String unit = variable.unit();
-      return VariableDictionary.range(Column.decimal(variable.id(), 0, unit))
-          .filter(range -> possible)
-          .map(
-              range ->
-                  List.of(
-                      new Condition(name, Condition.Op.GE, List.of("" + range.min()), unit),
-                      new Condition(name, Condition.Op.LE, List.of("" + range.max()), unit)))
-          .orElse(List.of(new Condition(name, Condition.Op.GE, List.of(LOWEST), "")));
+      return List.of(new Condition(name, Condition.Op.GE, List.of(LOWEST), ""));
     }
 
     private static InvalidQueryException unknown(String name) {

@@ -1,5 +1,6 @@
 package org.mesohub.http.wire.mesonet;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,6 +68,21 @@ final class Sitings {
         .collect(Collectors.toMap(Site::key, Site::timeline));
   }
 
+  /** The times in which a request selects a station; all times if that is its whole range. */
+  static List<TimeRange> selectedTimes(Site site, MesonetRequest request) {
+    StationTimeline timeline = site.timeline();
+    if (!timeline.varies() || timeline.covers(request.range())) {
+      return List.of(TimeRange.ALL);
+    }
+    var times = new ArrayList<TimeRange>();
+    for (Period period : timeline.selected()) {
+      int last = times.size() - 1;
+      boolean continues = last >= 0 && times.get(last).toMicros() == period.range().fromMicros();
+      times.add(continues ? times.remove(last).span(period.range()) : period.range());
+    }
+    return times;
+  }
+
   /** The positions and zones of a station in a response; empty if it has only one. */
   static List<Period> changes(Site site) {
     List<Period> sitings = site.timeline().varies() ? site.timeline().sitings() : List.of();
@@ -83,7 +99,7 @@ final class Sitings {
     members.put("LATITUDE", siting.latitude());
     members.put("LONGITUDE", siting.longitude());
     members.put("ELEVATION", StationAttributes.feet(siting.elevation()));
-    members.put("TIMEZONE", siting.timeZone().isEmpty() ? "UTC" : siting.timeZone());
+    members.put("TIMEZONE", Times.name(Times.zone(site, site.asAt(from))));
     return members;
   }
 }

@@ -120,7 +120,7 @@ final class StationAttributes {
       case "PROVIDERS" -> "[{\"name\":" + text(networkName(site)) + ",\"url\":\"\"}]";
       case "STATE" -> text(site.state());
       case "COUNTRY" -> text(site.country());
-      case "TIMEZONE" -> text(site.timeZone().isEmpty() ? "UTC" : site.timeZone());
+      case "TIMEZONE" -> text(Times.name(Times.zone(site, site)));
       case "PERIOD_OF_RECORD" ->
           "{\"start\":"
               + time(site.firstMicros(), site)

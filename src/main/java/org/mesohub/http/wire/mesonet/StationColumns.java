@@ -4,15 +4,12 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
-import java.util.function.IntPredicate;
-import java.util.function.LongFunction;
 import java.util.function.LongPredicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -21,9 +18,7 @@ import org.mesohub.http.wire.Site;
 import org.mesohub.http.wire.table.RowFunction;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
-import org.mesohub.observation.Day;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
@@ -59,9 +54,6 @@ final class StationColumns {
   /** Bits of {@link Checks.Check} by sensor and row; null while none of its values failed. */
   private final byte[] @Nullable [] failures;
 
-  /** By sensor and row, the interval of a value that a substitute supplied; null while none did. */
-  private final int[] @Nullable [] intervals;
-
   /** By row; filled only for {@code hfmetars=0}. */
   final List<HighFrequencyReports.Evidence> evidence = new ArrayList<>();
 
@@ -69,9 +61,6 @@ final class StationColumns {
   private int[] sourceCodes;
 
   private final List<List<Source>> sourceSets;
-
-  /** Of {@link #inputs()}: the {@link Day#TABLE_DATE} of the times that have one. */
-  Map<Long, String> dates = Map.of();
 
   /** Of {@link #inputs()}: the cells of {@link GaugeRules#COLUMN}, each from a time on. */
   NavigableMap<Long, String> gaugeRules = Collections.emptyNavigableMap();
@@ -98,7 +87,6 @@ final class StationColumns {
     this.unscaled = new long[sensors.size()][];
     this.texts = new String[sensors.size()][];
     this.failures = new byte[sensors.size()][];
-    this.intervals = new int[sensors.size()][];
   }
 
   /** Rows of these times, which have no values yet. */
@@ -130,7 +118,6 @@ final class StationColumns {
       selected.unscaled[i] = unscaled[from];
       selected.texts[i] = texts[from];
       selected.failures[i] = failures[from];
-      selected.intervals[i] = intervals[from];
     }
     return selected;
   }
@@ -199,45 +186,6 @@ final class StationColumns {
     return new ObservationBatch(rows, List.of(site.key()), new int[rows], time, columns);
   }
 
-  /**
-   * Some columns, followed by the dates of a daily table and the gauge's rules if there are any.
-   */
-  ObservationBatch datedBatch(Site site, List<ColumnVector> columns) {
-    StationColumns own = inputs();
-    var all = new ArrayList<>(columns);
-    if (!own.dates.isEmpty()) {
-      all.add(texts(Day.TABLE_DATE, micros -> own.dates.getOrDefault(micros, "")));
-    }
-    if (!own.gaugeRules.isEmpty()) {
-      all.add(rulesColumn(own.gaugeRules));
-    }
-    return batch(site, all);
-  }
-
-  private ColumnVector rulesColumn(NavigableMap<Long, String> changes) {
-    var cells = new ColumnBuilder(GaugeRules.COLUMN, rows);
-    int to = rows;
-    for (Map.Entry<Long, String> change : changes.descendingMap().entrySet()) {
-      int from = RunBounds.after(time, 0, to, change.getKey() - 1);
-      if (from < to && !change.getValue().isEmpty()) {
-        cells.text(from, to, change.getValue());
-      }
-      to = from;
-    }
-    return cells.vector(rows);
-  }
-
-  private ColumnVector texts(Column column, LongFunction<String> byTime) {
-    var cells = new ColumnBuilder(column, rows);
-    for (int row = 0; row < rows; row++) {
-      String text = byTime.apply(time[row]);
-      if (!text.isEmpty()) {
-        cells.text(row, text);
-      }
-    }
-    return cells.vector(rows);
-  }
-
   /** Empty for none. */
   String gaugeRulesAt(long micros) {
     Map.Entry<Long, String> found = gaugeRules.floorEntry(micros);
@@ -250,18 +198,6 @@ final class StationColumns {
       gaugeRules = gaugeRules.isEmpty() ? new TreeMap<>() : gaugeRules;
       gaugeRules.put(micros, cell);
     }
-  }
-
-  Map<Long, String> textsByTime(int sensor) {
-    var byTime = new HashMap<Long, String>();
-    @Nullable String[] own = texts[sensor];
-    for (int row = 0; own != null && row < rows; row++) {
-      String text = own[row];
-      if (text != null) {
-        byTime.put(time[row], text);
-      }
-    }
-    return byTime;
   }
 
   /** Computed values as cells; NaN is absent, and {@link Amounts#TRACE} the code of a trace. */
@@ -314,9 +250,6 @@ final class StationColumns {
       }
       if (failures[i] != null) {
         compact(failures[i], keep, failures[i]);
-      }
-      if (intervals[i] != null) {
-        compact(intervals[i], keep, intervals[i]);
       }
     }
     rows = kept;
@@ -436,39 +369,6 @@ final class StationColumns {
     }
   }
 
-  /** Records that a column with an interval supplied a value. */
-  void setInterval(int sensor, int row, int seconds) {
-    int[] own = intervals[sensor];
-    if (own == null) {
-      own = new int[time.length];
-      intervals[sensor] = own;
-    }
-    own[row] = seconds;
-  }
-
-  /** The distinct intervals of some of a sensor's values. */
-  int[] intervalsSeconds(int sensor, IntPredicate counts) {
-    int[] distinct = {};
-    for (int row = 0, last = -1; row < rows; row++) {
-      int seconds = intervalSeconds(sensor, row);
-      if (seconds != last && counts.test(row)) {
-        if (intervals[sensor] == null) {
-          return new int[] {seconds};
-        }
-        last = seconds;
-        distinct =
-            IntStream.concat(IntStream.of(distinct), IntStream.of(seconds)).distinct().toArray();
-      }
-    }
-    return distinct;
-  }
-
-  /** The interval over which a value was measured; 0 for an instant. */
-  int intervalSeconds(int sensor, int row) {
-    int[] own = intervals[sensor];
-    return own == null ? sensors.get(sensor).column().intervalSeconds() : own[row];
-  }
-
   LatestValues.Value value(int sensor, int row) {
     @Nullable String[] own = texts[sensor];
     return new LatestValues.Value(
@@ -582,7 +482,7 @@ final class StationColumns {
       states[i] = Arrays.copyOf(states[i], length);
       unscaled[i] = Arrays.copyOf(unscaled[i], length);
       failures[i] = failures[i] == null ? null : Arrays.copyOf(failures[i], length);
-      intervals[i] = intervals[i] == null ? null : Arrays.copyOf(intervals[i], length);
+
       @Nullable String[] own = texts[i];
       if (own != null) {
         texts[i] = Arrays.copyOf(own, length);

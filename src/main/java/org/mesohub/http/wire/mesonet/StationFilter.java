@@ -221,8 +221,8 @@ public record StationFilter(
   }
 
   /**
-   * The named stations and networks, spelt as those of a list that they match, or else as they were
-   * written.
+   * The named stations and networks, spelt as those of a list that they match, or else as they are
+   * usually written.
    */
   public Selection asStored(List<Site> sites) {
     var ids = new ArrayList<StationSelector>();
@@ -244,7 +244,7 @@ public record StationFilter(
     }
     stations.spelled().stream()
         .filter(name -> unmatched.contains(Choice.fold(name)))
-        .map(StationSelector::parse)
+        .map(StationFilter::asUsual)
         .forEach(ids::add);
     return new Selection(
         TimeRange.ALL, ids.stream().distinct().toList(), storedNetworks(sites), null, List.of());
@@ -440,11 +440,27 @@ public record StationFilter(
     }
     Set<String> known =
         found.stream().flatMap(one -> foldedNames(one.site())).collect(Collectors.toSet());
-    return stations.wanted().stream()
-        .filter(id -> !known.contains(id))
+    return stations.spelled().stream()
+        .filter(id -> !known.contains(Choice.fold(id)))
         .sorted()
+        .map(StationFilter::asUsual)
+        .distinct()
         .limit(limit == 0 ? Long.MAX_VALUE : Math.max(0, limit - found.size()))
-        .map(id -> StationSelector.parse(id.toUpperCase(Locale.ROOT)))
         .toList();
+  }
+
+  private static StationSelector asUsual(String id) {
+    StationSelector written = StationSelector.parse(id.strip());
+    return new StationSelector(written.network(), written.station().toUpperCase(Locale.ROOT));
+  }
+
+  /** Whether it selects every station of its networks, or of all. */
+  boolean selectsNetworks() {
+    return stations.isEmpty()
+        && states.isEmpty()
+        && countries.isEmpty()
+        && status.isEmpty()
+        && box == null
+        && radius == null;
   }
 }

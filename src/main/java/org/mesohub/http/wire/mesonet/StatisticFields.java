@@ -3,9 +3,10 @@ package org.mesohub.http.wire.mesonet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 import org.mesohub.http.wire.Params;
 import org.mesohub.http.wire.Site;
-import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.InvalidQueryException;
 
 /** The statistics of a whole series, as the services of 2018 name them. */
@@ -15,7 +16,7 @@ record StatisticFields(Set<String> wanted) {
 
   /** All if the parameter is absent. */
   static StatisticFields parse(Params params, String name) {
-    var wanted = new HashSet<String>();
+    var wanted = new HashSet<>(Set.of("count"));
     for (String word : params.has(name) ? params.list(name) : List.of("all")) {
       wanted.addAll(
           switch (Choice.fold(word)) {
@@ -35,51 +36,40 @@ record StatisticFields(Set<String> wanted) {
     return new StatisticFields(wanted);
   }
 
-  /** Empty for a sensor without numbers. */
-  JsonMembers of(
-      MesonetRequest request,
-      Site site,
-      StationColumns series,
-      int sensor,
-      SeriesStatistics engine) {
-    var json = new JsonMembers();
-    List<String> names =
-        ALL.stream().filter(one -> wanted.contains(one) || one.equals("count")).toList();
-    var options = SeriesStatistics.options(TimeRange.ALL, "all", Times.UTC, names);
-    for (var period :
-        engine.of(site, series, sensor, request.checks(), options, SeriesStatistics.NO_FUTURE)) {
-      for (String name : names) {
-        double value = period.get(name);
-        switch (name) {
-          case "min" -> json.number("minimum", value);
-          case "max" -> json.number("maximum", value);
-          case "mean" -> json.number("average", value);
-          case "median" -> json.number("median", value);
-          case "std" -> json.number("standard_deviation", populationDeviation(period));
-          case "count" -> json.json("count", (long) value);
-          default ->
-              json.json(name.replace("_", ""), JsonMembers.time(request.times(), site, value));
-        }
-      }
-      int first = 0;
-      int last = series.rows - 1;
-      while (series.states[sensor][first] < 0) {
-        first++;
-      }
-      while (series.states[sensor][last] < 0) {
-        last--;
-      }
-      json.text("start", request.times().text(series.time[first], site));
-      json.text("end", request.times().text(series.time[last], site));
-    }
-    return json;
+  /** Whether the median is named, and not merely among all. */
+  boolean namesMedian() {
+    return wanted.contains("median") && !wanted.containsAll(ALL);
   }
 
-  /** Synoptic divides by n, the engine by n - 1. */
-  private static double populationDeviation(SeriesStatistics.Period period) {
-    double count = period.get("count");
-    return count == 1 && period.names().contains("std")
-        ? 0
-        : Math.rint(period.get("std") * Math.sqrt((count - 1) / count) * 1e6) / 1e6;
+  /** The statistics to ask for. Deviations are joined by their means. */
+  List<String> needed() {
+    return Stream.concat(
+            ALL.stream()
+                .filter(
+                    one -> wanted.contains(one) || (one.equals("mean") && wanted.contains("std"))),
+            Stream.of("first_time", "last_time"))
+        .toList();
+  }
+
+  /**
+   * @param values by the name of a statistic; {@code std} is divided by n
+   */
+  JsonMembers json(TimeText times, Site site, ToDoubleFunction<String> values) {
+    var json = new JsonMembers();
+    for (String name : ALL.stream().filter(wanted::contains).toList()) {
+      double value = values.applyAsDouble(name);
+      switch (name) {
+        case "min" -> json.number("minimum", value);
+        case "max" -> json.number("maximum", value);
+        case "mean" -> json.number("average", value);
+        case "median" -> json.number("median", value);
+        case "std" -> json.number("standard_deviation", value);
+        case "count" -> json.json("count", (long) value);
+        default -> json.json(name.replace("_", ""), JsonMembers.time(times, site, value));
+      }
+    }
+    json.json("start", JsonMembers.time(times, site, values.applyAsDouble("first_time")));
+    json.json("end", JsonMembers.time(times, site, values.applyAsDouble("last_time")));
+    return json;
   }
 }

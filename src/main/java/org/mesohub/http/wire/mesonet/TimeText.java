@@ -1,6 +1,5 @@
 package org.mesohub.http.wire.mesonet;
 
-import java.time.DateTimeException;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
@@ -8,18 +7,19 @@ import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.JsonText;
 import org.mesohub.http.wire.Site;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.station.Located;
 import org.mesohub.storage.scan.InvalidQueryException;
 
 /**
  * How instants are written: as {@code 2015-01-03T00:05:00Z}, or by a pattern of strftime.
  *
  * @param pattern empty for the usual form
- * @param local whether in the zone of the station, where that is known
+ * @param local whether in the zone of the station
  */
 record TimeText(String pattern, boolean local) {
   private static final Map<Character, DateTimeFormatter> FIELDS =
@@ -50,8 +50,10 @@ record TimeText(String pattern, boolean local) {
   private static final ZonedDateTime LONG =
       ZonedDateTime.of(2000, 9, 27, 0, 0, 0, 0, ZoneId.of("Etc/GMT+1"));
 
-  /** The valid zones that were used, by name. */
-  private static final Map<String, ZoneId> ZONES = new ConcurrentHashMap<>();
+  /** The zone that was found last; most times are of the same station as the one before. */
+  private static volatile @Nullable Zoned last;
+
+  private record Zoned(Located station, ZoneId zone) {}
 
   private static Map.Entry<Character, DateTimeFormatter> field(char name, String pattern) {
     return Map.entry(name, DateTimeFormatter.ofPattern(pattern, Locale.ENGLISH));
@@ -85,17 +87,32 @@ record TimeText(String pattern, boolean local) {
 
   /** Appends an instant of the usual form. */
   void appendIso(ByteBuilder out, long micros, Site site) {
-    appendIso(out, micros, local ? site.asAt(micros).timeZone() : "");
+    appendIso(out, micros, zone(site, micros));
   }
 
-  private void appendIso(ByteBuilder out, long micros, String zone) {
+  /** Local times are in the zone that the station had then. */
+  @SuppressWarnings("ReferenceEquality")
+  private ZoneId zone(Site site, long micros) {
+    if (!local) {
+      return ZoneOffset.UTC;
+    }
+    Located then = site.asAt(micros);
+    Zoned known = last;
+    if (known == null || known.station != then) {
+      known = new Zoned(then, Times.zone(site, then));
+      last = known;
+    }
+    return known.zone;
+  }
+
+  private void appendIso(ByteBuilder out, long micros, ZoneId zone) {
     byte[] bytes = out.reserve(Timestamps.BYTES_MAX);
-    if (!local || zone.isEmpty()) {
+    if (!local) {
       out.advance(Timestamps.writeIso(bytes, out.size(), micros));
       return;
     }
     long seconds = Math.floorDiv(micros, 1_000_000);
-    int offset = zone(zone).getRules().getOffset(Instant.ofEpochSecond(seconds)).getTotalSeconds();
+    int offset = zone.getRules().getOffset(Instant.ofEpochSecond(seconds)).getTotalSeconds();
     int at = Timestamps.writeIso(bytes, out.size(), (seconds + offset) * 1_000_000) - "Z".length();
     int minutes = Math.abs(offset / 60);
     bytes[at++] = (byte) (offset / 60 < 0 ? '-' : '+');
@@ -106,29 +123,17 @@ record TimeText(String pattern, boolean local) {
     out.advance(at);
   }
 
-  /** Local times are in the zone that the station had then. */
   String text(long micros, Site site) {
-    return text(micros, site.asAt(micros).timeZone());
+    return text(micros, zone(site, micros));
   }
 
-  String text(long micros, String zone) {
+  String text(long micros, ZoneId zone) {
     if (isIso()) {
       var out = new ByteBuilder(Timestamps.BYTES_MAX);
       appendIso(out, micros, zone);
       return out.toString();
     }
-    return formatted(Times.at(micros, zone(zone)));
-  }
-
-  private ZoneId zone(String name) {
-    if (!local || name.isEmpty()) {
-      return ZoneOffset.UTC;
-    }
-    try {
-      return ZONES.computeIfAbsent(name, ZoneId::of);
-    } catch (DateTimeException e) {
-      return ZoneOffset.UTC;
-    }
+    return formatted(Times.at(micros, zone));
   }
 
   private String formatted(ZonedDateTime time) {

@@ -3,14 +3,15 @@ package org.mesohub.http.wire.mesonet;
 import java.time.Instant;
 import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
-import java.util.function.Function;
 import org.mesohub.http.wire.Site;
 import org.mesohub.observation.PlainNames;
-import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.station.Described;
+import org.mesohub.observation.station.Located;
+import org.mesohub.observation.station.Period;
 import org.mesohub.storage.scan.InvalidQueryException;
+import org.mesohub.weather.statistics.StationZones;
 
 /** Microseconds since 1970, and the time zones of stations. */
 final class Times {
@@ -25,39 +26,45 @@ final class Times {
    * The zone in which a station's daily counters reset. Throws {@link InvalidQueryException} if it
    * has such a counter and its zone changed in the requested period: rain would count twice.
    */
-  static ZoneId zone(Site site) {
+  static ZoneId counterZone(Site site) {
     if (site.variables().contains(PlainNames.SINCE_LOCAL_MIDNIGHT) && changesZone(site)) {
       throw new InvalidQueryException(
           "station %s has a daily rain counter, and its zone changed in this period; request the times before and after the change separately, or use /stats"
               .formatted(site.key()));
     }
-    return recorded(site);
+    return zone(site, site);
   }
 
   /** Whether the selected periods of a station have several zones. */
   private static boolean changesZone(Site site) {
     return site.timeline().selected().stream()
-            .map(period -> recorded(period).normalized())
+            .map(period -> zone(site, period).normalized())
             .distinct()
             .count()
         > 1;
   }
 
-  /** The zone that its rows had longest in a range, which depends on the zone. */
-  static ZoneId zone(Site site, Function<ZoneId, TimeRange> range) {
-    return recorded(
-        site.timeline().varies()
-            ? site.timeline()
-                .inMainZone(
-                    Times::recorded,
-                    range.andThen(
-                        new TimeRange(site.firstMicros(), site.lastMicros() + 1)::intersect))
-            : site);
+  /**
+   * A station's own zone.
+   *
+   * @param then the station itself, or one of its periods
+   */
+  static ZoneId zone(Site site, Located then) {
+    return StationZones.of(
+        StationZones.OWN,
+        site.key(),
+        then instanceof Period period ? period : Period.always(then.description()));
   }
 
-  /** UTC unless it has a valid zone. */
-  private static ZoneId recorded(Described site) {
-    return site.timeZone().isEmpty() ? UTC : TimeExpression.zone(site.timeZone()).orElse(UTC);
+  /** Clients look up zones by their IANA names, in which whole hours have the opposite sign. */
+  static String name(ZoneId zone) {
+    if (!zone.getId().contains("/") && zone.normalized() instanceof ZoneOffset offset) {
+      int hours = offset.getTotalSeconds() / 3_600;
+      if (offset.getTotalSeconds() % 3_600 == 0 && hours >= -12 && hours <= 14) {
+        return hours == 0 ? "UTC" : "Etc/GMT" + (hours < 0 ? "+" : "-") + Math.abs(hours);
+      }
+    }
+    return zone.getId();
   }
 
   static ZonedDateTime at(long micros, ZoneId zone) {

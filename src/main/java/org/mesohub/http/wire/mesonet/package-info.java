@@ -6,7 +6,9 @@
  *   <li>Requests: {@link MesonetRequest}, {@link ResponseOptions}, {@link StationFilter}, {@link
  *       MesonetPlan}.
  *   <li>Buffered rows of a station: {@link StationColumns}, {@link Sensor}, {@link Inputs}.
- *   <li>Statistics, precipitation and other computed results: {@link Product}, {@link Products}.
+ *   <li>The services: {@link Product}, {@link Products}.
+ *   <li>Questions for statistics, and their results: {@link Aggregate}, {@link StatisticsRead},
+ *       {@link StationFigures}.
  *   <li>JSON and CSV: {@link MesonetAnswer}, {@link MesonetText}, {@link StationJson}, {@link
  *       StationTable}.
  * </ul>

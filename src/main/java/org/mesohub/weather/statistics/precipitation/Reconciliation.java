@@ -1,7 +1,5 @@
 package org.mesohub.weather.statistics.precipitation;
 
-import java.time.LocalTime;
-import java.time.ZoneId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -15,7 +13,6 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.GaugeRules;
-import org.mesohub.weather.statistics.time.Every;
 import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
 
@@ -120,13 +117,6 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
       }
     }
     return merged == null ? () -> null : WithoutBadDays.of(merged, kinds, layers);
-  }
-
-  /** As {@link #of}, for amounts as reported: a daily total fills gaps but corrects no hours. */
-  public static Supplier<@Nullable Amount> asReported(
-      List<Column> kinds, List<Layer> layers, ZoneId zone) {
-    var hours = new Periods(Every.parse("hour"), zone, LocalTime.MIDNIGHT, TimeRange.ALL, false);
-    return of(kinds, layers, hours);
   }
 
   @Override

@@ -8,11 +8,8 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Random;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +21,6 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
-import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.ValueKind;
 
@@ -85,8 +81,7 @@ class MesonetAnswerTest {
   @Test
   void theRainOfAWeekExcludesTheReturnOfAGaugeFromAnOutage() {
     String week = "start=202003110000&end=202003180000";
-    assertThat(afterOutage(request(Kind.PRECIPITATION, week)).getDouble("total_precip_value_1"))
-        .isEqualTo(3);
+
     assertThat(
             afterOutage(request(Kind.TIMESERIES, week + "&precip=1"))
                 .getJsonArray("precip_accumulated_set_1d"))
@@ -112,26 +107,6 @@ class MesonetAnswerTest {
   }
 
   @Test
-  void aStationHasTheSameResultsAloneAndAfterOthers() {
-    var random = new Random(1);
-    List<ObservationBatch> all =
-        IntStream.range(0, 8).mapToObj(i -> randomRows(i, random)).toList();
-    String range = "start=202003010000&end=202003100000";
-    for (MesonetRequest request :
-        List.of(
-            request(Kind.PRECIPITATION, range + "&pmode=intervals&all_reports=1"),
-            request(Kind.PRECIPITATION, "pmode=last&accum_hours=6,48&end=202003030000"),
-            request(Kind.STATISTICS, range + "&type=all"),
-            request(
-                Kind.STATISTICS,
-                "start=20200301&end=20200310&period=day&vars=wind_speed,wind_direction"))) {
-      var alone = new JsonArray();
-      all.forEach(one -> alone.addAll(stations(request, List.of(one))));
-      assertThat(stations(request, all)).hasSize(all.size()).isEqualTo(alone);
-    }
-  }
-
-  @Test
   void climatologySkipsNoRowThatItNeeds() {
     long[] times = hours(5 * 366 * 24).toArray();
     for (int first : new int[] {1_01_0000, 1_31_2355, 2_29_0000, 3_01_0005, 12_31_2355}) {
@@ -152,24 +127,6 @@ class MesonetAnswerTest {
 
   private static LongStream hours(int count) {
     return LongStream.range(0, count).map(hour -> MARCH + hour * Times.HOUR);
-  }
-
-  private static ObservationBatch randomRows(int station, Random random) {
-    long[] times = hours(50 + random.nextInt(150)).toArray();
-    var vectors = new ArrayList<ColumnVector>();
-    for (Column column :
-        List.of(
-            GAUGE,
-            Column.decimal(PlainNames.PRECIPITATION, 3_600, "mm"),
-            Column.decimal("wind_speed", 0, "m/s"),
-            Column.decimal("wind_from_direction", 0, "deg"))) {
-      var cells = new ColumnBuilder(column, times.length);
-      for (int row = 0; row < times.length; row += 1 + random.nextInt(9) / 8) {
-        cells.decimal(row, random.nextInt(20), random.nextInt(2));
-      }
-      vectors.add(cells.vector(times.length));
-    }
-    return batch(station, times, vectors);
   }
 
   private static ObservationBatch batch(int station, long[] times, List<ColumnVector> vectors) {

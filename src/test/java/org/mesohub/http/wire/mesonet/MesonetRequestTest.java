@@ -71,7 +71,7 @@ class MesonetRequestTest {
         "stid=KSLC&recent=60&timeformat=%25A%25A%25A%25A%25A%25A%25A%25A|timeformat:",
         "stid=KSLC&recent=60&output=xml|output:",
         "stid=KSLC,WBB&recent=60&output=csv|output:",
-        "stid=KSLC&recent=60&qc_checks=sl_pers_check|qc_checks:",
+        "stid=KSLC&recent=60&qc_checks=advanced|qc_checks:",
         "stid=KSLC&recent=60&cwa=SLC|cwa:",
         "stid=KSLC&recent=60&limit=0.5|limit:",
         "stid=KSLC&recent=60&recent=30|recent:",

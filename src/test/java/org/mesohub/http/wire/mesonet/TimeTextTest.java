@@ -21,7 +21,7 @@ class TimeTextTest {
         long micros = random.nextLong(TimeRange.TIME_MIN_MICROS, TimeRange.TIME_END_MICROS);
         Instant time = Instant.ofEpochSecond(Math.floorDiv(micros, 1_000_000));
 
-        assertThat(TimeText.of("", true).text(micros, zone))
+        assertThat(TimeText.of("", true).text(micros, ZoneId.of(zone)))
             .isEqualTo(standard.format(time.atZone(ZoneId.of(zone))));
       }
     }

@@ -1,16 +1,20 @@
 package org.mesohub.http.wire.mesonet;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.http.wire.Params;
 import org.mesohub.http.wire.Site;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.weather.statistics.AmountNotices;
+import org.mesohub.storage.scan.VariableNames;
+import org.mesohub.weather.statistics.Subject;
 import org.mesohub.weather.statistics.precipitation.Reports;
 
 /**
@@ -18,19 +22,25 @@ import org.mesohub.weather.statistics.precipitation.Reports;
  *
  * @param mode the {@code pmode}; empty for totals in the older shape
  * @param allReports whether each kind of report is totalled, and not only all together
- * @param nowMicros rounded down to a minute
  */
-record PrecipitationTotals(
-    TimeRange range,
-    String mode,
-    List<PrecipitationWindow> windows,
-    boolean allReports,
-    long nowMicros)
-    implements Product.Summary {
+record PrecipitationService(
+    TimeRange range, String mode, List<PrecipitationWindow> windows, boolean allReports)
+    implements Product.OfStatistics {
   private static final int HOURS_MAX = 366 * 24;
   private static final int WINDOWS_MAX = 32;
 
-  static PrecipitationTotals parse(Params params, long nowMicros) {
+  /** The amounts whose intervals the API has names for, then any amounts, then the counters. */
+  private static final List<String> KINDS =
+      Stream.concat(
+              Sensor.namedIntervals(PlainNames.PRECIPITATION)
+                  .map(
+                      seconds ->
+                          VariableNames.of(Column.decimal(PlainNames.PRECIPITATION, seconds, ""))),
+              Reports.VARIABLES.stream())
+          .distinct()
+          .toList();
+
+  static PrecipitationService parse(Params params, long nowMicros) {
     Products.refuseGiven(
         params,
         "the best precipitation variable is chosen; remove the parameter, and add all_reports=1 for each",
@@ -49,17 +59,8 @@ record PrecipitationTotals(
     List<PrecipitationWindow> windows =
         mode.equals("last") ? last(params, now) : List.of(span(params, mode, now));
     long start = windows.stream().mapToLong(PrecipitationWindow::start).min().orElseThrow();
-    return new PrecipitationTotals(
-        new TimeRange(start, windows.get(0).end() + 1),
-        mode,
-        windows,
-        params.isOn("all_reports"),
-        nowMicros - Math.floorMod(nowMicros, Times.MINUTE));
-  }
-
-  /** Changes with the clock until the range is over, as its coverage does. */
-  String clockKey() {
-    return nowMicros < range.toMicros() ? Long.toString(nowMicros) : "";
+    return new PrecipitationService(
+        new TimeRange(start, windows.get(0).end() + 1), mode, windows, params.isOn("all_reports"));
   }
 
   /** As at Synoptic, {@code start} has no effect; MesoPy always sends one. */
@@ -102,23 +103,24 @@ record PrecipitationTotals(
   }
 
   @Override
-  public long marginMicros() {
-    return Reports.MARGIN;
+  public Stream<Span> spans(Site site, TimeRange times) {
+    return IntStream.range(0, windows.size()).boxed().flatMap(i -> windows.get(i).spans(i, times));
   }
 
   @Override
-  public long marginAfterMicros() {
-    return Reports.MARGIN_AFTER;
+  public List<String> statistics() {
+    return List.of("sum", "count", "first_time", "last_time", "doubt");
   }
 
   @Override
-  public Inputs.Kind inputs() {
-    return Inputs.Kind.PRECIPITATION;
+  public List<String> totals() {
+    return allReports ? KINDS : List.of(Subject.PRECIPITATION);
   }
 
+  /** The longest window contains the others. */
   @Override
-  public boolean shows(Sensor sensor) {
-    return false;
+  public boolean isCounted(int window) {
+    return windows.get(window).start() == range.fromMicros();
   }
 
   @Override
@@ -132,43 +134,24 @@ record PrecipitationTotals(
   }
 
   @Override
-  public StationColumns observations(
-      MesonetRequest request, Site site, StationColumns series, AmountNotices notices) {
-    return series.inputs().retainTimes(range);
-  }
-
-  @Override
   public @Nullable String members(
-      MesonetRequest request, Site site, StationColumns series, SeriesStatistics engine) {
-    List<ColumnVector> kinds = series.inputs().vectors(request.checks());
-    List<List<ColumnVector>> choices =
-        allReports ? kinds.stream().map(kind -> List.of(kind)).toList() : List.of(kinds);
+      MesonetRequest request, Site site, List<Figures> all, Map<Sensor, List<Figures>> sensors) {
     var flat = new JsonMembers();
-    var list = new ArrayList<String>();
+    var list = new ArrayList<JsonMembers>();
     int found = 0;
-    for (PrecipitationWindow window : windows) {
-      int before = found;
-      for (List<ColumnVector> choice : choices) {
-        for (var total :
-            window.totals(
-                site, series.datedBatch(site, choice), request.units(), nowMicros, engine)) {
-          found++;
-          JsonMembers json =
-              mode.isEmpty() ? flat : entry(window, total.row().range().fromMicros());
-          String suffix = mode.isEmpty() ? "_" + found : "";
-          put(json, suffix, request.times(), site, total, choice);
-          var times =
-              new TimeRange((long) total.get("first_time") + 1, (long) total.get("last_time") + 1);
-          if (series.inputs().isAdjusted(kinds.indexOf(basis(total, choice)), times)) {
-            json.json("adjusted" + suffix, true);
-          }
-          if (!mode.isEmpty()) {
-            list.add(json.toString());
-          }
-        }
+    for (int i = 0; i < windows.size(); i++) {
+      PrecipitationWindow window = windows.get(i);
+      List<Figures> totals = totalsOf(i, all);
+      for (Figures total : totals) {
+        found++;
+        long number = window.number(total.row().range().fromMicros());
+        JsonMembers json = mode.isEmpty() ? flat : entry(window, number);
+        String suffix = mode.isEmpty() ? "_" + found : "";
+        put(json, suffix, request.times(), site, total, window.interval(number));
+        list.add(json);
       }
-      if (found == before) {
-        list.add(unknown(window).toString());
+      if (totals.isEmpty()) {
+        list.add(unknown(window));
       }
     }
     if (!mode.isEmpty()) {
@@ -177,10 +160,40 @@ record PrecipitationTotals(
     return found == 0 ? null : "\"OBSERVATIONS\":" + flat;
   }
 
-  private JsonMembers entry(PrecipitationWindow window, long start) {
+  /** Those of one window, by kind of report and then by interval. */
+  private List<Figures> totalsOf(int window, List<Figures> all) {
+    var totals = new ArrayList<Figures>();
+    for (String name : totals()) {
+      var intervals = new TreeMap<Long, Figures>();
+      all.stream()
+          .filter(one -> one.window() == window && one.row().variable().equals(name))
+          // The total of all amounts repeats that of a named interval.
+          .filter(
+              one ->
+                  !name.equals(PlainNames.PRECIPITATION)
+                      || kind(one).equals(name)
+                      || !KINDS.contains(kind(one)))
+          .sorted(Comparator.comparingLong(one -> one.row().range().fromMicros()))
+          .forEachOrdered(
+              one ->
+                  intervals.merge(
+                      windows.get(window).number(one.row().range().fromMicros()),
+                      one,
+                      Figures::followedBy));
+      totals.addAll(intervals.values());
+    }
+    return totals;
+  }
+
+  /** The kind of report that contributes most to a total. */
+  private static String kind(Figures total) {
+    return total.row().basis().split(" ", 2)[0];
+  }
+
+  private JsonMembers entry(PrecipitationWindow window, long number) {
     var json = new JsonMembers();
     if (mode.equals("intervals")) {
-      json.json("interval", window.number(start));
+      json.json("interval", number);
     } else if (mode.equals("last")) {
       json.json("accum_hours", (window.end() - window.start()) / Times.HOUR);
     }
@@ -189,7 +202,7 @@ record PrecipitationTotals(
 
   /** Clients find the windows of {@code last} by position, so none is left out. */
   private JsonMembers unknown(PrecipitationWindow window) {
-    JsonMembers json = entry(window, window.start());
+    JsonMembers json = entry(window, 1);
     List.of("total", "first_report", "last_report", "report_type")
         .forEach(name -> json.json(name, "null"));
     json.json("count", 0);
@@ -202,8 +215,8 @@ record PrecipitationTotals(
       String suffix,
       TimeText times,
       Site site,
-      SeriesStatistics.Period total,
-      List<ColumnVector> kinds) {
+      Figures total,
+      TimeRange interval) {
     boolean old = mode.isEmpty();
     json.number((old ? "total_precip_value" : "total") + suffix, total.get("sum"));
     json.json(
@@ -212,20 +225,19 @@ record PrecipitationTotals(
     json.json(
         (old ? "ob_end_time" : "last_report") + suffix,
         JsonMembers.time(times, site, total.get("last_time")));
-    json.text("report_type" + suffix, reportType(basis(total, kinds).column()));
+    json.text(
+        "report_type" + suffix,
+        StationFigures.column(kind(total), site)
+            .map(PrecipitationService::reportType)
+            .orElse(kind(total)));
     json.json("count" + suffix, (long) total.get("count"));
-    json.number("coverage" + suffix, total.row().coverage());
+    json.number("coverage" + suffix, total.coverageOf(interval));
     if (!Double.isNaN(total.get("doubt"))) {
       json.number("doubt" + suffix, total.get("doubt"));
     }
-  }
-
-  /** The kind of report that a total is made of. */
-  private static ColumnVector basis(SeriesStatistics.Period total, List<ColumnVector> kinds) {
-    return kinds.stream()
-        .filter(kind -> Reports.name(kind.column()).equals(total.row().basis().split(" ", 2)[0]))
-        .findFirst()
-        .orElseThrow();
+    if (total.is("adjusted")) {
+      json.json("adjusted" + suffix, true);
+    }
   }
 
   private static String reportType(Column kind) {
