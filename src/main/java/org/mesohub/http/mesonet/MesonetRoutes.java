@@ -6,6 +6,7 @@ import io.vertx.core.json.JsonArray;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.function.Function;
@@ -283,19 +284,26 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
   private record Stations(String listVersion, List<Found> found) {}
 
   private static void serve(Exchange exchange, MesonetRequest request, Stations selection) {
-    if (request.isAnyAge()) {
-      exchange.then(
-          exchange.latestRange(TimeRange.ALL), times -> serve(exchange, request, selection, times));
-    } else {
-      serve(exchange, request, selection, TimeRange.ALL);
-    }
+    Future<TimeRange> times =
+        request.isAnyAge()
+            ? exchange.latestRange(TimeRange.ALL)
+            : Future.succeededFuture(TimeRange.ALL);
+    var held = exchange.context().held();
+    exchange.then(
+        Future.all(times, held),
+        both -> serve(exchange, request, selection, times.result(), held.result().keySet()));
   }
 
   /**
    * @param times limits every read of observations
+   * @param held the stations whose values hold until they change
    */
   private static void serve(
-      Exchange exchange, MesonetRequest request, Stations selection, TimeRange times) {
+      Exchange exchange,
+      MesonetRequest request,
+      Stations selection,
+      TimeRange times,
+      Set<StationKey> held) {
     List<Found> found = selection.found;
     int errorCode = MesonetErrors.code(exchange.request());
     int limit = request.filter().limit();
@@ -306,7 +314,7 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
     Supplier<Future<Content>> content =
         () -> {
           List<Step> steps =
-              MesonetPlan.steps(request, found).stream()
+              MesonetPlan.steps(request, found, held).stream()
                   .map(step -> step instanceof MesonetPlan.Rows rows ? rows.within(times) : step)
                   .toList();
           var questions = new MesonetReads(exchange, request);
@@ -325,39 +333,24 @@ public record MesonetRoutes(Web web, MetadataCaches caches) {
                       exchange.memory(),
                       exchange.notices()));
         };
-    Future<String> version =
+    // Held values and running totals depend on rows of any age.
+    boolean looksBack =
+        request.readsGauge(found)
+            || (!held.isEmpty() && found.stream().anyMatch(one -> held.contains(one.site().key())));
+    TimeRange read = request.readRange();
+    TimeRange days = looksBack ? new TimeRange(TimeRange.TIME_MIN_MICROS, read.toMicros()) : read;
+    exchange.then(
         uncached
             ? Future.succeededFuture(selection.listVersion)
-            : exchange.onWorker(() -> TextHash.of(found.stream().map(Found::toString)));
-    Future<Boolean> looksBack = looksBack(exchange, request, found);
-    exchange.then(
-        Future.all(version, looksBack),
-        both -> {
-          TimeRange read = request.readRange();
-          TimeRange days =
-              looksBack.result() ? new TimeRange(TimeRange.TIME_MIN_MICROS, read.toMicros()) : read;
-          exchange
-              .respond()
-              .serve(
-                  request.output().mediaType,
-                  key + " " + version.result(),
-                  // Only the names of their reads tell what statistics depend on.
-                  request.hasStatistics() ? null : days,
-                  content);
-        });
-  }
-
-  /** Whether the response depends on rows of any age, as held values and running totals do. */
-  private static Future<Boolean> looksBack(
-      Exchange exchange, MesonetRequest request, List<Found> found) {
-    return request.readsGauge(found)
-        ? Future.succeededFuture(true)
-        : exchange
-            .local()
-            .held()
-            .map(
-                held ->
-                    !held.isEmpty()
-                        && found.stream().anyMatch(one -> held.containsKey(one.site().key())));
+            : exchange.onWorker(() -> TextHash.of(found.stream().map(Found::toString))),
+        stations ->
+            exchange
+                .respond()
+                .serve(
+                    request.output().mediaType,
+                    key + " " + stations,
+                    // Only the names of their reads tell what statistics depend on.
+                    request.hasStatistics() ? null : days,
+                    content));
   }
 }

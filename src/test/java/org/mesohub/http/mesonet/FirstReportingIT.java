@@ -12,6 +12,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -24,6 +25,7 @@ import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.StationEdits;
 import org.mesohub.http.HttpRoutes;
 import org.mesohub.http.Readiness;
 import org.mesohub.http.Web;
@@ -71,7 +73,11 @@ class FirstReportingIT {
                       case "checkAccess" -> null;
                       case "canonical" -> values[0];
                       case "knownStations" -> Future.succeededFuture(stations());
-                      case "edits" -> Future.succeededFuture(List.of());
+                      case "edits" ->
+                          Proxy.newProxyInstance(
+                              StationEdits.class.getClassLoader(),
+                              new Class<?>[] {StationEdits.class},
+                              (edits, held, any) -> Future.succeededFuture(Map.of()));
                       case "days" -> Future.succeededFuture(List.of());
                       case "query" -> Future.succeededFuture(answer(reads, (Query) values[0]));
                       case "prepare" ->

@@ -227,7 +227,8 @@ class FailingStationIT {
                   .expect(200)
                   .text())
           .as(path)
-          .containsIgnoringCase("unadjustable")
+          .containsIgnoringCase(
+              path.startsWith("statistics") ? "values of secret/HUT" : "unadjustable")
           .doesNotContain("87.0");
     }
     assertThat(get(ops, "/v2/stations/qcsegments?recent=60&stid=HUT").expect(200).text())

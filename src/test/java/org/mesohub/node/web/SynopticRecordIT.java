@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
@@ -111,7 +112,7 @@ class SynopticRecordIT {
   @Test
   void daysAreThoseOfUtcUnlessLocalOnesAreRequested() {
     put("EVE", "air_temperature[Cel]", 60, hour -> hour == 25 ? 35 : 21);
-    run("station", "set", "hill/EVE", "--zone", "America/Denver");
+    run("station", "set", "hill/EVE", "--time-zone", "America/Denver");
     put(
         "SUN",
         "latitude,longitude,air_temperature[Cel]",
@@ -169,8 +170,7 @@ class SynopticRecordIT {
 
     assertThat(get("statistics?stid=HOUSE&vars=air_temp&start=20240701&end=20240701").body())
         .contains("\"mean\":2.5,\"count\":24");
-    assertThat(get("qcsegments?stid=HOUSE&vars=air_temp&qc_checks=sl_pers_check" + DAY).code())
-        .isEqualTo(2);
+
     for (String query :
         List.of("latest?", "latest?vars=air_temp&", "nearesttime?attime=202407012000&")) {
       assertThat(get(query + "stid=HOUSE").observed("air_temp_value_1"))

@@ -1,6 +1,7 @@
 package org.mesohub.http.wire.mesonet;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.http.wire.Site;
 import org.mesohub.http.wire.mesonet.StationFilter.Found;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.Condition;
@@ -134,14 +136,18 @@ public final class MesonetPlan {
 
   /** The queries of {@link #steps}. */
   public static List<Query> queries(MesonetRequest request, List<Found> found) {
-    return steps(request, found).stream()
+    return steps(request, found, Set.of()).stream()
         .filter(Rows.class::isInstance)
         .map(step -> ((Rows) step).query())
         .toList();
   }
 
-  /** What to read, in order and until the limit is reached; nothing when no station is selected. */
-  public static List<Step> steps(MesonetRequest request, List<Found> found) {
+  /**
+   * What to read, in order and until the limit is reached; nothing when no station is selected.
+   *
+   * @param held the stations whose values hold until they change
+   */
+  public static List<Step> steps(MesonetRequest request, List<Found> found, Set<StationKey> held) {
     StationFilter filter = request.filter();
     List<Sensor.Wanted> each = request.latestOfEach(found);
     boolean everything =
@@ -162,7 +168,7 @@ public final class MesonetPlan {
               ? List.of()
               : StatisticsRead.of(request, aggregate, group.stations, group.unlisted, whole);
       List<Rows> own =
-          request.product() instanceof Aggregate ? List.of() : steps(request, group, each);
+          request.product() instanceof Aggregate ? List.of() : steps(request, group, each, held);
       if (!reads.isEmpty()) {
         steps.add(new Statistics(reads, own.isEmpty() ? group.stations : null));
       }
@@ -196,7 +202,8 @@ public final class MesonetPlan {
         isHeld ? query.hinting(ScanHint.BY_STATION) : query, request.isAnyAge(), completes);
   }
 
-  private static List<Rows> steps(MesonetRequest request, Group group, List<Sensor.Wanted> each) {
+  private static List<Rows> steps(
+      MesonetRequest request, Group group, List<Sensor.Wanted> each, Set<StationKey> held) {
     Predicate<Site> airport = site -> looksBack(request) && HighFrequencyReports.mayOccurAt(site);
     var steps = new ArrayList<Rows>();
     if (each.isEmpty()) {
@@ -209,21 +216,17 @@ public final class MesonetPlan {
       // A search at a station that never had the variable would read all its days.
       List<StationSelector> stations =
           group.selectors(airport.negate().and(site -> one.isMet(site.variables())));
-      if (!stations.isEmpty()) {
-        steps.add(latestValue(request, stations, one, List.of(one)));
-      }
+      apart(stations, held)
+          .forEach(some -> steps.add(latestValue(request, some, one, List.of(one))));
       for (Derived derived : one.derived()) {
         byInputs(group, derived, airport.negate())
             .forEach(
-                (inputs, deriving) ->
-                    steps.add(
-                        latestValue(
-                            request,
-                            deriving,
-                            one,
-                            inputs.stream()
-                                .map(id -> Sensor.Wanted.of(List.of(id), false))
-                                .toList())));
+                (inputs, deriving) -> {
+                  List<Sensor.Wanted> required =
+                      inputs.stream().map(id -> Sensor.Wanted.of(List.of(id), false)).toList();
+                  apart(deriving, held)
+                      .forEach(some -> steps.add(latestValue(request, some, one, required)));
+                });
       }
     }
     group.stations.stream()
@@ -235,6 +238,20 @@ public final class MesonetPlan {
                 Collectors.toList()))
         .forEach((day, stations) -> steps.add(lookBack(request, stations)));
     return steps;
+  }
+
+  /**
+   * A search among held values reads all rows of its query, so it must not include other stations.
+   */
+  private static Collection<List<StationSelector>> apart(
+      List<StationSelector> stations, Set<StationKey> held) {
+    return stations.stream()
+        .collect(
+            Collectors.groupingBy(
+                one -> held.contains(new StationKey(one.network(), one.station())),
+                TreeMap::new,
+                Collectors.toList()))
+        .values();
   }
 
   /** The stations that never observed a variable, by the inputs from which they derive it. */
