@@ -239,7 +239,7 @@ lost() {
   await_copies "$address" 1
   stop TERM
   node=$peer peer='' MESOHUB_NODE=$address
-  mesohub get -f csv >fixture/expected/get.csv
+  mesohub get --qc keep -f csv >fixture/expected/get.csv
   stop KILL
   cp -r lost fixture/killed
   start "$config"
@@ -292,7 +292,7 @@ if commands | grep -w adjust >/dev/null; then
   edit_stations
 fi
 mesohub backup fixture/backup
-mesohub get -f csv >fixture/expected/get.csv
+mesohub get --qc keep -f csv >fixture/expected/get.csv
 mesohub get --history -f csv >fixture/expected/history.csv
 mesohub stations -f csv >fixture/expected/stations.csv
 cp object.txt fixture/expected/

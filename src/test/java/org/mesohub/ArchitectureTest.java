@@ -214,6 +214,8 @@ class ArchitectureTest {
 
           // The count of the local rows is not that of the whole result, which is unknown.
           "FederatedResult.count/0",
+          // A CountedResult around it counts them.
+          "FederatedResult.removedValues/0",
           // Not a decorator: it holds the opposite end of its connection.
           "TunnelServer$Tunnel.refuse/1",
           "TunnelServer$Tunnel.reset/0");

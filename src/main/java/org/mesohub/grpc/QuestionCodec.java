@@ -20,7 +20,6 @@ import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.RuleMode;
 import org.mesohub.weather.overview.OverviewRequest;
 import org.mesohub.weather.report.ReportRequest;
-import org.mesohub.weather.statistics.StationZones;
 import org.mesohub.weather.statistics.StatisticsOptions;
 import org.mesohub.weather.statistics.StatisticsRequest;
 
@@ -150,11 +149,7 @@ public final class QuestionCodec {
     var message = RelayedQuestion.newBuilder().setRevision(StatisticsRequest.REVISION);
     Message request = write(question);
     if (question instanceof Question.Statistics statistics) {
-      StatsRequest.Builder zoned = ((StatsRequest) request).toBuilder();
-      if (zoned.getZone().isEmpty() && zoned.getIndicesCount() == 0) {
-        zoned.setZone(StationZones.OWN);
-      }
-      return message.setStatistics(zoned).setNowUs(statistics.nowMicros());
+      return message.setStatistics((StatsRequest) request).setNowUs(statistics.nowMicros());
     } else if (question instanceof Question.Report report) {
       return message
           .setReport((org.mesohub.proto.v1.ReportRequest) request)
@@ -176,7 +171,7 @@ public final class QuestionCodec {
     long now = message.getNowUs();
     Question question =
         switch (message.getQuestionCase()) {
-          case STATISTICS -> read(withZone(message.getStatistics()), now);
+          case STATISTICS -> read(message.getStatistics(), now);
           case REPORT -> read(message.getReport(), now);
           case WORKBOOK -> read(message.getWorkbook(), now);
           case CHECK -> read(message.getCheck(), now);
@@ -188,13 +183,6 @@ public final class QuestionCodec {
       throw ApiException.invalid("as_of_commit: commits are not forwarded between clusters");
     }
     return question;
-  }
-
-  /** Between clusters, statistics without a zone are in UTC, as release 0.5.0 means them. */
-  private static StatsRequest withZone(StatsRequest relayed) {
-    return relayed.getZone().isEmpty() && relayed.getIndicesCount() == 0
-        ? relayed.toBuilder().setZone("UTC").build()
-        : relayed;
   }
 
   private static QueryRequest.Builder rows(Query query, boolean derive) {

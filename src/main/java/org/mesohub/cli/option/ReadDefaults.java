@@ -1,6 +1,6 @@
 package org.mesohub.cli.option;
 
-import org.mesohub.weather.statistics.index.IndexRequest;
+import org.mesohub.weather.statistics.StationZones;
 
 /**
  * What the shared options of a read of rows mean for each command.
@@ -26,7 +26,7 @@ public record ReadDefaults(
   public static final ReadDefaults STATS =
       new ReadDefaults(
           ZoneOption.Use.EACH,
-          "UTC",
+          StationZones.OWN,
           UnitsOption.Choice.ANY,
           "source",
           Qc.STATISTICS,
@@ -37,7 +37,7 @@ public record ReadDefaults(
   public static final ReadDefaults INDICES =
       new ReadDefaults(
           ZoneOption.Use.EACH,
-          IndexRequest.DEFAULT_ZONE,
+          StationZones.OWN,
           UnitsOption.Choice.SYSTEM,
           "metric",
           Qc.STATISTICS,

@@ -26,7 +26,7 @@ public final class ZoneOption {
   private static final String NAMED =
       "UTC, a name such as America/Denver, or an offset such as -07:00";
   private static final String OF_STATION =
-      "station (its recorded zone), solar (by its longitude), or fallbacks such as station,solar,UTC";
+      "station (the zone of its own days), solar (by its longitude), or fallbacks such as station,UTC";
 
   /** How a command treats {@code station} and {@code solar}. */
   public enum Use {

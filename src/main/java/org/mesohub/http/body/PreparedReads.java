@@ -17,9 +17,11 @@ import org.mesohub.support.concurrent.Futures;
  * that bodies of the same rows have the same cache key.
  */
 public record PreparedReads(List<PreparedRead> list) {
-  /** A read that pins nothing until it begins, and has no name. */
-  public static PreparedRead deferred(ReadContext context, Query query, boolean latest) {
-    return PreparedRead.unnamed(() -> latest ? context.latest(query) : context.query(query));
+
+  /** A read that is prepared when it begins, and has no name. */
+  public static PreparedRead deferred(Supplier<Future<PreparedRead>> prepare) {
+    return PreparedRead.unnamed(
+        () -> prepare.get().compose(read -> read.begin().andThen(begun -> read.close())));
   }
 
   /**

@@ -35,6 +35,7 @@ final class EdrBody implements BodySource {
   private final Notices notices;
   private Map<String, String> trailers = Map.of();
   private @Nullable AnswerStream reading;
+  private long removedValues;
   private boolean ended;
   private boolean closed;
 
@@ -73,7 +74,11 @@ final class EdrBody implements BodySource {
     reading = stream;
     result.begin(stream.header().columns());
     return ResultDrain.into(stream, batch -> memory.holdBytes(result.add(batch)))
-        .compose(done -> onWorker(this::end));
+        .compose(
+            done -> {
+              removedValues += stream.removedValues();
+              return onWorker(this::end);
+            });
   }
 
   private Buffer end() {
@@ -89,6 +94,7 @@ final class EdrBody implements BodySource {
     List<PeerOutcome> peers = notices.failures();
     trailers = ResponseMetadata.trailers(result.sources(), peers);
     Map<String, String> attributes = ResponseMetadata.attributes(result.sources(), peers);
+    ResponseMetadata.addRemovedValues(removedValues, trailers, attributes);
     ResponseMetadata.addNotices(notices.warnings(), trailers, attributes);
     var text = new ByteBuilder(PART_BYTES);
     text.append(result.tail(attributes));

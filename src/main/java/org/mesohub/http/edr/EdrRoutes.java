@@ -393,14 +393,9 @@ public record EdrRoutes(Web web, MetadataCaches caches) {
           () -> answerer.table(new Question.Table(query, false, List.of()));
       reads.add(
           queries.size() > PREPARED_MAX
-              ? Future.succeededFuture(deferred(table))
+              ? Future.succeededFuture(PreparedReads.deferred(table))
               : PreparedReads.restartable(table));
     }
     return PreparedReads.all(reads);
-  }
-
-  private static PreparedRead deferred(Supplier<Future<PreparedRead>> prepare) {
-    return PreparedRead.unnamed(
-        () -> prepare.get().compose(read -> read.begin().andThen(begun -> read.close())));
   }
 }

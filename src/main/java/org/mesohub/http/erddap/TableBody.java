@@ -117,6 +117,10 @@ public final class TableBody implements BodySource {
               AnswerSources sources = table.sources(result.sources());
               trailers.putAll(ResponseMetadata.trailers(sources, result.peers()));
               var attributes = ResponseMetadata.attributes(sources, result.peers());
+              // A function may spare the scan the rows whose values it would count.
+              if (!table.hasFunctions()) {
+                ResponseMetadata.addRemovedValues(result.removedValues(), trailers, attributes);
+              }
               notices.addAll(table.notices());
               ResponseMetadata.addNotices(notices.warnings(), trailers, attributes);
               return attributes;

@@ -77,7 +77,7 @@ final class MesonetReads {
       } else if (step instanceof Rows rows) {
         reads.add(
             defers
-                ? Future.succeededFuture(deferred(rows))
+                ? Future.succeededFuture(PreparedReads.deferred(() -> table(rows)))
                 : PreparedReads.restartable(() -> table(rows)));
       }
     }
@@ -91,12 +91,11 @@ final class MesonetReads {
     return PreparedReads.all(reads);
   }
 
-  private PreparedRead deferred(Rows step) {
-    return PreparedRead.unnamed(
-        () -> table(step).compose(read -> read.begin().andThen(begun -> read.close())));
-  }
-
   private Future<PreparedRead> table(Rows step) {
+    if (request.kind() == MesonetRequest.Kind.QC_SEGMENTS) {
+      // Held values would look like those of a stuck sensor.
+      return answerer.context().prepare(step.query(), false);
+    }
     List<Found> stations = step.completes();
     Future<RainReads> earlier =
         stations != null && request.readsGauge(stations)

@@ -106,13 +106,7 @@ public enum ReadCode implements Code {
   LIST_TOO_LARGE(ERROR, "{text}", Remedy.NONE),
 
   // What a request leaves to a default.
-  UTC_DAYS(
-      NOTE,
-      "days are those of UTC, although {station} has the time zone {zone}",
-      new Remedy(
-          "for each station's own days, add --zone station",
-          "for each station's own days, add zone=station",
-          "")),
+
   CUT_AT_START(
       NOTE,
       "the range starts within the period {period}, which therefore lacks its part before {time}",
@@ -133,14 +127,6 @@ public enum ReadCode implements Code {
       NOTE,
       "where {station} has samples, these figures ignore the highs and lows that it also reports",
       Remedy.of("the variable daily_temperature includes those", "")),
-  DEFAULT_BASE(
-      NOTE,
-      "degree days have the base 65 °F (18.33 °C)",
-      new Remedy("for another, add --base 18C", "for another, add base=18C", "")),
-  THRESHOLD_UNIT(
-      NOTE,
-      "'{condition}' compares in {unit}",
-      Remedy.everywhere("write another unit after the number")),
 
   // Values that a result leaves out.
   UNADJUSTABLE(

@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -184,6 +185,12 @@ public final class StationDirectory {
   /** See {@link StationSettings#version}. */
   public long settingsVersion() {
     return settings.get().version();
+  }
+
+  /** Equal for equal zones of the settings, also after a restart. */
+  String zonesHash() {
+    StationSettings now = settings.get();
+    return " " + Objects.hash(now.siteZone(), now.fileZones(), now.ofOwners());
   }
 
   Origin origin(CatalogueState state) {

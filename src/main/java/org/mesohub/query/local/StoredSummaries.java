@@ -84,4 +84,9 @@ public record StoredSummaries(
         station.variables(),
         station.history());
   }
+
+  @Override
+  public String zones() {
+    return directory.zonesHash();
+  }
 }

@@ -98,7 +98,8 @@ final class DerivedReads {
             .toList();
     // A count applies the default rules, which matter only to conditions and boxes.
     if (tested.isEmpty() && (query.rules() == RuleMode.APPLY || !query.selection().hasFilter())) {
-      return StoredNames.resolveConditions(context, query, tested)
+      return StoredNames.requireAmounts(context, query)
+          .compose(checked -> StoredNames.resolveConditions(context, query, tested))
           .compose(known -> context.count(known.selection(), query.asOfCommit(), query.quality()));
     }
     Query keys = query.toBuilder().variables(Query.KEYS_ONLY).limit(0).build();

@@ -7,8 +7,10 @@ import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
+import org.mesohub.api.CountedResult;
 import org.mesohub.api.ForwardingResult;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.LatestFold;
@@ -37,7 +39,9 @@ record FilteredRead(PreparedRead rows, boolean latest, long limit, Context conte
   @Override
   public Future<AnswerStream> begin() {
     return rows.begin()
-        .map(input -> latest ? new Latest(input, context) : new Limited(input, limit));
+        .map(
+            input ->
+                new CountedResult(latest ? new Latest(input, context) : new Limited(input, limit)));
   }
 
   @Override

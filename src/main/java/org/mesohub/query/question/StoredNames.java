@@ -211,7 +211,7 @@ public final class StoredNames {
    * A word such as {@code rain} selects amounts and counters, but a condition on it tests only
    * amounts. It is refused if it would pass over a station that has only a counter.
    */
-  private static Future<?> requireAmounts(ReadContext context, Query query) {
+  static Future<?> requireAmounts(ReadContext context, Query query) {
     String word =
         query.selection().where().stream()
             .map(Condition::variable)

@@ -68,4 +68,9 @@ public interface DaySummaries {
      */
     boolean skip(Skipped rows, List<Map<String, DayBlock>> blocks);
   }
+
+  /** Changes with the zones that settings give to stations. */
+  default String zones() {
+    return "";
+  }
 }

@@ -50,11 +50,7 @@ public final class Assumptions {
           .findFirst()
           .ifPresent(one -> notes.add(ReadCode.REPORTED_EXTREMES.of(one.key)));
     }
-    if (options.base.isEmpty()
-        && options.units.startsWith("metric")
-        && request.has(one -> one == Measure.HDD || one == Measure.CDD)) {
-      notes.add(ReadCode.DEFAULT_BASE.of());
-    }
+
     return notes;
   }
 

@@ -29,11 +29,6 @@ public final class StationZones {
 
   private StationZones() {}
 
-  /** The zone that a station's records name; UTC for an empty or invalid name. */
-  public static ZoneId recordedOrUtc(StationKey key, String recorded) {
-    return CHOICE.of(key, recorded, Double.NaN);
-  }
-
   /**
    * The facts of a station, with the zone that it had longest in the range.
    *

@@ -94,7 +94,8 @@ public final class StatisticsOptions {
   @Declared(
       name = "base",
       label = "TEMPERATURE",
-      stats = "Base of degree days, as in 18C (default: 65F; for gdd 50F).")
+      stats =
+          "Base of degree days, as in 15C (default: 18C, or 65F for a result in °F; for gdd 10C or 50F).")
   public String base = "";
 
   @Declared(
@@ -119,7 +120,10 @@ public final class StatisticsOptions {
   @Declared(name = "as-of", common = true, help = "Read the snapshot as of this commit.")
   public long asOfCommit;
 
-  @Declared(name = "raw", common = true, help = "Ignore flags and adjustments.")
+  @Declared(
+      name = "raw",
+      common = true,
+      help = "Ignore flags, adjustments and, unless qc is given, checks.")
   public boolean raw;
 
   @Declared(

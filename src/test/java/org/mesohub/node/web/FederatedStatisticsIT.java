@@ -205,7 +205,7 @@ class FederatedStatisticsIT {
     for (String parameters :
         List.of(
             "station=A1&var=DWPF,wet_bulb_temperature&derive",
-            "station=A1&var=TMPF&where=heat_index>0&derive",
+            "station=A1&var=TMPF&where=heat_index>0F&derive",
             "station=D2&var=door",
             "network=d&var=TMPF&normals&every=month",
             "network=d&var=TMPF&every=5min&empty&from=2001-01-01&to=2001-03-01",

@@ -73,7 +73,7 @@ class NoticesTest {
     Notices notices = Notices.acceptingFailures();
     assertThat(notices.name(ROWS)).isEqualTo(ROWS);
 
-    notices.add(ReadCode.DEFAULT_BASE.of());
+    notices.add(ReadCode.NO_ROWS.of());
     assertThat(notices.name(ROWS)).isNotNull().isNotEqualTo(ROWS);
 
     notices.record(List.of(DOWN));

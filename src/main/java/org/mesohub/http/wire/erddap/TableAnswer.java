@@ -42,6 +42,7 @@ public final class TableAnswer {
   private final TableCredits credits;
 
   private final Set<String> names;
+  private final boolean hasFunctions;
   private final @Nullable Namesakes namesakes;
   private final @Nullable HeldMeans means;
 
@@ -69,6 +70,7 @@ public final class TableAnswer {
       TableRequest request, TableWriter writer, @Nullable SpillSpace space, long cellsMax) {
     this.writer = writer;
     this.names = request.names();
+    this.hasFunctions = !request.calls().stream().allMatch(call -> call.name().equals("orderBy"));
 
     this.matching = new Matching(request);
     this.namesakes = Namesakes.of(request, writer);
@@ -235,6 +237,11 @@ public final class TableAnswer {
         + (means == null ? 0 : means.cells())
         + rainSums.stream().mapToLong(RainSum::cells).sum()
         + functions.stream().mapToLong(SpillingFunction::cells).sum();
+  }
+
+  /** Whether it has a function other than a plain sort. */
+  public boolean hasFunctions() {
+    return hasFunctions;
   }
 
   /** Whether no row was written. */

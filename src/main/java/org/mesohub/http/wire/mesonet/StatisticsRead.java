@@ -50,7 +50,9 @@ public record StatisticsRead(StatisticsOptions options, int window) {
         aggregate.totals().isEmpty() ? common(request, sites) : aggregate.totals();
     var needs = new LinkedHashMap<Need, List<StationSelector>>();
     for (Site site : sites) {
-      requireAllReports(request, site);
+      if (aggregate.totals().isEmpty()) {
+        requireAllReports(request, site);
+      }
       List<String> variables =
           aggregate.totals().isEmpty() ? withOwn(common, request, site) : common;
       boolean derive =
@@ -83,10 +85,11 @@ public record StatisticsRead(StatisticsOptions options, int window) {
     return reads;
   }
 
+  /** Totals need no such check: they count rain once, however many reports have it. */
   private static void requireAllReports(MesonetRequest request, Site site) {
     if (!request.options().highFrequency() && HighFrequencyReports.mayOccurAt(site)) {
       throw new InvalidQueryException(
-          "hfmetars: statistics and totals use all reports of station %s; remove the parameter, or compute them from timeseries"
+          "hfmetars: statistics use all reports of station %s; remove the parameter, or compute them from timeseries"
               .formatted(site.key()));
     }
   }

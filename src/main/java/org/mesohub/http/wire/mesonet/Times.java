@@ -9,7 +9,6 @@ import org.mesohub.http.wire.Site;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Located;
-import org.mesohub.observation.station.Period;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.weather.statistics.StationZones;
 
@@ -50,10 +49,7 @@ final class Times {
    * @param then the station itself, or one of its periods
    */
   static ZoneId zone(Site site, Located then) {
-    return StationZones.of(
-        StationZones.OWN,
-        site.key(),
-        then instanceof Period period ? period : Period.always(then.description()));
+    return StationZones.of(StationZones.OWN, site.key(), then);
   }
 
   /** Clients look up zones by their IANA names, in which whole hours have the opposite sign. */

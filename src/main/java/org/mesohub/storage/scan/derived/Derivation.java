@@ -238,9 +238,7 @@ public final class Derivation {
   /** The rows that satisfy the {@link #conditions}, with {@link #columns}; possibly none. */
   public AnswerBatch select(AnswerBatch batch) {
     ObservationBatch filled = fill(batch.rows());
-    var all =
-        new AnswerBatch(
-            project(filled), batch.flags(), batch.origins(), batch.origin(), batch.sources());
+    var all = batch.withRows(project(filled));
     if (predicate.isTrue()) {
       return all;
     }

@@ -371,11 +371,6 @@ public final class HeldValues {
       vectors.add(cells.vector(kept.length));
     }
     AnswerBatch keys = batch.gather(kept);
-    return new AnswerBatch(
-        keys.rows().withColumns(vectors),
-        keys.flags(),
-        keys.origins(),
-        keys.origin(),
-        keys.sources());
+    return keys.withRows(keys.rows().withColumns(vectors));
   }
 }

@@ -89,11 +89,6 @@ public final class ReportFilter {
       }
       vectors.add(cells.vector(count));
     }
-    return new AnswerBatch(
-        batch.rows().withColumns(vectors),
-        batch.flags(),
-        batch.origins(),
-        batch.origin(),
-        batch.sources());
+    return batch.withRows(batch.rows().withColumns(vectors));
   }
 }

@@ -208,7 +208,7 @@ public final class SummarizedAnswer implements Answer {
       return true;
     }
     // The station may have got another zone.
-    String records = EditStamps.ofRecords(at);
+    String records = keeper.records(at);
     span.sets().stream()
         .filter(set -> !set.head().records().equals(records))
         .forEach(set -> keeper.request(set.head().recipe(), set.period()));

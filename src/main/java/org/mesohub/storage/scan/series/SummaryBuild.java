@@ -59,7 +59,7 @@ record SummaryBuild(
       throws IOException {
     TimeRange range = SummarySet.widened(period, SummarySet.MARGIN);
     SortedMap<StationKey, SummaryFile.Entry> found = null;
-    String records = EditStamps.ofRecords(at);
+    String records = EditStamps.ofRecords(at) + summaries.zones();
     if (outdated != null && outdated.period().equals(period)) {
       found = patched(at, outdated, edits, checkpoint);
       records = found == null ? records : outdated.head().records();

@@ -275,4 +275,9 @@ public final class SummaryKeeper implements TileStore.Maintainer {
       replace(recipe, period, List.of());
     }
   }
+
+  /** Changes with all that gives stations their calendars. */
+  String records(CatalogueState at) {
+    return EditStamps.ofRecords(at) + build.summaries().zones();
+  }
 }

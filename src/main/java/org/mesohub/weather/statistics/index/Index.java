@@ -4,7 +4,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -91,20 +90,6 @@ record Index(
     Matcher alias = ALIAS.matcher(text);
     return List.of(
         alias.matches() ? one(alias.group(2), units).named(alias.group(1)) : one(text, units));
-  }
-
-  /** The unit of a valid expression's threshold, if the text states none. */
-  static Optional<String> impliedUnit(String written, DisplayUnits units) {
-    String text = written.replace(" ", "");
-    Matcher alias = ALIAS.matcher(text);
-    Matcher parts = FORM.matcher(alias.matches() ? alias.group(2) : text);
-    boolean isBare =
-        parts.matches() && parts.group(4) != null && (parts.group(5) + parts.group(7)).isEmpty();
-    return isBare
-        ? Optional.ofNullable(Element.parse(parts.group(3), units.isEnglish()))
-            .map(element -> element.unitIn(units))
-            .filter(unit -> !unit.isEmpty())
-        : Optional.empty();
   }
 
   private Index named(String other) {

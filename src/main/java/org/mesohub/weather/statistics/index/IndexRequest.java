@@ -30,7 +30,6 @@ import org.mesohub.storage.scan.derived.Derived;
 import org.mesohub.weather.statistics.Assumptions;
 import org.mesohub.weather.statistics.Measure;
 import org.mesohub.weather.statistics.Stage;
-import org.mesohub.weather.statistics.StationZones;
 import org.mesohub.weather.statistics.Statistic;
 import org.mesohub.weather.statistics.StatisticsOption;
 import org.mesohub.weather.statistics.StatisticsOptions;
@@ -44,8 +43,6 @@ import org.mesohub.weather.statistics.time.Micros;
 
 /** A validated request for indices. */
 public final class IndexRequest {
-  /** Indices are defined on local days. */
-  public static final String DEFAULT_ZONE = StationZones.OWN;
 
   private static final long YEAR = 366 * Micros.DAY;
 
@@ -86,17 +83,9 @@ public final class IndexRequest {
   private final List<Measure> measures;
   private final StatisticsOptions options;
 
-  /** What the request leaves to a default: whole periods, and the units of bare thresholds. */
+  /** What the request leaves to a default: whole periods. */
   public List<Notice> assumptions() {
-    var notes = new ArrayList<>(Assumptions.ofIndices(timing, accumulates));
-    if (options.units.isEmpty()) {
-      for (String text : options.indices) {
-        Index.impliedUnit(text, unitSystem)
-            .ifPresent(
-                unit -> notes.add(ReadCode.THRESHOLD_UNIT.of(text, new Argument.Unit(unit))));
-      }
-    }
-    return notes;
+    return Assumptions.ofIndices(timing, accumulates);
   }
 
   /** Fills in the defaults of the options. Throws {@link InvalidQueryException}. */

@@ -32,7 +32,7 @@ public final class Periods {
   private final LocalDate firstDate;
   private boolean zoneStated;
   private boolean hasClockHours;
-  private boolean isAligning;
+
   private long now = Long.MAX_VALUE;
   private @Nullable ZoneId stationZone;
   private GaugeRecord gauges = GaugeRecord.NONE;
@@ -111,9 +111,7 @@ public final class Periods {
    */
   @Internal
   public @Nullable ZoneId stationZone() {
-    if (stationZone != null && isAligning) {
-      return stationZone;
-    }
+
     if (stationZone == null || !isZoneStated()) {
       return isZoneStated() ? zone : stationZone;
     }
@@ -127,13 +125,6 @@ public final class Periods {
       }
     }
     return zone;
-  }
-
-  /** As {@link #withStationZone}, for periods whose own zone only aligns them. */
-  @Internal
-  public Periods aligningOnly(@Nullable ZoneId recorded) {
-    isAligning = true;
-    return withStationZone(recorded);
   }
 
   /** Whether the zone is the station's, and not merely the default. */
