@@ -114,13 +114,14 @@ class SynopticFederationIT {
     clusters.at("b").put(csv.toString().getBytes(UTF_8));
     var owner = new Client(clusters.at("b").port(), "", List.of());
     owner.ok("sensors gauge FAR tipping --wrap=100mm");
-    owner.ok("flag FAR -v precipitation --from=2018-03-11 --to=2018-03-12 --as=bad --reason=test");
+    owner.ok(
+        "flag FAR -v precipitation --from=2018-03-11 --to=2018-03-12 --zone=UTC --as=bad --reason=test");
     clusters.settle();
 
     assertThat(
             clusters
                 .at("a")
-                .page("/stats.csv?station=FAR&var=precipitation&stat=sum")
+                .page("/stats.csv?station=FAR&var=precipitation&stat=sum&zone=UTC")
                 .lines()
                 .skip(1))
         .map(line -> line.split(",", -1))
@@ -142,7 +143,7 @@ class SynopticFederationIT {
     clusters.at("b").put(csv.toString().getBytes(UTF_8));
     clusters.settle();
     String stats =
-        "/stats.csv?station=FAR&var=precipitation&stat=sum&from=2017-06-10&to=2017-06-11";
+        "/stats.csv?station=FAR&var=precipitation&stat=sum&zone=UTC&from=2017-06-10&to=2017-06-11";
     assertThat(clusters.at("a").page(stats)).contains("mm,22.0,").doesNotContain("doubtful");
 
     clusters.at("a").put((head + "1,FAR,2017-05-03T12:00Z,20\n").getBytes(UTF_8));

@@ -110,6 +110,17 @@ class SynopticRecordIT {
   }
 
   @Test
+  void aFlaggedValueOfAMergedStationGivesWayToThatOfTheOther() {
+    put("KEPT", "air_temperature[Cel]", 2, hour -> 10);
+    put("FAULTY", "air_temperature[Cel]", 2, hour -> 30);
+    new Curator(node, "FAULTY").flag("air_temperature", hour(0), hour(2), ValueFlag.Grade.BAD);
+    run("station", "rename", "hill/FAULTY", "KEPT");
+
+    assertThat(get("timeseries?stid=KEPT" + DAY).observed("air_temp_set_1"))
+        .isEqualTo("[10.0,10.0]");
+  }
+
+  @Test
   void daysAreThoseOfUtcUnlessLocalOnesAreRequested() {
     put("EVE", "air_temperature[Cel]", 60, hour -> hour == 25 ? 35 : 21);
     run("station", "set", "hill/EVE", "--time-zone", "America/Denver");

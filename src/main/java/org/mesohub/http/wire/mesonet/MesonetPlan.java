@@ -278,7 +278,7 @@ public final class MesonetPlan {
     List<Condition> present = required.stream().flatMap(one -> one.present().stream()).toList();
     Query query =
         request.query(new Selection(request.range(), stations, Set.of(), null, present), variable);
-    query = checks.removeBad() ? request.withoutBad(query) : query;
+
     if (checks.removesValues()) {
       // A read that removes values marks the suspect ones only on request.
       var variables = new ArrayList<>(query.variables());

@@ -382,14 +382,15 @@ public record MesonetRequest(
             .build();
 
     return switch (product().inputs()) {
-      case NONE -> query;
+      // Where merged stations overlap, a flagged value then gives way to that of the other.
+      case NONE -> checks.removeBad() ? withoutBad(query) : query;
       case PRECIPITATION -> with(RuleMode.FOR_TOTALS, query);
       default -> withoutBad(query);
     };
   }
 
   /** A query of this request in which the values that are flagged as bad are missing. */
-  Query withoutBad(Query query) {
+  private Query withoutBad(Query query) {
     return with(RuleMode.WITHOUT_BAD, query);
   }
 
