@@ -3,7 +3,7 @@
 #   forward   the same reads at the cluster that holds the rows and at one that forwards to it
 #   repeat    forwarded reads over HTTP with and without the result cache; MEMCACHED=HOST:PORT adds that server
 #   split     the same rows with no peer, a skipped peer, a mirror and a split day; OLD_JAR adds the second with another release
-#   sums      daily means of a year: at the cluster that holds the rows, and at one that gets partial sums or single rows from it
+#   sums      daily means of a year: at the cluster that holds the rows, and at one that gets partial sums from it
 #   stats     statistics at the cluster that holds the rows and at one that forwards to it, over HTTP and by the command
 #   slow      the questions of slow-link.txt and DRAWN (12) more by SEED (1): at an owner, at its partner behind 50 ms and 20 Mbit/s, and
 #             through that as a hub; IDLE (120) seconds of the idle link; the owner's own reads beside the costliest questions
@@ -146,7 +146,6 @@ sums() {
   java -jar "$jar" generate -q --stations 40 --networks 1 --interval 5 --days 365 --from 2010-01-01 --daily -o "$out/federation/year"
   load 28193 "$out/federation/year"/*
   printf '\n| daily means | ms |\n|---|---|\n' | tee -a "$out/federation.md"
-  # A function that may drop groups needs single rows, for their sources. This one drops none.
   while IFS='|' read -r name url; do
     ms=$(median_ms "$url")
     [ -f "$out/federation/direct.csv" ] || cp "$out/federation/means.csv" "$out/federation/direct.csv"
@@ -155,7 +154,6 @@ sums() {
   done <<URLS
 at the holder|http://127.0.0.1:28193/$means
 from partial sums|http://127.0.0.1:28192/$means
-from single rows|http://127.0.0.1:28192/$means&orderByLimit(%221000000%22)
 URLS
   finish
 }
