@@ -98,7 +98,7 @@ public record TextReads(NodeFixture node, Selection selection, List<Row> rows, L
         .getWhereList()
         .forEach(where -> url.append("&relative_humidity%3C" + where.getValues(0)));
     return get(
-        url.toString(),
+        url + "&.qc=keep",
         rows,
         body ->
             body.lines()

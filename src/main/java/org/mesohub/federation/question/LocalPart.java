@@ -39,6 +39,12 @@ record LocalPart(
     return networks.stream().filter(this::isConcerned).collect(Collectors.toSet());
   }
 
+  /** False if the selection names stations, and none of them has rows or records here. */
+  boolean mayHaveSelected(String network) {
+    return named.isEmpty()
+        || found.stream().anyMatch(station -> station.key().network().equals(network));
+  }
+
   /** The networks for which this cluster has made edits that cannot travel with a question. */
   Set<String> recorded() {
     Ledger ledger = state.edits().ledger();
@@ -88,9 +94,8 @@ record LocalPart(
 
   /** False for a partner's network that has none of the named stations, here or as last listed. */
   private boolean isConcerned(String network) {
-    return named.isEmpty()
-        || !QualifiedName.isQualified(network)
-        || found.stream().anyMatch(station -> station.key().network().equals(network))
+    return !QualifiedName.isQualified(network)
+        || mayHaveSelected(network)
         || named.stream().anyMatch(station -> mayBeIn(station, network));
   }
 

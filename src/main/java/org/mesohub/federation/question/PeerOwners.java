@@ -203,18 +203,19 @@ public record PeerOwners(
     if (parts.size() > ticket.fanOutMax()) {
       throw Owners.declined("the hop limit is reached");
     }
+    Set<String> own = stored.stream().filter(here::mayHaveSelected).collect(Collectors.toSet());
     // The other peers have no selected rows of the networks that they alone hold.
     Set<String> fetched =
         holders.networks().stream()
             .filter(selected)
             .filter(
                 network ->
-                    stored.contains(network)
+                    own.contains(network)
                         || queried.stream().anyMatch(peer -> holders.has(peer, network)))
             .filter(network -> parts.values().stream().noneMatch(part -> part.contains(network)))
             .collect(Collectors.toCollection(TreeSet::new));
     Set<String> local =
-        stored.stream()
+        own.stream()
             .filter(selected.and(network -> !fetched.contains(network)))
             .collect(Collectors.toCollection(TreeSet::new));
     return new Plan(owners(links, parts, rules, ticket, reader.reach()), local, fetched);

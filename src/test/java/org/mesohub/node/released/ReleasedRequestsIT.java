@@ -13,7 +13,10 @@ import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.HttpProbe;
 
-/** Requests to the {@link FixedStore} get the responses of release 0.5.0. */
+/**
+ * Requests to the {@link FixedStore} get the responses of release 0.5.0, after the {@link
+ * UpgradeSteps}.
+ */
 class ReleasedRequestsIT {
 
   @TestFactory
@@ -30,7 +33,7 @@ class ReleasedRequestsIT {
               var http = new HttpProbe(node.port());
               var responses = new LinkedHashMap<Request, String>();
               for (Request request : released.keySet()) {
-                responses.put(request, request.send(build, node, http));
+                responses.put(request, UpgradeSteps.applyTo(request).send(build, node, http));
               }
               return responses;
             });
