@@ -176,7 +176,9 @@ class PeerCallFailuresIT {
         url.startsWith("/workbook") && reply.status() == 200
             ? Workbooks.sheets(reply.bytes(), scratch)
             : reply.text();
-    return new Seen(notices + "\n" + withoutClock(body), marked);
+    // A cluster sends a result, or else the rows for it.
+    return new Seen(
+        notices + "\n" + withoutClock(body).replaceAll("(?<=\"OK\"),\"rows\":\\d+", ""), marked);
   }
 
   private static Seen run(String command) {
