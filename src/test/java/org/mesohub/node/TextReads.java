@@ -28,7 +28,7 @@ import org.mesohub.proto.v1.Selection;
  * The humidities of a selection through the 2018 contract and HTTP, as a client without trailers
  * sees them.
  *
- * @param checked the rows without failed values, which pages do not plot
+ * @param checked the rows without failed values, as ERDDAP and the pages give them
  */
 public record TextReads(NodeFixture node, Selection selection, List<Row> rows, List<Row> checked) {
   private static final HttpClient HTTP =
@@ -99,7 +99,7 @@ public record TextReads(NodeFixture node, Selection selection, List<Row> rows, L
         .forEach(where -> url.append("&relative_humidity%3C" + where.getValues(0)));
     return get(
         url.toString(),
-        rows,
+        checked.stream().filter(row -> !"M".equals(row.cells().get("RELH"))).toList(),
         body ->
             body.lines()
                 .map(line -> line.split(",", -1))

@@ -39,8 +39,14 @@ final class GrpcQuestions {
             .call(ObservationServiceGrpcClient.Query, query(inquiry).setRaw(true).build()));
   }
 
-  static void rows(Inquiry inquiry) {
+  static void kept(Inquiry inquiry) {
     inquiry.rows().forEach(row -> inquiry.expected().putAll(row.name(), row.values()));
+    QueryRequest query = query(inquiry).setQuality(Quality.QUALITY_KEEP).build();
+    read(inquiry, inquiry.client().call(ObservationServiceGrpcClient.Query, query));
+  }
+
+  static void rows(Inquiry inquiry) {
+    inquiry.rows().forEach(row -> inquiry.expected().putAll(row.name(), row.good()));
     read(
         inquiry, inquiry.client().call(ObservationServiceGrpcClient.Query, query(inquiry).build()));
   }
@@ -50,7 +56,7 @@ final class GrpcQuestions {
     inquiry.rows().stream()
         .filter(row -> row.good().getOrDefault(TEMPERATURE, Double.NaN) < -0.05)
         .forEach(row -> inquiry.expected().putAll(row.name(), row.good()));
-    QueryRequest.Builder query = query(inquiry).setQuality(Quality.QUALITY_REMOVE);
+    QueryRequest.Builder query = query(inquiry);
     query
         .getSelectionBuilder()
         .addWhereBuilder()
@@ -70,10 +76,17 @@ final class GrpcQuestions {
     inquiry.actual().put(name, result.get(0).getHeader().getCount());
   }
 
+  /** A row whose measurements are all bad gives way to an earlier one that has any. */
   static void latest(Inquiry inquiry) {
     var latest = new HashMap<String, Row>();
-    inquiry.rows().forEach(row -> latest.put(row.station(), row));
-    latest.values().forEach(row -> inquiry.expected().putAll(row.name(), row.values()));
+    for (Row row : inquiry.rows()) {
+      latest.merge(
+          row.station(),
+          row,
+          (earlier, later) ->
+              earlier.hasGoodMeasurement() && !later.hasGoodMeasurement() ? earlier : later);
+    }
+    latest.values().forEach(row -> inquiry.expected().putAll(row.name(), row.good()));
     var request =
         LatestRequest.newBuilder()
             .setSelection(inquiry.filter().selection())

@@ -36,6 +36,7 @@ final class Questions {
       List.of(
           new Question("grpc-raw", EVERYWHERE, Filter::withoutBox, GrpcQuestions::raw),
           new Question("grpc-rows", EVERYWHERE, ANY, GrpcQuestions::rows),
+          new Question("grpc-kept", EVERYWHERE, ANY, GrpcQuestions::kept),
           new Question("grpc-frost", EVERYWHERE, ANY, GrpcQuestions::frost),
           new Question("grpc-count", EVERYWHERE, ANY, GrpcQuestions::count),
           new Question("grpc-latest", EVERYWHERE, ANY, GrpcQuestions::latest),

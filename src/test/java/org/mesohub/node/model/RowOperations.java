@@ -17,6 +17,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.node.RecoveryRig;
 import org.mesohub.node.model.oracle.Key;
 import org.mesohub.node.model.oracle.Oracle;
 import org.mesohub.node.model.oracle.Place;
@@ -46,7 +47,7 @@ final class RowOperations {
 
   static Operation.@Nullable Action delete(Step step, Oracle oracle) {
     Set<Key> keys = oracle.station(step.id()).keys(step.span());
-    Operation.Action action = deletion(step, "delete", oracle.writes().withRows(keys));
+    Operation.Action action = deletion(step, oracle, "delete", oracle.writes().withRows(keys));
     if (action != null) {
       oracle.writes().delete(step.number(), keys);
     }
@@ -55,7 +56,8 @@ final class RowOperations {
 
   static Operation.@Nullable Action purge(Step step, Oracle oracle) {
     Set<Key> keys = oracle.station(step.id()).keys(step.span());
-    Operation.Action action = deletion(step, "delete --purge", oracle.writes().withRows(keys));
+    Operation.Action action =
+        deletion(step, oracle, "delete --purge", oracle.writes().withRows(keys));
     if (action != null) {
       oracle.writes().purge(keys);
     }
@@ -71,12 +73,31 @@ final class RowOperations {
     return clusters -> clusters.revert(step, reverted);
   }
 
-  /** A deletion must count the rows as readers see them, and name the other ids that it touches. */
-  private static Operation.@Nullable Action deletion(Step step, String command, Set<Key> rows) {
+  /**
+   * A deletion must count the rows as readers see them, and name the other ids that it touches. A
+   * bare date is refused where the station's day is not the UTC day.
+   */
+  private static Operation.@Nullable Action deletion(
+      Step step, Oracle oracle, String command, Set<Key> rows) {
     if (rows.isEmpty()) {
       return null;
     }
+    Station station = oracle.station(step.id());
+    boolean isAhead =
+        Span.ALWAYS
+            .slots()
+            .mapToObj(station::site)
+            .allMatch(place -> place != null && place.isAheadOfUtc());
     return clusters -> {
+      if (isAhead) {
+        String date = " --from " + Span.date(step.span().from());
+        RecoveryRig.Ran refused =
+            clusters.run(step.organisation(), command + " --yes -s " + step.id() + date);
+        assertThat(refused.code()).as(refused.text()).isEqualTo(2);
+        assertThat(refused.err()).contains("--zone");
+        clusters.tally().add(Tally.BARE_DATES, 1);
+      }
+
       String output = clusters.commit(step, command + " --yes -s " + step.id() + step.period());
       assertThat(output)
           .containsPattern(

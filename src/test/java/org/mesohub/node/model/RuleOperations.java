@@ -79,7 +79,10 @@ final class RuleOperations {
     if (rows.isEmpty()
         || rows.stream()
             .anyMatch(
-                row -> Objects.equals(row.raw().get(TEMPERATURE), row.values().get(TEMPERATURE)))) {
+                row ->
+                    !row.good().containsKey(TEMPERATURE)
+                        || Objects.equals(
+                            row.raw().get(TEMPERATURE), row.good().get(TEMPERATURE)))) {
       return null;
     }
     return clusters -> {

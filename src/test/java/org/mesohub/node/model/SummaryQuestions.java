@@ -33,8 +33,7 @@ final class SummaryQuestions {
     expectDays(inquiry, new Span(0, TODAY.from()));
     inquiry.stations().forEach(station -> allowDryStart(inquiry.expected(), station));
     String url =
-        "/indices.csv?index=TX,TN,TM,HDD=HDD18C,RR&every=day&zone=UTC"
-            + inquiry.filter().parameters();
+        "/indices.csv?index=TX,TN,TM,HDD=HDD18C,RR&every=day" + inquiry.filter().parameters();
     for (Map<String, String> line : inquiry.client().table(url)) {
       inquiry.actual().putColumns(Ids.of(line) + " " + line.get("period"), line, ELEMENTS);
     }
@@ -60,7 +59,7 @@ final class SummaryQuestions {
   static void download(Inquiry inquiry) {
     expectDays(inquiry, new Span(0, Span.NOW));
     String url =
-        "/stats.csv?var=daily_temperature,precipitation,air_temperature&stat=min,max,mean,sum,hdd&base=18C&every=day&zone=UTC&units=metric"
+        "/stats.csv?var=daily_temperature,precipitation,air_temperature&stat=min,max,mean,sum,hdd&base=18C&every=day&units=metric"
             + inquiry.filter().parameters();
     for (Map<String, String> line : inquiry.client().table(url)) {
       String name = Ids.of(line) + " " + line.get("period") + " ";
@@ -84,10 +83,7 @@ final class SummaryQuestions {
         });
   }
 
-  /**
-   * A report marks incomplete highs. Its page must also succeed in the zone that the position
-   * implies.
-   */
+  /** A report marks incomplete highs. Its page must succeed too. */
   static void reports(Inquiry inquiry) {
     expectDays(inquiry, MAY);
     forEachDay(
@@ -100,9 +96,9 @@ final class SummaryQuestions {
         });
     for (Station station : inquiry.stations()) {
       String url = "/report.json?month=2024-05&station=" + station.ids().get(0);
-      List<JsonObject> days = inquiry.client().objects(url + "&zone=UTC", "parts");
+      List<JsonObject> days = inquiry.client().objects(url, "parts");
       if (inquiry.client().get(url.replace(".json", ".html")).isEmpty() && !days.isEmpty()) {
-        inquiry.actual().put(station.id() + " local report", "not found");
+        inquiry.actual().put(station.id() + " page", "not found");
       }
       for (JsonObject day : days) {
         String name = station.id() + " " + day.getString("label") + " ";

@@ -33,7 +33,7 @@ final class TableQuestions {
 
   static void erddap(Inquiry inquiry) {
     for (Row row : inquiry.rows()) {
-      var cells = new HashMap<>(row.values());
+      var cells = new HashMap<>(row.good());
       EXTREMES.forEach(cells::remove);
       cells.putAll(row.place() == null ? Map.of() : row.place().cells());
       inquiry.expected().putAll(row.name(), cells);
@@ -56,7 +56,7 @@ final class TableQuestions {
     for (Station station : inquiry.stations()) {
       for (Row row : filter.rows(station, station::placeOrSite)) {
         Place place = station.placeOrSite(row);
-        var cells = new HashMap<>(row.values());
+        var cells = new HashMap<>(row.good());
         EXTREMES.forEach(cells::remove);
         cells.putAll(place == null ? Map.of() : place.cells());
         cells.remove(ELEVATION);

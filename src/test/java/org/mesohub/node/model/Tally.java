@@ -7,11 +7,13 @@ import java.util.TreeMap;
 /** Counts the operations that ran and the facts that were compared, to expose a vacuous test. */
 final class Tally {
   static final String INCOMPLETE = "incomplete answers";
+  static final String BARE_DATES = "refused dates of deletions";
 
   private final Map<String, Long> counts = new TreeMap<>();
 
   Tally() {
     add(INCOMPLETE, 0);
+    add(BARE_DATES, 0);
     Operations.ALL.forEach(operation -> add(operation.name(), 0));
   }
 

@@ -14,6 +14,11 @@ public record Place(double latitude, double longitude, double elevation) {
     return new Place(46 + 2 * (number % 2), 5 + number / 16.0, 400 + 5 * number);
   }
 
+  /** Whether the longitude gives another zone than UTC. No place is more than an hour ahead. */
+  public boolean isAheadOfUtc() {
+    return longitude > 7.5;
+  }
+
   static @Nullable Place of(Map<Variable, Double> cells) {
     return cells.containsKey(LATITUDE)
         ? new Place(cells.get(LATITUDE), cells.get(LONGITUDE), cells.get(ELEVATION))

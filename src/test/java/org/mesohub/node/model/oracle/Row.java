@@ -27,6 +27,10 @@ public record Row(
     return isCalm(sources);
   }
 
+  public boolean hasGoodMeasurement() {
+    return Variable.MEASURED.stream().anyMatch(good::containsKey);
+  }
+
   static boolean isCalm(Map<Variable, Writes.Version> versions) {
     return versions.containsKey(SPEED) && versions.get(SPEED).value() == 0;
   }

@@ -33,6 +33,7 @@ public record Span(int from, int to) {
     return time(slot).toEpochMilli() * 1_000;
   }
 
+  /** In UTC, and also in the zone of every {@link Place}. */
   public static String date(int slot) {
     return LocalDate.ofInstant(time(slot), ZoneOffset.UTC).toString();
   }
