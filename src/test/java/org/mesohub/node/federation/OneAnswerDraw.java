@@ -14,12 +14,17 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.stream.Stream;
 import org.mesohub.node.federation.OneAnswerOracle.Effect;
 import org.mesohub.node.federation.OneAnswerOracle.Kind;
 import org.mesohub.node.federation.OneAnswerOracle.Question;
@@ -44,6 +49,7 @@ final class OneAnswerDraw {
   private final Path folder;
   private final List<Station> stations = new ArrayList<>();
   private final List<String> commands = new ArrayList<>();
+  private final Map<Kind, Deque<Station>> unasked = new EnumMap<>(Kind.class);
 
   OneAnswerDraw(long seed, Organisations all, Path folder) {
     this.random = new Random(seed);
@@ -146,7 +152,8 @@ final class OneAnswerDraw {
       station.reports.add(time);
       lines.append(line(station, "%,entity_id=damp", 60 + hour % 2, time));
       if (random.nextInt(3) == 0) {
-        Instant changed = time.plusSeconds(60L * pick(List.of(0, 25, 45)));
+        Instant changed =
+            time.plusSeconds(60L * pick(endsDay(station, time) ? List.of(0) : List.of(0, 25, 45)));
         double value = random.nextInt(15) == 0 ? 85 : random.nextInt(300) / 10.0;
         station.reports.add(changed);
         station.sent(TEMPERATURE).put(changed, new Sent(value, false));
@@ -157,6 +164,15 @@ final class OneAnswerDraw {
     }
     Path file = Files.writeString(folder.resolve(station.id + ".lp"), lines);
     all.run(OWNER, "put %s --network %s".formatted(file, station.network));
+  }
+
+  /**
+   * Whether a time is in the last two hours of a day. Their reports stay evenly spaced, because of
+   * the fault of time-weighted means in docs/reference/known-faults.md.
+   */
+  private static boolean endsDay(Station station, Instant time) {
+    return Stream.of(station.zone(), ZoneOffset.UTC)
+        .anyMatch(zone -> time.atZone(zone).getHour() >= 22);
   }
 
   private static String line(Station station, String entity, double value, Instant time) {
@@ -215,14 +231,18 @@ final class OneAnswerDraw {
     all.run(OWNER, command);
   }
 
-  /** Questions of every kind, each about so many different stations. */
-  List<Question> questions(int stationsPerKind) {
+  /** So many questions of every kind. A kind has a station again only after all the others. */
+  List<Question> questions(int count) {
     var questions = new ArrayList<Question>();
     for (Kind kind : Kind.values()) {
-      shuffled(stations).stream()
-          .filter(station -> kind != Kind.TOTAL || !station.holds)
-          .limit(stationsPerKind)
-          .forEach(station -> questions.add(question(kind, station)));
+      Deque<Station> left = unasked.computeIfAbsent(kind, absent -> new ArrayDeque<>());
+      for (int i = 0; i < count; i++) {
+        if (left.isEmpty()) {
+          left.addAll(shuffled(stations));
+          left.removeIf(station -> kind == Kind.TOTAL && station.holds);
+        }
+        questions.add(question(kind, left.remove()));
+      }
     }
     return questions;
   }

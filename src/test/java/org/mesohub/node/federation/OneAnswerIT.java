@@ -132,8 +132,8 @@ class OneAnswerIT {
     }
   }
 
-  private void ask(OneAnswerDraw draw, int stationsPerKind) throws IOException {
-    for (Question question : draw.questions(stationsPerKind)) {
+  private void ask(OneAnswerDraw draw, int questionsPerKind) throws IOException {
+    for (Question question : draw.questions(questionsPerKind)) {
       var differences = new ArrayList<String>();
       for (Way way : OneAnswerInterfaces.ALL) {
         if (way.kinds().contains(question.kind())) {

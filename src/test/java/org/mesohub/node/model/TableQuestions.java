@@ -61,6 +61,10 @@ final class TableQuestions {
         cells.putAll(place == null ? Map.of() : place.cells());
         cells.remove(ELEVATION);
         inquiry.expected().putAll(row.name(), cells);
+        // EDR omits a position whose rows have no value at all.
+        if (!row.hasGoodMeasurement()) {
+          cells.keySet().forEach(one -> inquiry.expected().allowAbsence(row.name() + " " + one.id));
+        }
       }
     }
     String collection =
