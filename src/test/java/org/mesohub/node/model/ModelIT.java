@@ -191,6 +191,20 @@ class ModelIT {
                 12 ask id=11/A from=1 to=32 copy=auto only=overview.*|grpc-rows|edr"""));
   }
 
+  @Tag("long")
+  @Test
+  void the_row_before_a_flagged_latest_one_keeps_the_columns_that_only_it_has() {
+    new Trial(folder)
+        .verify(
+            "emptied row",
+            Step.parseAll(
+                """
+                1 put id=11/B from=12 to=17 coordinates=yes;
+                2 put id=11/B from=25 to=31 coordinates=no;
+                3 flag id=11/B from=21 of=all as=bad;
+                4 ask id=11/B from=7 to=31 copy=auto only=grpc-latest"""));
+  }
+
   /** Both sites have one latitude, so the last put stores only longitudes and elevations. */
   @Tag("long")
   @Test

@@ -6,6 +6,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -18,6 +19,7 @@ import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.scan.Answer;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.EmptiedRows;
+import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.Selection;
@@ -93,17 +95,59 @@ public final class LatestRead {
     }
     // The latest rows decide the columns of named stations, whose older days are not read.
     NavigableMap<StationKey, Long> keys = latestKeys(plan, predicate, backwards, /* keeps= */ true);
+    Shape shape = shapeOf(List.of(keys), plan, predicate);
+    if (query.quality() == Quality.REMOVE) {
+      // A row that replaces an emptied one may have other columns.
+      Projection widest =
+          shapes.shape(unlimited, plan, scope, predicate, some -> Set.of()).projection();
+      boolean omitsColumns = shape.projection().columns().size() < widest.columns().size();
+      Set<StationKey> emptied = omitsColumns ? emptied(keys, shape.projection()) : Set.of();
+      if (!emptied.isEmpty()) {
+        shape = shapeOf(List.of(keys, only(emptied).measuredKeys(widest)), plan, predicate);
+      }
+    }
+    return result(shape, () -> keys, /* keeps= */ true);
+  }
+
+  /** Leaves out the columns in which no row of some keys has a value. */
+  private Shape shapeOf(
+      List<NavigableMap<StationKey, Long>> keys, QueryPlan plan, RowPredicate predicate) {
+    Query unlimited = query.of(renamed.selection(), 0);
     UnaryOperator<Set<Column>> empty =
         some -> {
-          if (keys.isEmpty()) {
-            return some;
+          Set<Column> left = some;
+          for (NavigableMap<StationKey, Long> part : keys) {
+            if (!part.isEmpty() && !left.isEmpty()) {
+              KeyScope found = storedKeys(part);
+              left =
+                  shapes.emptyColumns(
+                      unlimited, renamed, scans.plan(at, found), found, predicate, left);
+            }
           }
-          KeyScope found = storedKeys(keys);
-          return shapes.emptyColumns(
-              unlimited, renamed, scans.plan(at, found), found, predicate, some);
+          return left;
         };
-    Shape shape = shapes.shape(unlimited, plan, scope, predicate, empty);
-    return result(shape, () -> keys, /* keeps= */ true);
+    return shapes.shape(unlimited, plan, KeyScope.of(renamed.selection()), predicate, empty);
+  }
+
+  /** The stations whose rows at some keys are {@link EmptiedRows}. */
+  private Set<StationKey> emptied(NavigableMap<StationKey, Long> keys, Projection projection) {
+    var stations = new TreeSet<StationKey>();
+    pages(new TreeMap<>(keys), projection, page -> stations.addAll(EmptiedRows.of(page).keySet()));
+    return stations;
+  }
+
+  /** Reads the rows of some keys, and removes the keys. */
+  private void pages(
+      NavigableMap<StationKey, Long> keys, Projection projection, Consumer<AnswerBatch> reader) {
+    try (var pages =
+        new LatestResultCursor(
+            projection.columns().size(),
+            () -> keys,
+            page -> rows(page, projection, /* keeps= */ true))) {
+      for (AnswerBatch page; (page = pages.next()) != null; ) {
+        reader.accept(page);
+      }
+    }
   }
 
   private Answer result(Shape shape, Supplier<NavigableMap<StationKey, Long>> keys, boolean keeps) {
@@ -118,20 +162,24 @@ public final class LatestRead {
 
   /** Applies the rule of {@link EmptiedRows}. Only their stations are searched again. */
   private AnswerBatch withoutEmptied(AnswerBatch page, Projection projection) {
-    List<StationSelector> stations =
-        EmptiedRows.of(page).keySet().stream()
-            .map(key -> new StationSelector(key.network(), key.station()))
-            .toList();
-    if (stations.isEmpty()) {
+    Set<StationKey> emptied = EmptiedRows.of(page).keySet();
+    if (emptied.isEmpty()) {
       return page;
     }
-    var again =
-        new LatestRead(scans, at, asked.selecting(asked.selection().withStations(stations)));
-    return EmptiedRows.replaced(page, again.measuredRows(projection));
+    LatestRead again = only(emptied);
+    var earlier = new ArrayList<AnswerBatch>();
+    again.pages(again.measuredKeys(projection), projection, earlier::add);
+    return EmptiedRows.replaced(page, earlier);
   }
 
-  /** Each station's latest matching row that has one of the measurements of a projection. */
-  private List<AnswerBatch> measuredRows(Projection projection) {
+  private LatestRead only(Set<StationKey> stations) {
+    List<StationSelector> named =
+        stations.stream().map(key -> new StationSelector(key.network(), key.station())).toList();
+    return new LatestRead(scans, at, asked.selecting(asked.selection().withStations(named)));
+  }
+
+  /** The time of each station's latest matching row that has a measurement of a projection. */
+  private NavigableMap<StationKey, Long> measuredKeys(Projection projection) {
     var plan = new QueryPlan(List.of(), scans.caches().planColumns().of(at, query.selection()));
     List<Column> measured =
         projection.sources().stream()
@@ -139,17 +187,7 @@ public final class LatestRead {
             .filter(column -> EmptiedRows.isMeasured(column) && plan.columns().contains(column))
             .toList();
     RowPredicate predicate = scans.predicate(at, query, plan, all -> all.requiringAny(measured));
-    var found = new ArrayList<AnswerBatch>();
-    try (var pages =
-        new LatestResultCursor(
-            projection.columns().size(),
-            () -> latestKeys(plan, predicate, /* backwards= */ true, /* keeps= */ true),
-            page -> rows(page, projection, /* keeps= */ true))) {
-      for (AnswerBatch page; (page = pages.next()) != null; ) {
-        found.add(page);
-      }
-    }
-    return found;
+    return latestKeys(plan, predicate, /* backwards= */ true, /* keeps= */ true);
   }
 
   /** The time of each station's latest row. */
