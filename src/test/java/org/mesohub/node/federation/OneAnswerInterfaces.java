@@ -3,7 +3,6 @@ package org.mesohub.node.federation;
 import static java.time.format.DateTimeFormatter.BASIC_ISO_DATE;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.mesohub.node.federation.OneAnswerOracle.Convention.CELSIUS;
-import static org.mesohub.node.federation.OneAnswerOracle.Convention.COMPLETE_MEANS;
 import static org.mesohub.node.federation.OneAnswerOracle.Convention.KEEPS_REJECTED;
 import static org.mesohub.node.federation.OneAnswerOracle.Convention.UTC_DAYS;
 import static org.mesohub.node.federation.OneAnswerOracle.Kind.COUNT;
@@ -77,8 +76,8 @@ final class OneAnswerInterfaces {
           new Way(
               "/indices",
               OneAnswerInterfaces::indices,
-              Set.of(MIN, MAX, MEAN, TOTAL, DAY_ABOVE),
-              Set.of(CELSIUS, COMPLETE_MEANS)),
+              Set.of(MIN, MAX, TOTAL, DAY_ABOVE),
+              Set.of(CELSIUS)),
           new Way("/report", OneAnswerInterfaces::report, SUMMARY, Set.of(CELSIUS)),
           new Way("/workbook", OneAnswerInterfaces::workbook, SUMMARY, Set.of(CELSIUS)),
           new Way("/pages/series", OneAnswerInterfaces::page, Set.of(VALUES), PROTOCOL),
@@ -208,7 +207,7 @@ final class OneAnswerInterfaces {
       case MIN -> "TN";
       case MAX -> "TX";
       case TOTAL -> "RR";
-      case MEAN -> "air_temperature.mean";
+
       default -> "warm=count(TX%3E" + threshold + ")";
     };
   }

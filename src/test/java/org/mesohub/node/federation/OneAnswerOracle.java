@@ -62,9 +62,7 @@ final class OneAnswerOracle {
   enum Convention {
     UTC_DAYS,
     CELSIUS,
-    KEEPS_REJECTED,
-    /** A mean needs 80 % of its day. */
-    COMPLETE_MEANS
+    KEEPS_REJECTED
   }
 
   /** A value as it was stored, and whether its source rejects it. */
@@ -231,7 +229,7 @@ final class OneAnswerOracle {
               .filter(one -> date(withinDay(variable, one.time)).equals(day))
               .filter(one -> !hasThreshold() || one.value > question.threshold)
               .toList();
-      if (!values.isEmpty() && (!needsCompleteDay() || coverage(day, values) >= 0.8)) {
+      if (!values.isEmpty()) {
         result.put(day.toString(), statistic(values));
       }
     }
@@ -247,7 +245,7 @@ final class OneAnswerOracle {
           shown(
               station.holds
                   ? values.stream().mapToDouble(one -> one.value * (double) one.seconds).sum()
-                      / seconds(values)
+                      / values.stream().mapToDouble(Value::seconds).sum()
                   : numbers.getAverage());
       case TOTAL -> numbers.getSum();
       case DAY_ABOVE -> 1;
@@ -257,19 +255,6 @@ final class OneAnswerOracle {
 
   private boolean hasThreshold() {
     return question.kind == Kind.COUNT_ABOVE || question.kind == Kind.DAY_ABOVE;
-  }
-
-  private boolean needsCompleteDay() {
-    return question.kind == Kind.MEAN && conventions.contains(Convention.COMPLETE_MEANS);
-  }
-
-  private double coverage(LocalDate day, List<Value> values) {
-    Duration length = Duration.between(day.atStartOfDay(zone), day.plusDays(1).atStartOfDay(zone));
-    return seconds(values) / (double) length.toSeconds();
-  }
-
-  private static double seconds(List<Value> values) {
-    return values.stream().mapToDouble(Value::seconds).sum();
   }
 
   /** An amount is stamped at the end of its hour, so that of midnight is of the day before. */
