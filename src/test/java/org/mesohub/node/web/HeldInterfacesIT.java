@@ -222,6 +222,19 @@ class HeldInterfacesIT {
   }
 
   @Test
+  void a_failed_value_ends_the_one_before_it_in_the_daily_summary_too() throws IOException {
+    day("brief");
+    put("brief", line("outdoor_temperature", 85, 725));
+    // Until 12:05 it is 8 °C, and the next ten minutes are unknown.
+    double mean = (1_395 * 2 + 5 * 8 + 15 * 14 + 15 * 20) / 1_430.0;
+    for (String variable : List.of("temp", "air_temperature.mean")) {
+      assertThat(statistic("mean", "network=brief&every=day&var=" + variable).get(0))
+          .as(variable)
+          .isCloseTo(mean, within(1e-6));
+    }
+  }
+
+  @Test
   void an_adjusted_value_keeps_its_mark_while_it_holds() throws IOException {
     day("adjusted");
     client.mesohub(

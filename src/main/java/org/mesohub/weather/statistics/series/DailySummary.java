@@ -152,6 +152,15 @@ final class DailySummary {
     return day;
   }
 
+  /** Takes a report that lacks a source's held value, and so ends the value before it. */
+  void endValue(int position, long time) {
+    LocalDay day = days.get(periods.day(time).fromMicros());
+    DayTally tally = day == null ? null : day.timed[position];
+    if (tally != null) {
+      tally.endValue(time);
+    }
+  }
+
   /** A gust precedes its row, except in a table with one row at the start of each day. */
   private boolean continuesGusts(int source, long time) {
     DayTally before =

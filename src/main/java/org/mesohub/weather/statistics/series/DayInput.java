@@ -21,6 +21,7 @@ import org.mesohub.storage.scan.DayBlock;
 import org.mesohub.storage.scan.DaySummaries.Skipped;
 import org.mesohub.storage.scan.VariableNames;
 import org.mesohub.storage.scan.derived.Derivation;
+import org.mesohub.storage.scan.derived.HeldValues;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Subject;
 import org.mesohub.weather.statistics.time.Micros;
@@ -54,6 +55,10 @@ final class DayInput implements StorableInput {
   boolean isRecording;
   private final String name;
   private final LoneExtremes lone;
+
+  /** The current batch, if it may have held values. */
+  private @Nullable ObservationBatch held;
+
   private final Map<Long, String> bases = new HashMap<>();
 
   /**
@@ -156,9 +161,15 @@ final class DayInput implements StorableInput {
     dates.read(batch);
     int position = lone.columns.indexOf(Derivation.MARKS);
     marks = position < 0 ? null : (ColumnVector.Texts) batch.columns().get(position);
+    held = lone.columns.contains(HeldValues.COLUMN) ? stored : null;
     if (plain != null) {
       plain.read(stored);
     }
+  }
+
+  /** Whether a source's values hold at the station of a row of the current batch. */
+  boolean isHeld(int source, int row) {
+    return held != null && HeldValues.holds(held, row, cells.get(source).column());
   }
 
   @Override

@@ -124,6 +124,8 @@ final class DaySeries implements Series {
         if (input.marks != null) {
           day.isDerived |= ValueInput.hasDerived(input.marks, input.daily.variable(), row, row + 1);
         }
+      } else if (input.isHeld(source, row)) {
+        summary.endValue(source, times[row]);
       }
     }
   }

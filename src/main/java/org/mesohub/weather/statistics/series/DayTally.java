@@ -56,6 +56,11 @@ final class DayTally {
     addPeak(1, time, value);
   }
 
+  /** Ends the time for which the last value counts in the mean. */
+  void endValue(long time) {
+    weights.weigh(time, Double.NaN);
+  }
+
   private void addPeak(int side, long time, double signed) {
     if (signed > peaks[side]) {
       peaks[side] = signed;
