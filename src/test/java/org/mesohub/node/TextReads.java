@@ -28,7 +28,7 @@ import org.mesohub.proto.v1.Selection;
  * The humidities of a selection through the 2018 contract and HTTP, as a client without trailers
  * sees them.
  *
- * @param checked the rows without failed values, as ERDDAP and the pages give them
+ * @param checked the rows without failed values, which pages do not plot
  */
 public record TextReads(NodeFixture node, Selection selection, List<Row> rows, List<Row> checked) {
   private static final HttpClient HTTP =
@@ -98,8 +98,8 @@ public record TextReads(NodeFixture node, Selection selection, List<Row> rows, L
         .getWhereList()
         .forEach(where -> url.append("&relative_humidity%3C" + where.getValues(0)));
     return get(
-        url.toString(),
-        checked.stream().filter(row -> !"M".equals(row.cells().get("RELH"))).toList(),
+        url + "&.qc=keep",
+        rows,
         body ->
             body.lines()
                 .map(line -> line.split(",", -1))

@@ -57,7 +57,8 @@ class ModelIT {
       20 stop-copy network=11 of=owner;
       21 delete id=11/A from=5 to=9;
       22 ask id=11/A from=3 to=22 copy=auto at=partner;
-      23 await-alerts""";
+      23 put-back id=11/A from=1 to=32;
+      24 await-alerts""";
 
   @TempDir Path folder;
 
