@@ -57,7 +57,8 @@ class ModelIT {
       20 stop-copy network=11 of=owner;
       21 delete id=11/A from=5 to=9;
       22 ask id=11/A from=3 to=22 copy=auto at=partner;
-      23 await-alerts""";
+      23 put-back id=11/A from=1 to=32;
+      24 await-alerts""";
 
   @TempDir Path folder;
 
@@ -189,6 +190,20 @@ class ModelIT {
                 10 withdraw step=6 by=commit;
                 11 withdraw step=7 by=commit;
                 12 ask id=11/A from=1 to=32 copy=auto only=overview.*|grpc-rows|edr"""));
+  }
+
+  @Tag("long")
+  @Test
+  void the_row_before_a_flagged_latest_one_keeps_the_columns_that_only_it_has() {
+    new Trial(folder)
+        .verify(
+            "emptied row",
+            Step.parseAll(
+                """
+                1 put id=11/B from=12 to=17 coordinates=yes;
+                2 put id=11/B from=25 to=31 coordinates=no;
+                3 flag id=11/B from=21 of=all as=bad;
+                4 ask id=11/B from=7 to=31 copy=auto only=grpc-latest"""));
   }
 
   /** Both sites have one latitude, so the last put stores only longitudes and elevations. */

@@ -33,7 +33,7 @@ final class TableQuestions {
 
   static void erddap(Inquiry inquiry) {
     for (Row row : inquiry.rows()) {
-      var cells = new HashMap<>(row.values());
+      var cells = new HashMap<>(row.good());
       EXTREMES.forEach(cells::remove);
       cells.putAll(row.place() == null ? Map.of() : row.place().cells());
       inquiry.expected().putAll(row.name(), cells);
@@ -56,11 +56,15 @@ final class TableQuestions {
     for (Station station : inquiry.stations()) {
       for (Row row : filter.rows(station, station::placeOrSite)) {
         Place place = station.placeOrSite(row);
-        var cells = new HashMap<>(row.values());
+        var cells = new HashMap<>(row.good());
         EXTREMES.forEach(cells::remove);
         cells.putAll(place == null ? Map.of() : place.cells());
         cells.remove(ELEVATION);
         inquiry.expected().putAll(row.name(), cells);
+        // EDR omits a position whose rows have no value at all.
+        if (!row.hasGoodMeasurement()) {
+          cells.keySet().forEach(one -> inquiry.expected().allowAbsence(row.name() + " " + one.id));
+        }
       }
     }
     String collection =
