@@ -27,7 +27,6 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.ValueKind;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.AnswerBatch;
@@ -263,7 +262,9 @@ final class HeldReads {
                     }
                   };
               Query last =
-                  Query.builder(past.filteredBy(null, List.of(anyValue(column))))
+                  Query.builder(
+                          past.filteredBy(
+                              null, List.of(Condition.anyValue(column.variable(), column.kind()))))
                       .variables(Query.KEYS_ONLY)
                       .asOfCommit(asOfCommit)
                       .rules(RuleMode.RAW)
@@ -287,13 +288,6 @@ final class HeldReads {
                       });
             })
         .map(valued);
-  }
-
-  /** A condition that every measured value of a column meets. */
-  private static Condition anyValue(Column column) {
-    return column.kind() == ValueKind.TEXT
-        ? new Condition(column.variable(), Condition.Op.NE, List.of(""), "")
-        : new Condition(column.variable(), Condition.Op.GT, List.of("-1000000000"), "");
   }
 
   private static Selection rows(Set<StationKey> stations, TimeRange range) {

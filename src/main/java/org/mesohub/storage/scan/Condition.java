@@ -1,6 +1,7 @@
 package org.mesohub.storage.scan;
 
 import java.util.List;
+import org.mesohub.observation.ValueKind;
 
 /**
  * A comparison of a variable with constants. Rows where the variable has no value do not match,
@@ -13,6 +14,16 @@ import java.util.List;
  * @param unit unit of the values, empty for the one that the name implies; see {@link Conditions}
  */
 public record Condition(String variable, Op op, List<String> values, String unit) {
+  /** Less than any value, in every unit. */
+  public static final String LOWEST = "-1e30";
+
+  /** The condition that a variable has a value. */
+  public static Condition anyValue(String variable, ValueKind kind) {
+    return kind == ValueKind.TEXT
+        ? new Condition(variable, Op.NE, List.of(""), "")
+        : new Condition(variable, Op.GE, List.of(LOWEST), "");
+  }
+
   /** Operators; numbers compare by value. */
   public enum Op {
     EQ,

@@ -213,8 +213,12 @@ class FailingStationIT {
           .contains(":unadjustable")
           .doesNotContain(",87");
     }
-    assertThat(ops.refused("get --where battery>50%", ""))
-        .contains("secret/HUT", "cannot be applied");
+    for (String command :
+        List.of("get", "get --qc keep", "get --count", "latest", "stats -v temperature")) {
+      assertThat(ops.refused(command + " --where battery>50%", ""))
+          .as(command)
+          .contains("secret/HUT", "cannot be applied");
+    }
     assertThat(ops.run("export " + folder.resolve("export"), "").err())
         .contains("values of secret/HUT");
     assertThat(get(ops, table + "?battery_in_V,adjusted").text()).contains("12.2,battery_in_V");
@@ -234,13 +238,18 @@ class FailingStationIT {
     assertThat(get(ops, "/v2/stations/qcsegments?recent=60&stid=HUT").expect(200).text())
         .doesNotContain("87.0");
     String mean = table + "?station,battery,battery_in_V&orderByMean(%22station%22)";
-    assertThat(get(ops, mean + "&.qc=remove").expect(200).text())
-        .contains("A,NaN,13.0", "HUT,NaN,12.2");
+
     put("level[m]", "open,A,0,2");
     put("level[%]", "open,B,0,50");
     assertThat(get(ops, "/overview.json?var=level").text())
         .contains("level is empty at 1 of 3 stations");
     assertThat(get(ops, mean).expect(400).text()).contains("secret/HUT");
+    assertThat(get(ops, mean + "&.qc=keep").expect(400).text()).contains("secret/HUT");
+
+    String since = Timestamps.format(start - 60 * MINUTE);
+    ops.ok("flag -s HUT -v battery --as bad --reason unit --from " + since);
+    assertThat(get(ops, mean).expect(200).text()).contains("A,NaN,13.0", "HUT,NaN,12.2");
+    assertThat(ops.ok("get --count --where battery>50%")).isEqualToIgnoringWhitespace("0");
   }
 
   @Test

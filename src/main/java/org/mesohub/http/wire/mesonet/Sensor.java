@@ -46,9 +46,6 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
   /** Dew points are computed by the original, and scripts ask for them by that name. */
   private static final String DERIVED = "dew_point_temperature";
 
-  /** Less than any value, in every unit. */
-  private static final String LOWEST = "-1e30";
-
   /** In which the sensors of a variable are numbered. */
   static final Comparator<Column> ORDER =
       Comparator.comparing(Column::sensor).thenComparing(Column::level);
@@ -317,10 +314,7 @@ record Sensor(String name, int number, boolean derived, Column column, List<Sens
               .filter(only -> VariableNames.find(only).orElseThrow().column().intervalSeconds() > 0)
               .findFirst()
               .orElse(variable.id());
-      if (variable.kind() == ValueKind.TEXT) {
-        return List.of(new Condition(name, Condition.Op.NE, List.of(""), ""));
-      }
-      return List.of(new Condition(name, Condition.Op.GE, List.of(LOWEST), ""));
+      return List.of(Condition.anyValue(name, variable.kind()));
     }
 
     private static InvalidQueryException unknown(String name) {

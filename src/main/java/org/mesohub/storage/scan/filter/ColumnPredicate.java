@@ -29,6 +29,9 @@ sealed interface ColumnPredicate {
     return false;
   }
 
+  /** Whether every value satisfies it, so that it only seeks the rows that have one. */
+  boolean acceptsAll();
+
   /** A test in a unit that compares traces as results show them in that unit. */
   static ColumnPredicate withTraces(Converted test, String unit) {
     Trace stored = Trace.of(test.column());
@@ -41,6 +44,11 @@ sealed interface ColumnPredicate {
 
   /** A test of amounts, with one verdict for all traces. */
   record Traces(Converted amounts, Trace trace, boolean verdict) implements ColumnPredicate {
+    @Override
+    public boolean acceptsAll() {
+      return amounts.acceptsAll();
+    }
+
     @Override
     public Column column() {
       return amounts.column();
@@ -64,6 +72,11 @@ sealed interface ColumnPredicate {
   /** Any value satisfies it. */
   record Present(Column column) implements ColumnPredicate {
     @Override
+    public boolean acceptsAll() {
+      return true;
+    }
+
+    @Override
     public boolean mayMatch(double min, double max) {
       return true;
     }
@@ -78,6 +91,11 @@ sealed interface ColumnPredicate {
 
   /** Decimals against decimals of the same unit, exactly. */
   record Exact(Column column, Comparison comparison) implements ColumnPredicate {
+    @Override
+    public boolean acceptsAll() {
+      return comparison.acceptsAll();
+    }
+
     @Override
     public boolean ignoresDigits() {
       return true;
@@ -133,6 +151,11 @@ sealed interface ColumnPredicate {
 
     /** Stored digits within which the bounds are searched. */
     private static final long DIGITS_MAX = 1 << 24;
+
+    @Override
+    public boolean acceptsAll() {
+      return comparison.acceptsAll();
+    }
 
     @Override
     public boolean mayMatch(double min, double max) {
@@ -223,6 +246,11 @@ sealed interface ColumnPredicate {
    */
   record Substitute(ColumnPredicate test, List<Column> preferred) implements ColumnPredicate {
     @Override
+    public boolean acceptsAll() {
+      return test.acceptsAll();
+    }
+
+    @Override
     public boolean ignoresDigits() {
       return test.ignoresDigits();
     }
@@ -244,6 +272,11 @@ sealed interface ColumnPredicate {
   }
 
   record Text(Column column, Set<String> values, boolean equal) implements ColumnPredicate {
+    @Override
+    public boolean acceptsAll() {
+      return false;
+    }
+
     @Override
     public boolean mayMatch(double min, double max) {
       return true;

@@ -59,6 +59,11 @@ public final class Comparison {
     return value.min(UNSCALED_END).max(UNSCALED_END.negate()).longValueExact();
   }
 
+  /** Whether it is that of {@link Condition#anyValue}, also after {@link #asFloat32}. */
+  boolean acceptsAll() {
+    return op == Condition.Op.GE && (float) doubles[0] <= Float.parseFloat(Condition.LOWEST);
+  }
+
   /** Whether {@link #from} and {@link #to} say all. */
   boolean isInterval() {
     return op != Condition.Op.NE && op != Condition.Op.IN;

@@ -228,8 +228,8 @@ public record RowPredicate(
         // Conversions and adjustments round by the digits of a value; nothing else depends on them.
         ColumnVector vector =
             test.ignoresDigits() && coverage.isEmpty()
-                ? checked(cells.numbers(test.column()), cells, coverage, rows)
-                : checked(cells.column(test.column()), cells, coverage, rows);
+                ? checked(test, cells.numbers(test.column()), cells, coverage, rows)
+                : checked(test, cells.column(test.column()), cells, coverage, rows);
         if (vector == null) {
           continue;
         }
@@ -270,7 +270,7 @@ public record RowPredicate(
     int[] left = IntStream.range(0, rows).filter(row -> own[row] && !hit[row]).toArray();
     for (int i = 0; i < test.preferred().size() && left.length > 0; i++) {
       Column column = test.preferred().get(i);
-      ColumnVector preferred = checked(cells.column(column), cells, coverage, rows);
+      ColumnVector preferred = checked(test, cells.column(column), cells, coverage, rows);
       if (preferred != null) {
         byte[] states = preferred.states();
         left =
@@ -284,13 +284,21 @@ public record RowPredicate(
     }
   }
 
+  /** A search for any value passes over one that cannot be adjusted; a comparison refuses it. */
   private @Nullable ColumnVector checked(
-      @Nullable ColumnVector vector, ColumnarRows cells, RuleCoverage coverage, int rows) {
-    return vector == null || review.isIdentity()
-        ? vector
-        : review
-            .moves()
-            .apply(ValueChecks.reviewed(review, coverage, cells, vector, rows), rows, cells, null);
+      ColumnPredicate test,
+      @Nullable ColumnVector vector,
+      ColumnarRows cells,
+      RuleCoverage coverage,
+      int rows) {
+    if (vector == null || review.isIdentity()) {
+      return vector;
+    }
+    ColumnVector reviewed =
+        test.acceptsAll()
+            ? ValueChecks.reviewedOrMissing(review, coverage, cells, vector, rows)
+            : ValueChecks.reviewed(review, coverage, cells, vector, rows);
+    return review.moves().apply(reviewed, rows, cells, null);
   }
 
   /** Whether each row matches. */

@@ -226,10 +226,8 @@ public record Projection(
       if (picked == null) {
         continue;
       }
-      if (review.quality() != Quality.REMOVE
-          && !coverage.isEmpty()
-          && !columns.contains(Quality.ADJUSTED)) {
-        coverage.adjust(picked); // throws for an inapplicable rule, which sums cannot mark
+      if (!coverage.isEmpty() && !columns.contains(Quality.ADJUSTED)) {
+        ValueChecks.adjustedOrRefused(review, coverage, picked, rows); // sums have no marks
       }
       ColumnVector shown = picked;
       if (!review.isIdentity()) {

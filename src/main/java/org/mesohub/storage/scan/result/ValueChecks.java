@@ -186,17 +186,35 @@ public final class ValueChecks {
   }
 
   /**
-   * One of the columns of some rows after a review: adjusted, and missing where it failed.
-   * Conditions and sums cannot name a value that they leave out, so an inapplicable adjustment
-   * throws unless the review removes failed values.
+   * One of the columns of some rows after a review: adjusted, and missing where it failed. Throws
+   * as {@link #adjustedOrRefused} does.
    */
   public static ColumnVector reviewed(
       Review review, RuleCoverage coverage, ColumnarRows all, ColumnVector cells, int rows) {
-    ColumnVector adjusted =
-        review.quality() == Quality.REMOVE
-            ? coverage.adjustOrMissing(cells)
-            : coverage.adjust(cells);
+    ColumnVector adjusted = adjustedOrRefused(review, coverage, cells, rows);
     return reviewed(review, coverage, all::column, all::stationAt, all, adjusted, rows);
+  }
+
+  /** As {@link #reviewed}, but a value that cannot be adjusted is missing. */
+  public static ColumnVector reviewedOrMissing(
+      Review review, RuleCoverage coverage, ColumnarRows all, ColumnVector cells, int rows) {
+    ColumnVector adjusted = coverage.adjustOrMissing(cells);
+    return reviewed(review, coverage, all::column, all::stationAt, all, adjusted, rows);
+  }
+
+  /**
+   * The cells after their adjustments. Conditions, rankings and sums cannot name a value that they
+   * leave out, so an inapplicable adjustment throws, unless its values are removed as bad.
+   */
+  static ColumnVector adjustedOrRefused(
+      Review review, RuleCoverage coverage, ColumnVector cells, int rows) {
+    if (review.quality() == Quality.REMOVE) {
+      ColumnVector adjusted = coverage.adjustOrMissing(cells);
+      if (adjusted == cells || withUnadjustable(null, coverage, cells, adjusted, rows) == null) {
+        return adjusted;
+      }
+    }
+    return coverage.adjust(cells);
   }
 
   /**
