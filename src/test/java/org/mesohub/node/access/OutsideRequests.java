@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 
+import com.google.protobuf.ByteString;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -36,11 +37,18 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.mesohub.api.NodeApi;
+import org.mesohub.api.Packed;
 import org.mesohub.http.HttpRoutes;
 import org.mesohub.http.Readiness;
 import org.mesohub.http.Web;
 import org.mesohub.node.HttpProbe;
+import org.mesohub.proto.v1.OwnerResults;
+import org.mesohub.proto.v1.PackedStatistics;
+import org.mesohub.proto.v1.QueryResponse;
+import org.mesohub.proto.v1.ResultPiece;
+import org.mesohub.proto.v1.StatsSeriesList;
 import org.mesohub.surface.ProtoSurface;
+import org.mesohub.weather.statistics.StatisticsRequest;
 
 /** Lists the routes and RPCs of the public port, and sends the requests of outside-requests.txt. */
 final class OutsideRequests {
@@ -168,7 +176,8 @@ final class OutsideRequests {
                     + "\", \"origin\": \"{caller}\", \"path\": [\"{caller}\"]}")
             .replace(
                 "{readable}",
-                "\"readable\": [{\"network\": \"home\", \"shownAs\": \"home\"}], \"nowUs\": {now}");
+                "\"readable\": [{\"network\": \"home\", \"shownAs\": \"home\"}], \"nowUs\": {now}, \"revision\": "
+                    + StatisticsRequest.REVISION);
     for (var word : words.entrySet()) {
       all = all.replace("{" + word.getKey() + "}", word.getValue());
     }
@@ -221,13 +230,36 @@ final class OutsideRequests {
       if (method == null || response.statusCode() != 200) {
         return new Response(response.statusCode(), text + read(body, isEndless));
       }
-      while (!(isEndless && END.matcher(text).find()) && readFrame(body, method, text)) {}
+      var pieces = new ByteArrayOutputStream();
+      while (!(isEndless && END.matcher(text).find()) && readFrame(body, method, text, pieces)) {}
+      if (pieces.size() > 0) {
+        text.append(ownerResults(pieces.toByteArray()));
+      }
     }
     var status = STATUS.matcher(text);
     return new Response(status.find() ? Integer.parseInt(status.group(1)) : 0, text.toString());
   }
 
-  private static boolean readFrame(InputStream body, MethodDescriptor method, StringBuilder text)
+  /** The text of a compressed result, and of the messages that it holds as bytes. */
+  private static String ownerResults(byte[] packed) throws IOException {
+    var results = OwnerResults.parseFrom(Packed.unpack(packed, Integer.MAX_VALUE));
+    var text = new StringBuilder(results.toString());
+    for (PackedStatistics some : results.getStatisticsList()) {
+      text.append(
+          StatsSeriesList.parseFrom(
+              Packed.unpack(some.getRows().toByteArray(), Integer.MAX_VALUE)));
+    }
+    for (ByteString rows : results.getRowsList()) {
+      text.append(QueryResponse.parseFrom(rows));
+    }
+    return text.toString();
+  }
+
+  /**
+   * @param pieces receives the data of a {@link ResultPiece}, which is compressed
+   */
+  private static boolean readFrame(
+      InputStream body, MethodDescriptor method, StringBuilder text, ByteArrayOutputStream pieces)
       throws IOException {
     byte[] prefix = body.readNBytes(5);
     if (prefix.length < 5) {
@@ -235,6 +267,10 @@ final class OutsideRequests {
     }
     byte[] bytes = body.readNBytes(ByteBuffer.wrap(prefix).getInt(1));
     boolean isTrailer = prefix[0] < 0;
+    if (!isTrailer && method.getOutputType().equals(ResultPiece.getDescriptor())) {
+      ResultPiece.parseFrom(bytes).getData().writeTo(pieces);
+      return true;
+    }
     text.append(
         isTrailer
             ? new String(bytes, UTF_8)

@@ -130,6 +130,22 @@ class PrivatePartsIT {
     assertThat(found).containsExactlyInAnyOrderElementsOf(PrivateParts.all());
   }
 
+  /** The search would pass in vain if it could not read the compressed results of questions. */
+  @Test
+  @Order(1)
+  void each_function_of_a_table_gives_an_administrator_a_withheld_number() throws Exception {
+    OutsideRequests admin = sender(lab, "ops", "ops-token");
+    for (String function : List.of("\"best\"", "\"sums\"", "\"distinct\"")) {
+      var found = new HashSet<String>();
+      for (Request request : OutsideRequests.listed()) {
+        if (request.path().endsWith("/Ask") && request.body().contains(function)) {
+          found.addAll(PrivateParts.in(admin.send(request).text(), request.line()));
+        }
+      }
+      assertThat(found).as(function).contains("a withheld number");
+    }
+  }
+
   @Test
   @Order(2)
   void a_visitor_of_a_published_network_gets_none() throws Exception {
