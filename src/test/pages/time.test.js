@@ -56,14 +56,16 @@ test("a period names its open ends, and the offset of an ambiguous time", () => 
   );
 });
 
-test("a station's zone prevails over the site's, and that over the longitude", (context) => {
+test("a station has the zone that the node has chosen, whatever the site's", (context) => {
   context.after(() => delete site.zone);
-  const label = (zone, longitude) => stationZone({ zone, longitude }).label;
-  assert.deepEqual([label("", -111.9), label("", null)], ["UTC−7 (solar)", "UTC"]);
   site.zone = "Europe/Brussels";
-  assert.deepEqual([label("", -111.9), label("America/Denver", 4)], ["Europe/Brussels", "America/Denver"]);
+  const stations = [{ dayZone: "-07:00", solar: true }, { dayZone: "America/Denver" }, { dayZone: "UTC" }];
+  assert.deepEqual(
+    stations.map((station) => stationZone(station).label),
+    ["UTC−7 (solar)", "America/Denver", "UTC"],
+  );
 });
 
 test("an unknown zone in an address is refused", () => {
-  assert.throws(() => chosenZone("Denver", { zone: "", longitude: null }), /'Denver' is not a time zone/);
+  assert.throws(() => chosenZone("Denver", {}), /'Denver' is not a time zone/);
 });

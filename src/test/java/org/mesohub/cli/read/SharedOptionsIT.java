@@ -259,7 +259,7 @@ class SharedOptionsIT {
         .doesNotContain("1975");
     assertThat(post("Delete", "{'dryRun':true,'selection':{'range':{'toUs':'0'}}}"))
         .contains("a deletion must confirm it");
-    assertThat(ok("delete --dry-run --from 1960 --to 1970").out).startsWith("1 rows");
+    assertThat(ok("delete --dry-run --from 1960 --to 1970 --zone UTC").out).startsWith("1 rows");
   }
 
   private static String post(String method, String json) {

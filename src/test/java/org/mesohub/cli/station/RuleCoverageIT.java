@@ -269,7 +269,8 @@ class RuleCoverageIT {
 
     assertThat(stats("b", "wind_speed", "mean")).containsExactly(speed);
     assertThat(stats("b", "wind_from_direction", "mean")).containsExactly(direction);
-    assertThat(values("b", "wind_from_direction")).containsExactly(0.0, direction, 0.0, direction);
+    assertThat(values("b", "wind_from_direction --qc keep"))
+        .containsExactly(0.0, direction, 0.0, direction);
     assertThat(values(at, "wind_from_direction --where wind_from_direction>1")).hasSize(2);
     String mean =
         "/erddap/tabledap/observations.csvp?station,wind_from_direction&station=%22$%22&.qc=remove&orderByMean(%22station%22)";

@@ -276,7 +276,7 @@ class ManyFilesIT {
       assertThat(put.field("corrected")).filteredOn(n -> n.contains("60")).hasSize(files - 9);
       assertThat(run("commits", "--format=ndjson", at).field("putId"))
           .containsExactlyInAnyOrderElementsOf(put.field("putId"));
-      assertThat(values(run("get", "--from=2020-01-01", "--format=ndjson", at)))
+      assertThat(values(run("get", "--from=2020-01-01", "--format=ndjson", "--qc=keep", at)))
           .hasSize(8 * 60)
           .allMatch(value -> value >= files - 8);
     } finally {

@@ -87,7 +87,8 @@ class AnswersHeldIT {
                       case "knownStations" -> Future.succeededFuture(stations());
                       case "days" -> Future.succeededFuture(List.of());
                       case "query" -> Future.succeededFuture(new Rows());
-                      case "prepare" -> InvocationHandler.invokeDefault(self, method, values);
+                      case "prepare", "edits" ->
+                          InvocationHandler.invokeDefault(self, method, values);
                       default -> throw new UnsupportedOperationException(method.getName());
                     });
     guard = new WebGuard(bytes * 4);

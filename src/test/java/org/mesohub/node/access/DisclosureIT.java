@@ -298,7 +298,7 @@ class DisclosureIT {
     assertThat(visitor.get(chart).expect(200).text()).contains("[10]").doesNotContain("19.83");
     assertThat(read(visitor, "get --history" + DAYS).text)
         .contains("the history of home has no values", "18.25");
-    assertThat(visitor.ok("get --history --where=air_temperature>0" + DAYS))
+    assertThat(visitor.ok("get --history --where=air_temperature>0Cel" + DAYS))
         .contains("HALL")
         .doesNotContain("ROOF");
     visitor.ok("export " + folder.resolve("export") + DAYS);

@@ -137,7 +137,9 @@ class PublishingIT {
 
   @Test
   void a_package_has_the_records_of_its_selection() throws IOException {
-    assertThat(ops.run("export --package " + folder + MAY, "").err()).isEmpty();
+    assertThat(ops.run("export --package " + folder + MAY, "").err())
+        .hasLineCount(1)
+        .contains("quality checks removed 1 value;");
 
     assertThat(rows("stations.csv"))
         .containsExactly(
@@ -283,8 +285,18 @@ class PublishingIT {
         .contains("plain,,,,,,")
         .anyMatch(row -> row.contains(",CC-BY-4.0; CC0-1.0,"));
 
-    assertThat(ops.ok(export)).contains("0 written");
+    // Two months have values that are flagged bad, which only the package leaves out.
+    assertThat(changedMonths(plain)).hasSize(2);
+    assertThat(ops.ok(export)).contains("2 written, 1 unchanged");
     assertThat(hashes(folder).keySet()).isEqualTo(plain.keySet());
+    assertThat(changedMonths(plain)).isEmpty();
+  }
+
+  private List<String> changedMonths(Map<String, String> before) throws IOException {
+    Map<String, String> now = hashes(folder);
+    return before.keySet().stream()
+        .filter(name -> name.endsWith(".parquet") && !before.get(name).equals(now.get(name)))
+        .toList();
   }
 
   @Test
@@ -292,7 +304,7 @@ class PublishingIT {
     Client.Result got = ops.run("get -f wis2box" + MAY, "");
     assertThat(got.out().lines().skip(1).map(line -> line.replaceAll(",+", ",")))
         .containsExactly(
-            "0,840,0,ROOF,2024,5,1,12,0,40,-111,283.65,2,",
+            "0,840,0,ROOF,2024,5,1,12,0,40,-111,283.65,",
             "0,840,0,ROOF,2024,6,1,12,0,41,-112,1400,283.15,3,");
     assertThat(got.err()).contains("some values are adjusted").doesNotContain("cannot hold");
     assertThat(ops.ok("latest -f wis2box -s ROOF")).hasLineCount(2);

@@ -100,7 +100,7 @@ class ShortExtremesTest {
           true  | var=air_temperature,daily_temperature
           true  | var=air_temperature,air_temperature_minimum
           true  | var=air_temperature_maximum_12h
-          true  | var=air_temperature&where=air_temperature_maximum>9
+          true  | var=air_temperature&where=air_temperature_maximum>9Cel
           """)
   void theResultIsThatOfAllExtremes(boolean readsHourly, String query) {
     StatisticsRequest request = request(query);

@@ -10,7 +10,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 
 /** Answers queries over a plain list of versions, row by row. It keeps what it has folded. */
 public final class QueryOracle {
@@ -158,8 +157,36 @@ public final class QueryOracle {
   public List<Row> latest(Request request) {
     Map<Station, Row> latest =
         new TreeMap<>(Comparator.comparing(Station::network).thenComparing(Station::id));
-    rows(request).forEach(row -> latest.put(row.key().station(), row));
+    var measured = new HashMap<Station, Row>();
+    for (Row row : rows(request)) {
+      latest.put(row.key().station(), row);
+      if (hasMeasurement(review(row, request).row(), request)) {
+        measured.put(row.key().station(), row);
+      }
+    }
+    if (request.quality() == Request.Quality.REMOVE) {
+      // A row that has lost all its measurements gives way to the latest one that has some.
+      latest.replaceAll(
+          (station, row) ->
+              hasMeasurement(row, request) ? measured.getOrDefault(station, row) : row);
+    }
     return project(List.copyOf(latest.values()), request);
+  }
+
+  /** Whether a request returns a number of a row, other than its position. */
+  private static boolean hasMeasurement(Row row, Request request) {
+    return row.cells().entrySet().stream()
+        .filter(cell -> Review.isMeasured(cell.getKey()) && isReturned(cell.getKey(), request))
+        .anyMatch(cell -> !cell.getValue().equals(Channel.MISSING));
+  }
+
+  private static boolean isReturned(Channel column, Request request) {
+    List<String> variables =
+        request.variables().stream()
+            .filter(name -> !name.equals(Dictionary.FAILED_CHECKS.variable()))
+            .map(name -> Dictionary.named(name).variable())
+            .toList();
+    return variables.isEmpty() || variables.contains(column.variable());
   }
 
   /** The origin of the newest version of a current key. */
@@ -204,16 +231,12 @@ public final class QueryOracle {
   }
 
   private List<Row> project(List<Row> rows, Request request) {
-    Set<String> variables =
-        request.variables().stream()
-            .filter(name -> !name.equals(Dictionary.FAILED_CHECKS.variable()))
-            .map(name -> Dictionary.named(name).variable())
-            .collect(Collectors.toSet());
+
     var stored = new HashSet<Channel>();
     rows.forEach(row -> stored.addAll(row.cells().keySet()));
     var shown = new LinkedHashMap<Channel, Channel>();
     for (Channel column : Dictionary.inResultOrder(stored)) {
-      if (variables.isEmpty() || variables.contains(column.variable())) {
+      if (isReturned(column, request)) {
         shown.put(column, Dictionary.shown(column, request.units()));
       }
     }

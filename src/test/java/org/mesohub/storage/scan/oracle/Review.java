@@ -40,6 +40,10 @@ record Review(Row row, Map<Channel, String> failed, Set<Channel> adjusted) {
     return review;
   }
 
+  static boolean isMeasured(Channel column) {
+    return !column.isText() && !POSITION.contains(column.variable());
+  }
+
   /** The grade of the last flag that covers a value; empty if none does. */
   static String grade(List<Edit> rules, Channel column, long time) {
     String grade = "";
