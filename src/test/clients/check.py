@@ -19,7 +19,7 @@ assert "observations" in set(found["Dataset ID"]), found
 assert node.get_var_by_attr(dataset_id="observations", standard_name="air_temperature") == ["air_temperature"]
 
 node.dataset_id = "observations"
-node.variables = ["station", "time", "latitude", "air_temperature"]
+node.variables = ["network", "station", "time", "latitude", "air_temperature"]
 node.constraints = {"station=": "S7", "time>=": "2018-03-02"}
 rows = node.to_pandas(index_col="time (UTC)", parse_dates=True)
 assert len(rows) > 100 and rows.index.min() >= pd.Timestamp("2018-03-02", tz="UTC"), rows

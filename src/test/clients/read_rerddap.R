@@ -32,5 +32,6 @@ for (rows in list(
 own <- source[source$station == "KSLC", ]
 latest <- tabledap(about, 'station="KSLC"', fields = fields, orderbymax = c("station", "time"), url = url)
 hourly <- tabledap(about, 'station="KSLC"', 'orderByClosest("time,1hour")', fields = fields, url = url)
-stopifnot(latest$time == max(own$time), nrow(hourly) == length(unique(round(own$time, "hours"))))
+stopifnot(max(latest$time) == max(own$time), nrow(latest) == length(unique(own$network)))
+stopifnot(nrow(hourly) == length(unique(round(own$time, "hours"))))
 cat("rerddap:", nrow(source), "rows\n")

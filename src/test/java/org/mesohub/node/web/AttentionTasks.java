@@ -13,7 +13,8 @@ record AttentionTasks(ManagedNode node) {
   void seeWhichAreDown() throws Exception {
     for (String device : List.of("desktop", "phone")) {
       try (User user = open(node.withInmet(), device)) {
-        user.in("inmet/A659", "Silent").sees("No report for 10 h", "since 2022-12-31 09:00 UTC");
+        user.in("inmet/A659", "Silent")
+            .sees("No report for 10 h", "since 2022-12-31 06:00 UTC−03:00");
         user.in("inmet/A602", "umidity").sees("Suspect");
         user.look("attention");
         user.press("1 Silent").sees("1 station.", "inmet/A659");

@@ -107,7 +107,7 @@ class PlainNamesIT {
   @Test
   void tables_have_plain_and_specific_columns() {
     assertThat(client.table("log", "air_temperature,air_temperature_1d,AirTC_Max," + PRECIPITATION))
-        .containsExactly("8.4,NaN,9.0,0.2", "7.9,15.3,8.5,0.4", "99.0,16.0,NaN,NaN");
+        .containsExactly("8.4,NaN,9.0,0.2", "7.9,15.3,8.5,0.4", "NaN,16.0,NaN,NaN");
     assertThat(client.table("log", "air_temperature_maximum,air_temperature_maximum_1h"))
         .startsWith("9.0,9.0", "8.5,8.5");
     assertThat(client.table("log", "air_temperature&air_temperature>8&air_temperature<20"))

@@ -240,7 +240,9 @@ class RulesOverHttpIT {
   void tablesMarkValuesAndAggregateNoBadOne() throws Exception {
     thermometer("TABLE");
     String table = "/erddap/tabledap/observations.%s&station=%%22TABLE%%22";
-    assertThat(get(table.formatted("csv0?air_temperature"))).isEqualTo("10.0\n11.0\n15.0\n40.0\n");
+    assertThat(get(table.formatted("csv0?air_temperature"))).isEqualTo("10.0\n11.0\n15.0\nNaN\n");
+    assertThat(get(table.formatted("csv0?air_temperature&.qc=keep")))
+        .isEqualTo("10.0\n11.0\n15.0\n40.0\n");
     assertThat(get(table.formatted("csv0?air_temperature,adjusted&.qc=mark")).lines())
         .containsExactly(
             "10.0,,",

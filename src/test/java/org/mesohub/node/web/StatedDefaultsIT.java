@@ -59,11 +59,9 @@ class StatedDefaultsIT {
       station=MAST&var=temp&every=all&from=2020-01-01&to=2020-12-31       | last_day_excluded
       station=MAST&var=temp&from=2020-01-30&to=2020-01-31                 |
       station=PORT&var=temp&stat=days&where=temp%3E0C&zone=station        | reported_extremes
-      station=MAST&var=temp&stat=hdd&units=metric                         | default_base
-      station=MAST&var=temp&stat=hdd&units=metric&base=18C                |
-      station=MAST&var=gust&stat=count&where=gust%3E15                    | threshold_in_other_unit
-      station=MAST&var=gust&stat=count&where=gust%3E15%20m/s              |
-      station=MAST&var=temp&stat=count&where=surface_air_pressure%3E1020  | threshold_unit
+      station=MAST&var=temp&stat=hdd&units=metric                         |
+      station=MAST&var=gust&stat=count&where=gust%3E15                    |
+      station=MAST&var=temp&stat=count&where=surface_air_pressure%3E1020  |
       """)
   void statisticsStateWhatTheyAssume(String query, String expected) {
     // The second response comes from the result cache.
@@ -81,9 +79,7 @@ class StatedDefaultsIT {
           """
       /indices.csv?index=TXx&from=2020-06-15&to=2021                    | whole_period
       /indices.csv?index=TXx&from=2020-01-01&to=2020-12-31&every=all    | last_day_excluded
-      /indices.csv?index=hot=count(TX%3E=90)                            | threshold_unit
-      /indices.csv?index=count(TX%3E=90F),SU                            |
-      /indices.csv?index=count(TX%3E=90)&units=english                  |
+      /indices.csv?index=hot=count(TX%3E=90)                            |
       /workbook.xlsx?from=2020-01-01&to=2020-01-31                      | last_day_excluded
       """)
   void indicesStateWhatTheyAssume(String url, String expected) {
@@ -93,17 +89,20 @@ class StatedDefaultsIT {
   }
 
   @Test
-  void aThresholdInAnotherUnitIsReportedOnceOnEveryInterface() {
-    String words = "'gust>15' compares in [kn_i], but the values are in m/s";
+  void aBareThresholdIsInTheStoredUnitOnEveryInterface() {
+    // All three gusts exceed 15 knots, the dictionary's unit, but only one exceeds 15 m/s.
     assertThat(
-            http.get("/stats.csv?station=MAST&var=gust&where=gust%3E15").header("mesohub-warning"))
-        .contains(words);
-    assertThat(all.attempt("one", "stats -s MAST -v gust --where gust>15".split(" ")).err())
-        .containsOnlyOnce(words);
+            http.get("/stats.json?station=MAST&var=gust&stat=min&where=gust%3E15")
+                .expect(200)
+                .text())
+        .contains("\"m/s\", 16.0,");
+    assertThat(all.attempt("one", "get -s MAST --count --where gust>15".split(" ")).out())
+        .isEqualToIgnoringWhitespace("1");
     String request =
         "{\"selection\":{\"where\":[{\"variable\":\"gust\",\"op\":\"GT\",\"values\":[\"15\"]}]}}";
     assertThat(http.send(http.json("Query", request)).expect(200).text())
-        .contains("threshold_in_other_unit");
+        .contains("\"time\":\"2020-01-01T02:00:00Z\"")
+        .doesNotContain("T00:00:00Z", "T01:00:00Z");
   }
 
   @Test

@@ -202,7 +202,7 @@ class TableMetadataIT {
     assertThat(rerddap.csv("observations.csv?", fields)).containsExactlyInAnyOrder(rows);
     assertThat(rerddap.version()).isEqualTo("ERDDAP_version=2.25"); // the minimum for Parquet
     assertThat(rerddap.parquet(folder.resolve("rows.parquet"))).containsExactlyInAnyOrder(rows);
-    assertThat(rerddap.csv("orderByMax", fields)).containsExactly(rows[2]);
+    assertThat(rerddap.csv("orderByMax", fields)).containsExactly(rows[2], rows[3]);
     assertThat(rerddap.csv("orderByClosest", fields)).containsExactly(rows[3], rows[1], rows[2]);
     rerddap.replay().assertFinished();
   }
