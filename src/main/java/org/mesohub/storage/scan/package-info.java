@@ -10,7 +10,9 @@
  *       DecodedChunk}, {@link TileStore}, {@link TileSettings}.
  *   <li>Results: {@link Answer}, {@link AnswerHeader}, {@link AnswerBatch}, {@link AnswerSources},
  *       {@link RowSources}, {@link BatchConsumer}, {@link Channels}, {@link HistoryColumns}, {@link
- *       LatestFold}.
+ *       LatestFold}, {@link EmptiedRows}, {@link RemovedCells}.
+ *   <li>Functions of tables: {@link Reduction}, {@link Ranking}, {@link BestOfGroups}, {@link
+ *       FirstOfEqual}.
  *   <li>Federation: {@link RowMerge}, {@link AnswerMerge}, {@link VersionMerge}, {@link
  *       VersionRead}, {@link AnswerCheck}, {@link AnswerRest}, {@link CommittedRows}.
  *   <li>Stations: {@link StoredStations}, {@link ListedStations}, {@link ChunkStations}, {@link

@@ -285,7 +285,7 @@ class MapIT {
       browser.select("#variable", "Radon");
       browser.awaitText("#legend", "Radon Bq/m3", "No fixed scale");
       browser.select("#variable", "today_max");
-      browser.awaitText("#legend", "Today's maximum °C", "Highest 4.6 S15", "Since 00:00 UTC");
+      browser.awaitText("#legend", "Today's maximum °C", "Highest 4.6 S15", "Since local midnight");
 
       live.put(
           (header + row.formatted("DEAD", now, 45, east, 7, 0)).getBytes(StandardCharsets.UTF_8));
