@@ -12,6 +12,7 @@ import org.mesohub.api.AnswerStream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.Condition;
 import org.mesohub.storage.scan.Query;
@@ -41,17 +42,26 @@ final class DerivedReads {
     Rows rows =
         (query, last) ->
             holds
-                ? HeldReads.prepare(context, query, last, forMeans)
+                ? HeldReads.prepare(
+                    context, query, last, forMeans ? query.selection().range() : null)
                 : context.prepare(query, last);
     return StoredNames.resolveConditions(context, plain, derived)
         .compose(query -> prepare(context, rows, query, latest, derived));
   }
 
-  /** The read of statistics, whose conditions are resolved. */
+  /**
+   * The read of statistics, whose conditions are resolved. Values hold whatever its quality.
+   *
+   * @param periods the range of the query without its margins
+   */
   static Future<PreparedRead> prepareResolved(
-      ReadContext context, Query query, boolean latest, List<Derived> derived) {
+      ReadContext context, Query query, TimeRange periods, List<Derived> derived) {
     return prepare(
-        context, (input, last) -> HeldReads.prepare(context, input, last), query, latest, derived);
+        context,
+        (input, last) -> HeldReads.prepare(context, input, last, periods),
+        query,
+        false,
+        derived);
   }
 
   /** Prepares the read of the rows from which variables are derived. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -41,6 +42,7 @@ import org.mesohub.storage.scan.RuleMode;
 import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.derived.Derivation;
+import org.mesohub.storage.scan.derived.HeldMean;
 import org.mesohub.storage.scan.derived.HeldValues;
 import org.mesohub.storage.scan.derived.ReportFilter;
 import org.mesohub.weather.statistics.Subject;
@@ -55,6 +57,9 @@ final class HeldReads {
    * A search that has gone back this far asks which of the columns that it lacks ever had a value.
    */
   private static final long RECENT_MICROS = STEP_GROWTH * Day.MICROS;
+
+  /** Means take the present in steps of this length, so that their results can be cached. */
+  private static final long CLOCK_MICROS = TimeUnit.MINUTES.toMicros(1);
 
   private HeldReads() {}
 
@@ -75,24 +80,20 @@ final class HeldReads {
     return context.held().map(held -> held.keySet().stream().anyMatch(query.selection()::covers));
   }
 
-  /** The read of statistics, in which values hold whatever its quality. */
-  static Future<PreparedRead> prepare(ReadContext context, Query query, boolean latest) {
-    return prepare(context, query, latest, true);
-  }
-
   /**
    * As {@link ReadContext#prepare}, which it is if the selection has no rows of such a sender.
    *
-   * @param forMeans whether the result then has {@link HeldValues#COLUMN}
+   * @param means the range of the means for which the result then has {@link HeldValues#COLUMN};
+   *     null for none
    */
   static Future<PreparedRead> prepare(
-      ReadContext context, Query query, boolean latest, boolean forMeans) {
+      ReadContext context, Query query, boolean latest, @Nullable TimeRange means) {
     Context eventLoop = Vertx.currentContext();
     Function<Map<StationKey, Set<Column>>, Future<PreparedRead>> prepare =
         held ->
             held.isEmpty()
                 ? context.prepare(query, latest)
-                : reports(context, query, held, latest, forMeans, eventLoop);
+                : reports(context, query, held, latest, means, eventLoop);
     return context
         .held()
         .compose(
@@ -146,11 +147,25 @@ final class HeldReads {
       Query query,
       Map<StationKey, Set<Column>> held,
       boolean latest,
-      boolean forMeans,
+      @Nullable TimeRange means,
       Context eventLoop) {
-    Query input = input(query);
+    boolean forMeans = means != null;
+    TimeRange asked = query.selection().range();
+    TimeRange range =
+        means == null || means.isEmpty()
+            ? asked
+            : asked.span(
+                new TimeRange(means.fromMicros() - HeldMean.HOLD_MICROS, means.fromMicros())
+                    .intersect(TimeRange.ALL));
+    long now = Math.floorDiv(context.nowMicros(), CLOCK_MICROS) * CLOCK_MICROS;
+    long endMicros = forMeans ? Math.min(now, asked.toMicros()) : asked.toMicros();
+    Query input =
+        input(
+            query.toBuilder()
+                .selection(query.selection().withRange(range))
+                .hint(query.hint())
+                .build());
     List<Condition> where = query.selection().where();
-    TimeRange range = query.selection().range();
     boolean readsLatest = latest && where.isEmpty();
     var values = new HeldValues(held);
     long start = readsLatest ? range.toMicros() : range.fromMicros();
@@ -166,7 +181,9 @@ final class HeldReads {
                           query.variables(),
                           latest,
                           query.limit(),
-                          forMeans));
+                          forMeans,
+                          asked,
+                          endMicros));
               PreparedRead reports =
                   new ForwardingRead(new DependentRead(rows, variant, null)) {
                     @Override
@@ -174,7 +191,13 @@ final class HeldReads {
                       return rows.begin()
                           .map(
                               result ->
-                                  Result.of(result, values.copy(), query, forMeans, eventLoop));
+                                  Result.of(
+                                      result,
+                                      values.copy(),
+                                      query,
+                                      forMeans,
+                                      endMicros,
+                                      eventLoop));
                     }
                   };
               return new FilteredRead(
@@ -331,13 +354,19 @@ final class HeldReads {
     private final List<Column> all;
     private final ReportFilter filter;
     private final Context workers;
+    private final long endMicros;
     private volatile @Nullable AnswerBatch waiting;
     private boolean ended;
 
     static AnswerStream of(
-        AnswerStream input, HeldValues values, Query query, boolean forMeans, Context workers) {
+        AnswerStream input,
+        HeldValues values,
+        Query query,
+        boolean forMeans,
+        long endMicros,
+        Context workers) {
       try {
-        return new Result(input, values, query, forMeans, workers);
+        return new Result(input, values, query, forMeans, endMicros, workers);
       } catch (RuntimeException e) {
         input.close();
         throw e;
@@ -345,10 +374,16 @@ final class HeldReads {
     }
 
     private Result(
-        AnswerStream input, HeldValues values, Query query, boolean forMeans, Context workers) {
+        AnswerStream input,
+        HeldValues values,
+        Query query,
+        boolean forMeans,
+        long endMicros,
+        Context workers) {
       super(input);
       this.values = values;
       this.workers = workers;
+      this.endMicros = endMicros;
       this.all = values.columns(input.header().columns(), forMeans);
       this.filter = new ReportFilter(query, all);
     }
@@ -385,7 +420,7 @@ final class HeldReads {
       if (batch == null) {
         return Optional.empty();
       }
-      return filter.apply(values.reports(batch, next == null ? null : next.rows(), all));
+      return filter.apply(values.reports(batch, next == null ? null : next.rows(), all, endMicros));
     }
   }
 }

@@ -230,9 +230,7 @@ record StatisticsReads(
                                 one.gauges(),
                                 one.variables()))));
     Future<PreparedRead> read =
-        request.derived().isEmpty()
-            ? HeldReads.prepare(context, query, false)
-            : DerivedReads.prepareResolved(context, query, false, request.derived());
+        DerivedReads.prepareResolved(context, query, request.widestRange(), request.derived());
     return read.map(rows -> new DependentRead(earlier.before(rows), variant, null));
   }
 }

@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
-import java.util.stream.Stream;
 import org.mesohub.node.federation.OneAnswerOracle.Convention;
 import org.mesohub.node.federation.OneAnswerOracle.Effect;
 import org.mesohub.node.federation.OneAnswerOracle.Kind;
@@ -142,20 +141,21 @@ final class OneAnswerDraw {
             .formatted(file, station.network, station.id, zone));
   }
 
-  /** Home Assistant's lines: the humidity changes every hour, and the temperature now and then. */
+  /**
+   * Home Assistant's lines: the humidity changes in most hours, and the temperature now and then.
+   */
   private void putChanges(Station station) throws IOException {
     for (String answer : List.of("air_temperature[Cel] = air", "relative_humidity[%] = damp")) {
       assertThat(all.attempt(OWNER, "answers", "set", "--network", station.network, answer).code())
           .isZero();
     }
     var lines = new StringBuilder();
-    for (int hour = 0; hour < HOURS_SENT; hour++) {
-      Instant time = START.plus(hour, HOURS);
+    for (int hour = 0; hour < HOURS_SENT; hour += random.nextInt(20) == 0 ? 3 : 1) {
+      Instant time = START.plus(hour, HOURS).plusSeconds(60L * pick(List.of(0, 2)));
       station.reports.add(time);
       lines.append(line(station, "%,entity_id=damp", 60 + hour % 2, time));
       if (random.nextInt(3) == 0) {
-        Instant changed =
-            time.plusSeconds(60L * pick(endsDay(station, time) ? List.of(0) : List.of(0, 25, 45)));
+        Instant changed = time.plusSeconds(60L * pick(List.of(0, 25, 45)));
         double value = random.nextInt(15) == 0 ? 85 : random.nextInt(300) / 10.0;
         station.reports.add(changed);
         station.sent(TEMPERATURE).put(changed, new Sent(value, false));
@@ -166,15 +166,6 @@ final class OneAnswerDraw {
     }
     Path file = Files.writeString(folder.resolve(station.id + ".lp"), lines);
     all.run(OWNER, "put %s --network %s".formatted(file, station.network));
-  }
-
-  /**
-   * Whether a time is in the last two hours of a day. Their reports stay evenly spaced, because of
-   * the fault of time-weighted means in docs/reference/known-faults.md.
-   */
-  private static boolean endsDay(Station station, Instant time) {
-    return Stream.of(station.zone(), ZoneOffset.UTC)
-        .anyMatch(zone -> time.atZone(zone).getHour() >= 22);
   }
 
   private static String line(Station station, String entity, double value, Instant time) {

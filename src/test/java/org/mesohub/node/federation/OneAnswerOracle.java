@@ -135,8 +135,8 @@ final class OneAnswerOracle {
       Instant moment,
       double threshold) {}
 
-  /** A reviewed value, and the seconds until the next report, at most an hour. */
-  private record Value(Instant time, double value, long seconds) {}
+  /** A reviewed value. If it holds, it does so until the next report, for at most an hour. */
+  private record Value(Instant time, double value, Instant until) {}
 
   private final Question question;
   private final Station station;
@@ -176,7 +176,7 @@ final class OneAnswerOracle {
 
   private List<Value> stored() {
     return station.sent(variable).entrySet().stream()
-        .map(one -> new Value(one.getKey(), one.getValue().value, 0))
+        .map(one -> new Value(one.getKey(), one.getValue().value, one.getKey()))
         .toList();
   }
 
@@ -188,9 +188,9 @@ final class OneAnswerOracle {
       if (last != null && (station.holds || last.getKey().equals(report))) {
         Instant next = Objects.requireNonNullElse(station.reports.higher(report), Instant.MAX);
         Instant end = Collections.min(List.of(next, report.plus(HOUR)));
-        long seconds = Duration.between(report, end).toSeconds();
+
         review(last.getKey(), last.getValue())
-            .ifPresent(value -> values.add(new Value(report, value, seconds)));
+            .ifPresent(value -> values.add(new Value(report, value, end)));
       }
     }
     return values;
@@ -230,10 +230,27 @@ final class OneAnswerOracle {
               .filter(one -> !hasThreshold() || one.value > question.threshold)
               .toList();
       if (!values.isEmpty()) {
-        result.put(day.toString(), statistic(values));
+        boolean isHeldMean = station.holds && question.kind == Kind.MEAN;
+        result.put(day.toString(), isHeldMean ? shown(heldMean(all, day)) : statistic(values));
       }
     }
     return result;
+  }
+
+  /** Each value counts for the time that it held on a day, whenever it was reported. */
+  private double heldMean(List<Value> all, LocalDate day) {
+    Instant start = day.atStartOfDay(zone).toInstant();
+    Instant end = day.plusDays(1).atStartOfDay(zone).toInstant();
+    double sum = 0;
+    double total = 0;
+    for (Value one : all) {
+      Instant from = Collections.max(List.of(one.time, start));
+      Instant to = Collections.min(List.of(one.until, end));
+      double seconds = (double) Math.max(0, Duration.between(from, to).toSeconds());
+      sum += one.value * seconds;
+      total += seconds;
+    }
+    return sum / total;
   }
 
   private double statistic(List<Value> values) {
@@ -241,12 +258,7 @@ final class OneAnswerOracle {
     return switch (question.kind) {
       case MIN -> shown(numbers.getMin());
       case MAX -> shown(numbers.getMax());
-      case MEAN ->
-          shown(
-              station.holds
-                  ? values.stream().mapToDouble(one -> one.value * (double) one.seconds).sum()
-                      / values.stream().mapToDouble(Value::seconds).sum()
-                  : numbers.getAverage());
+      case MEAN -> shown(numbers.getAverage());
       case TOTAL -> numbers.getSum();
       case DAY_ABOVE -> 1;
       default -> values.size();

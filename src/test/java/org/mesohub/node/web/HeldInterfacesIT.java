@@ -117,6 +117,66 @@ class HeldInterfacesIT {
   }
 
   @Test
+  void a_value_counts_up_to_the_bounds_of_a_period_whatever_the_range() throws IOException {
+    answer("ends");
+    var lines = new StringBuilder();
+    // 10:00, 10:05, 11:15 after an outage of ten minutes, 23:50, and 00:30 of the next day
+    Map.of(600, 2, 605, 14, 675, 3, 1_430, 9, 1_470, 6)
+        .forEach((minute, value) -> lines.append(line("outdoor_temperature", value, minute)));
+    put("ends", lines.toString());
+    String stats = "network=ends&var=temp&every=";
+    String hourly = "time,air_temperature&orderByMean(\"time/1hour\")";
+    double[] hours = {13, (5 * 14 + 45 * 3) / 50.0, 9, 7.5};
+    assertMeans(statistic("mean", stats + "hour"), hours);
+    assertMeans(means("ends", hourly), hours);
+    assertMeans(statistic("mean", stats + "hour-of-day"), hours[3], hours[0], hours[1], hours[2]);
+
+    Map.of(
+            "10:00Z 11:00Z",
+            hours[0],
+            "11:00Z 12:00Z",
+            hours[1],
+            "10:00Z 10:10Z",
+            8.0,
+            "11:03Z 11:18Z",
+            7.4)
+        .forEach(
+            (range, mean) -> {
+              String from = "2024-07-01T" + range.substring(0, 6);
+              String to = "2024-07-01T" + range.substring(7);
+              assertMeans(statistic("mean", stats + "hour&from=" + from + "&to=" + to), mean);
+              assertMeans(means("ends", hourly + "&time>=" + from + "&time<" + to), mean);
+            });
+
+    double[] days = {(5 * 2 + 60 * 14 + 60 * 3 + 10 * 9) / 135.0, (30 * 9 + 60 * 6) / 90.0};
+    assertMeans(means("ends", DAILY_MEAN), days);
+    assertMeans(means("ends", DAILY_MEAN + "&time>=2024-07-02"), days[1]);
+    for (String variable : List.of("temp", "air_temperature.mean")) {
+      String daily = "network=ends&every=day&min-coverage=0&var=" + variable;
+      assertMeans(statistic("mean", daily), days);
+      assertMeans(statistic("mean", daily + "&from=2024-07-02&to=2024-07-03"), days[1]);
+    }
+  }
+
+  private static void assertMeans(List<Double> actual, double... expected) {
+    assertThat(actual.stream().mapToDouble(Double::doubleValue).toArray())
+        .containsExactly(expected, within(1e-6));
+  }
+
+  @Test
+  void the_last_value_counts_until_the_present() throws IOException {
+    answer("present");
+    long now = (Instant.now().getEpochSecond() - MIDNIGHT) / 60;
+    put(
+        "present",
+        line("outdoor_temperature", 0, now - 20) + line("outdoor_temperature", 10, now - 10));
+    // The mean is 5 °C at first, and would be 8.6 °C after an hour.
+    assertThat(statistic("mean", "network=present&var=temp&every=all").get(0)).isBetween(5.0, 6.5);
+    assertThat(means("present", "station,air_temperature&orderByMean(\"station\")").get(0))
+        .isBetween(5.0, 6.5);
+  }
+
+  @Test
   void a_table_has_the_means_of_statistics() {
     assertThat(means("home", "time,air_temperature&orderByMean(\"time/6hours\")"))
         .containsExactly(2.0, 2.0, 3.5, 2.0)

@@ -77,7 +77,10 @@ public final class TableAnswer {
     this.rainSums = new ArrayList<>(RainSum.of(request));
     this.means =
         request.startsWithMean()
-            ? new HeldMeans(request.columns(), request.calls().get(0).arguments())
+            ? new HeldMeans(
+                request.columns(),
+                request.calls().get(0).arguments(),
+                new Restriction(request).selection().range())
             : null;
     int count = request.functionsLeft().size();
     // At most two functions hold rows at a time. One more part is for merging and for the writer.

@@ -18,8 +18,9 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Compass;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.ValueKind;
-import org.mesohub.storage.scan.aggregate.WeightedMean;
+import org.mesohub.storage.scan.derived.HeldMean;
 import org.mesohub.storage.scan.derived.HeldValues;
 
 /**
@@ -30,12 +31,16 @@ import org.mesohub.storage.scan.derived.HeldValues;
  */
 public final class HeldMeans {
   private final List<TableColumn> columns;
+  private final TimeRange range;
   private final List<Grouping.Key> timeKeys;
   private final List<Grouping.Key> valueKeys;
   private final Map<StationKey, Period> open = new LinkedHashMap<>();
 
   /** The rows of one station within one value of the {@link #timeKeys}. */
   private static final class Period {
+    /** Empty if it precedes the range. */
+    final TimeRange times;
+
     final List<Double> starts;
 
     /** The positions of the columns that hold. */
@@ -46,36 +51,41 @@ public final class HeldMeans {
 
     @Nullable Group last;
 
-    Period(List<Double> starts, int[] held) {
+    Period(TimeRange times, List<Double> starts, int[] held) {
+      this.times = times;
       this.starts = starts;
       this.held = held;
     }
   }
 
-  /** Its arrays are parallel to {@link Period#held}. */
+  /** Its means and counts are parallel to {@link Period#held}. */
   private static final class Group {
-    final WeightedMean[] means;
+    final List<Object> key;
+    final List<HeldMean> means;
     final int[] counts;
 
     /** One of its rows, which has its keys. */
     @Nullable Rows sample;
 
-    Group(int columns) {
-      this.means = Stream.generate(WeightedMean::new).limit(columns).toArray(WeightedMean[]::new);
-      this.counts = new int[columns];
+    Group(List<Object> key, Stream<HeldMean> means) {
+      this.key = key;
+      this.means = means.toList();
+      this.counts = new int[this.means.size()];
     }
 
     void end(long time) {
-      Stream.of(means).forEach(mean -> mean.weigh(time, Double.NaN));
+      means.forEach(mean -> mean.add(time, Double.NaN));
     }
   }
 
   /**
    * @param arguments those of the function
+   * @param range the requested times
    */
-  public HeldMeans(List<TableColumn> columns, List<String> arguments) {
+  public HeldMeans(List<TableColumn> columns, List<String> arguments, TimeRange range) {
     List<Grouping.Key> keys = RowFunctions.keys("orderByMean", columns, arguments);
     this.columns = columns;
+    this.range = range;
     this.timeKeys =
         keys.stream()
             .filter(key -> columns.get(key.index()).source() == TableColumn.Source.TIME)
@@ -87,7 +97,8 @@ public final class HeldMeans {
   }
 
   /**
-   * Passes on some rows without their held values, and the means of the periods that have ended.
+   * Passes on the rows of the range without their held values, and the means of the periods that
+   * have ended.
    *
    * @param batch with {@link HeldValues#COLUMN}
    * @param rows those of its rows that meet the constraints
@@ -104,11 +115,17 @@ public final class HeldMeans {
       }
       Period period = period(batch, times, at, out);
       long time = batch.timeMicros()[at];
+      long end = HeldValues.endMicros(batch, at);
       Group group =
           row < 0 && !valueKeys.isEmpty()
               ? null
               : period.groups.computeIfAbsent(
-                  groupOf(rows, row), absent -> new Group(period.held.length));
+                  groupOf(rows, row),
+                  key ->
+                      new Group(
+                          key,
+                          Stream.generate(() -> new HeldMean(period.times, end))
+                              .limit(period.held.length)));
       if (period.last != null && !period.last.equals(group)) {
         period.last.end(time);
       }
@@ -116,11 +133,14 @@ public final class HeldMeans {
       if (group != null && row < 0) {
         group.end(time);
       } else if (group != null) {
-        group.sample = group.sample == null ? rows.slice(row, row + 1) : group.sample;
+        boolean counts = range.contains(time);
+        if (counts && group.sample == null) {
+          group.sample = rows.slice(row, row + 1);
+        }
         for (int i = 0; i < period.held.length; i++) {
           var values = (Cells.Numbers) rows.cells().get(period.held[i]);
-          group.means[i].weigh(time, values.number(row));
-          group.counts[i] += values.has(row) ? 1 : 0;
+          group.means.get(i).add(time, values.number(row));
+          group.counts[i] += counts && values.has(row) ? 1 : 0;
           states.computeIfAbsent(period.held[i], absent -> values.states().clone())[row] =
               CellState.MISSING;
         }
@@ -131,26 +151,55 @@ public final class HeldMeans {
         (column, left) ->
             cells.set(
                 column, new Cells.Numbers(left, ((Cells.Numbers) cells.get(column)).unscaled())));
-    out.accept(new Rows(rows.count(), cells, rows.credits()));
+    int[] inRange =
+        IntStream.range(0, rows.count())
+            .filter(row -> range.contains(batch.timeMicros()[source.applyAsInt(row)]))
+            .toArray();
+    var rest = new Rows(rows.count(), cells, rows.credits());
+    out.accept(inRange.length == rows.count() ? rest : rest.gather(inRange, inRange.length));
   }
 
   private Period period(ObservationBatch batch, Cells times, int at, Consumer<Rows> out) {
     List<Double> starts = timeKeys.stream().map(key -> Grouping.value(key, times, at)).toList();
-    Period period = open.get(batch.stationAt(at));
-    if (period != null && period.starts.equals(starts)) {
-      return period;
+    Period before = open.get(batch.stationAt(at));
+    if (before != null && before.starts.equals(starts)) {
+      return before;
     }
-    if (period != null) {
-      close(period, out);
-    }
-    period =
+    var period =
         new Period(
+            bounds(batch.timeMicros()[at]),
             starts,
             IntStream.range(0, columns.size())
                 .filter(column -> isHeld(column, batch, at))
                 .toArray());
+    if (before != null) {
+      close(before, out);
+      Group last = before.last;
+      if (last != null) {
+        var next = new Group(last.key, last.means.stream().map(mean -> mean.next(period.times)));
+        period.groups.put(next.key, next);
+        period.last = next;
+      }
+    }
     open.put(batch.stationAt(at), period);
     return period;
+  }
+
+  /** The times of the range that have the same {@link #timeKeys} as a time. */
+  private TimeRange bounds(long micros) {
+    TimeRange bounds = range;
+    double seconds = (double) micros / 1e6;
+    for (Grouping.Key key : timeKeys) {
+      Rounding rounding = key.rounding();
+      bounds =
+          bounds.intersect(
+              rounding == null
+                  ? new TimeRange(micros, micros + 1)
+                  : new TimeRange(
+                      Math.round(rounding.floor().applyAsDouble(seconds) * 1e6),
+                      Math.round(rounding.next(seconds) * 1e6)));
+    }
+    return bounds;
   }
 
   /** Directions are averaged as vectors, by report. */
@@ -208,7 +257,7 @@ public final class HeldMeans {
       }
     }
     for (int i = 0; i < period.held.length; i++) {
-      double mean = group.means[i].mean();
+      double mean = group.means.get(i).mean();
       int left = group.counts[i] - from;
       cells.set(period.held[i], Cells.numbers(count, row -> row < left ? mean : Double.NaN));
     }

@@ -20,18 +20,14 @@ public final class WeightedMean {
   private double sum;
   private double weights;
 
-  /**
-   * Times must ascend.
-   *
-   * @param value NaN for a time without a value, which ends the value before it
-   */
+  /** Times must ascend. */
   public void weigh(long time, double value) {
     if (count++ > 0) {
       long gap = time - lastTime;
       long usual = lastWeight == 0 ? FIRST_MAX : Math.max(lastWeight, HOUR);
       lastWeight = 2 * gap <= 3 * usual ? gap : usual;
       sum += lastTerm();
-      weights += lastSpan();
+      weights += (double) lastWeight;
     } else {
       firstTime = time;
     }
@@ -40,16 +36,12 @@ public final class WeightedMean {
   }
 
   private double lastTerm() {
-    return Double.isNaN(lastValue) ? 0 : lastValue * (double) lastWeight;
-  }
-
-  private double lastSpan() {
-    return Double.isNaN(lastValue) ? 0 : (double) lastWeight;
+    return lastValue * (double) lastWeight;
   }
 
   /** NaN without a value. */
   public double mean() {
-    return count == 1 ? lastValue : (sum + lastTerm()) / (weights + lastSpan());
+    return count == 1 ? lastValue : (sum + lastTerm()) / (weights + (double) lastWeight);
   }
 
   /** The sum of each value times its hours; NaN for values that are too far apart for that. */

@@ -36,8 +36,9 @@ public final class HeldValues {
   private static final long REPORT_MICROS = 1_000_000;
 
   /**
-   * The column that a read for means has: in each report, the names of the variables that hold. A
-   * query asks for it with {@link #forMeans}.
+   * The column that a read for means has: in each report, the names of the variables that hold, and
+   * then the {@link #endMicros}. A query asks for it with {@link #forMeans}. Such a read also has
+   * the reports before its range that may hold into it.
    */
   public static final Column COLUMN = Column.text("(held)");
 
@@ -104,8 +105,8 @@ public final class HeldValues {
     final String held;
     final long endMicros;
 
-    Report(Station station, long startMicros) {
-      this.held = station.names;
+    Report(Station station, long startMicros, long readEndMicros) {
+      this.held = station.names + " " + readEndMicros;
       this.endMicros = startMicros + REPORT_MICROS;
       station.last.values().forEach(cell -> cells.put(cell.column(), cell));
     }
@@ -218,6 +219,16 @@ public final class HeldValues {
                 && Derived.named(VariableNames.of(column)).isPresent()));
   }
 
+  /**
+   * The present, or the end of the read if that is earlier. No last report holds beyond it.
+   *
+   * @param row one that has {@link #COLUMN}
+   */
+  public static long endMicros(ObservationBatch batch, int row) {
+    String cell = text(batch, COLUMN, row);
+    return Long.parseLong(cell.substring(cell.lastIndexOf(' ') + 1));
+  }
+
   /** Empty if the batch lacks the column, or the row a value. */
   private static String text(ObservationBatch batch, Column column, int row) {
     int position = batch.indexOf(column).orElse(-1);
@@ -319,9 +330,13 @@ public final class HeldValues {
    * The reports that begin in a batch; possibly none.
    *
    * @param following the next batch, in which they may end; null for none
+   * @param endMicros the {@link #endMicros}
    */
   public AnswerBatch reports(
-      AnswerBatch batch, @Nullable ObservationBatch following, List<Column> columns) {
+      AnswerBatch batch,
+      @Nullable ObservationBatch following,
+      List<Column> columns,
+      long endMicros) {
     ObservationBatch rows = batch.rows();
     if (rows.stations().stream().noneMatch(stations::containsKey)) {
       return batch.alignedWith(columns);
@@ -335,7 +350,7 @@ public final class HeldValues {
         kept.add(row);
       } else if (rows.timeMicros()[row] > station.takenMicros
           && !(open.containsKey(station) && station.add(open.get(station), rows, row))) {
-        var report = new Report(station, rows.timeMicros()[row]);
+        var report = new Report(station, rows.timeMicros()[row], endMicros);
         station.add(report, rows, row);
         open.put(station, report);
         byRow.put(row, report);

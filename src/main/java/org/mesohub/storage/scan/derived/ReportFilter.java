@@ -26,6 +26,7 @@ public final class ReportFilter {
   private final List<Column> columns;
   private final int[] positions;
   private final RowPredicate predicate;
+  private final long fromMicros;
 
   /**
    * @param all the columns of the reports
@@ -41,6 +42,7 @@ public final class ReportFilter {
             .distinct()
             .toList();
     this.positions = AnswerBatch.positions(columns, all);
+    this.fromMicros = query.selection().range().fromMicros();
     this.predicate =
         PredicateCompiler.compile(Selection.ALL.filteredBy(null, where), all, InsideStations.NONE);
   }
@@ -57,22 +59,30 @@ public final class ReportFilter {
   /**
    * The matching reports, with {@link #columns}; empty for none. In a read for means, the other
    * reports stay without their values, since each ends the time for which the report before it
-   * held.
+   * held. Of the rows before the range, only reports stay.
    */
   public Optional<AnswerBatch> apply(AnswerBatch reports) {
     AnswerBatch shown = reports.align(columns, positions);
-    if (!predicate.isTrue()) {
-      int count = reports.rows().rows();
-      boolean[] matches = predicate.matches(BatchHits.cells(reports.rows()), count);
-      boolean[] kept = matches.clone();
-      int held = columns.indexOf(HeldValues.COLUMN);
-      for (int row = 0; held >= 0 && row < count; row++) {
-        kept[row] |= shown.rows().columns().get(held).isPresent(row);
-      }
-      shown = Arrays.equals(kept, matches) ? shown : emptied(shown, matches);
-      int[] picks = SelectionVector.of(kept, count);
-      shown = picks == null ? shown : shown.gather(picks);
+    int count = reports.rows().rows();
+    boolean[] matches;
+    if (predicate.isTrue()) {
+      matches = new boolean[count];
+      Arrays.fill(matches, true);
+    } else {
+      matches = predicate.matches(BatchHits.cells(reports.rows()), count);
     }
+    var kept = new boolean[count];
+    boolean keepsOthers = false;
+    int held = columns.indexOf(HeldValues.COLUMN);
+    for (int row = 0; row < count; row++) {
+      kept[row] =
+          (held >= 0 && shown.rows().columns().get(held).isPresent(row))
+              || (matches[row] && reports.rows().timeMicros()[row] >= fromMicros);
+      keepsOthers |= kept[row] && !matches[row];
+    }
+    shown = keepsOthers ? emptied(shown, matches) : shown;
+    int[] picks = SelectionVector.of(kept, count);
+    shown = picks == null ? shown : shown.gather(picks);
     return shown.rows().rows() == 0 ? Optional.empty() : Optional.of(shown);
   }
 

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.aggregate.RunBounds;
+import org.mesohub.storage.scan.derived.HeldMean;
 import org.mesohub.weather.statistics.Pool;
 import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
@@ -99,6 +100,11 @@ public abstract class DailyCycle implements Series {
 
     private long bytes;
 
+    /** That of the last report's hour; null unless the values hold. */
+    private @Nullable HeldMean held;
+
+    private int heldHour;
+
     Values(ValueInput input, String storedUnit, Periods whole, PeriodStore store) {
       super(whole);
       this.input = input;
@@ -116,6 +122,18 @@ public abstract class DailyCycle implements Series {
       HourOrder order = input.byHour;
       order.sort(times, start, end, plan.shift, hours);
       countHours(order, cells.states(), start, end);
+      if (held == null && from < to && series[0].holds(to - 1)) {
+        held = input.heldMean(to - 1);
+      }
+      series[0].hold(held, times, cells, from, start);
+      for (int row = start; held != null && row < end; row++) {
+        if (!held.period().contains(times[row])) {
+          series[heldHour].addHeld(held);
+          held = held.next(hours.at(times[row]).intersect(whole.range()));
+          heldHour = order.hour[row];
+        }
+        series[heldHour].hold(held, times, cells, row, row + 1);
+      }
       bytes = 0;
       for (int hour = 0, at = 0; hour < HOURS; at = order.ends[hour++]) {
         series[hour].addPicked(cells, order.rows, at, order.ends[hour]);
@@ -135,6 +153,7 @@ public abstract class DailyCycle implements Series {
 
     @Override
     void complete() {
+      series[heldHour].addHeld(held);
       last = counted == Long.MIN_VALUE ? last : hours.at(counted).toMicros();
     }
 

@@ -9,6 +9,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.storage.scan.derived.HeldMean;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Subject;
 import org.mesohub.weather.statistics.time.Gaps;
@@ -96,6 +97,10 @@ final class DailySummary {
   private final boolean needsHours;
   private final boolean needsFrequentSamples;
   private final NavigableMap<Long, LocalDay> days = new TreeMap<>();
+
+  /** By source, the mean of the last report's day; null unless its values hold. */
+  private final @Nullable HeldMean[] held;
+
   private @Nullable LocalDay recent;
   private long finishedUntil = Long.MIN_VALUE;
 
@@ -105,6 +110,7 @@ final class DailySummary {
   DailySummary(List<Source> sources, Subject subject, Periods periods, long requestedCadence) {
     this.requestedCadence = requestedCadence;
     this.sources = sources;
+    this.held = new HeldMean[sources.size()];
     this.subject = subject;
     this.isTemperature = subject.variable().endsWith("_temperature");
     this.periods = periods;
@@ -152,12 +158,26 @@ final class DailySummary {
     return day;
   }
 
-  /** Takes a report that lacks a source's held value, and so ends the value before it. */
-  void endValue(int position, long time) {
-    LocalDay day = days.get(periods.day(time).fromMicros());
+  /**
+   * Takes each report of a source whose values hold, after {@link #add} if it has a value.
+   *
+   * @param number NaN for none
+   * @param endMicros as {@link HeldMean} takes it
+   */
+  void hold(int position, long time, double number, long endMicros) {
+    TimeRange range = periods.day(time);
+    HeldMean mean = held[position];
+    if (mean == null) {
+      mean = new HeldMean(range, endMicros);
+    } else if (!mean.period().equals(range)) {
+      mean = mean.next(range);
+    }
+    mean.add(time, number);
+    held[position] = mean;
+    LocalDay day = days.get(range.fromMicros());
     DayTally tally = day == null ? null : day.timed[position];
     if (tally != null) {
-      tally.endValue(time);
+      tally.held = mean;
     }
   }
 

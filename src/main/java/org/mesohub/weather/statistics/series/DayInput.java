@@ -4,6 +4,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -170,6 +171,11 @@ final class DayInput implements StorableInput {
   /** Whether a source's values hold at the station of a row of the current batch. */
   boolean isHeld(int source, int row) {
     return held != null && HeldValues.holds(held, row, cells.get(source).column());
+  }
+
+  /** As {@link HeldValues#endMicros}, for a row that {@link #isHeld}. */
+  long heldEndMicros(int row) {
+    return HeldValues.endMicros(Objects.requireNonNull(held), row);
   }
 
   @Override

@@ -95,13 +95,16 @@ final class DaySeries implements Series {
     long[] tableTimes = input.dates.times();
     DailySummary.LocalDay day = null;
     DayTally open = null;
+    boolean holds = from < to && input.isHeld(source, to - 1);
+    long heldEnd = holds ? input.heldEndMicros(to - 1) : 0;
     for (int row = from; row < to; row++) {
+      double value = Double.NaN;
       if (cells.isPresent(row)) {
         if (days != null) {
           days.add(times[row]);
         }
         double stored = QuantityCells.value(cells, row);
-        double value = conversion.apply(trace != null && trace.matches(stored) ? 0 : stored);
+        value = conversion.apply(trace != null && trace.matches(stored) ? 0 : stored);
         if (isRunning) {
           // Only a change is a gust since the last report, whenever the console's day begins.
           if (value == lastRunning[source]) {
@@ -124,8 +127,9 @@ final class DaySeries implements Series {
         if (input.marks != null) {
           day.isDerived |= ValueInput.hasDerived(input.marks, input.daily.variable(), row, row + 1);
         }
-      } else if (input.isHeld(source, row)) {
-        summary.endValue(source, times[row]);
+      }
+      if (holds) {
+        summary.hold(source, times[row], value, heldEnd);
       }
     }
   }

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.storage.scan.aggregate.WeightedMean;
+import org.mesohub.storage.scan.derived.HeldMean;
 import org.mesohub.weather.statistics.time.Gaps;
 import org.mesohub.weather.statistics.time.Micros;
 
@@ -18,6 +19,9 @@ final class DayTally {
 
   /** Whether some value is not at the time of a daily table's row. */
   boolean hasClockTimes;
+
+  /** Null unless its values hold. */
+  @Nullable HeldMean held;
 
   private final long dayStart;
   private final Gaps gaps = new Gaps();
@@ -54,11 +58,6 @@ final class DayTally {
     weights.weigh(time, value);
     addPeak(0, time, -value);
     addPeak(1, time, value);
-  }
-
-  /** Ends the time for which the last value counts in the mean. */
-  void endValue(long time) {
-    weights.weigh(time, Double.NaN);
   }
 
   private void addPeak(int side, long time, double signed) {
@@ -98,7 +97,10 @@ final class DayTally {
 
   /** The mean, weighted by time, for the sign 0. */
   double value(int sign) {
-    return sign == 0 ? weights.mean() : sign * peaks[Math.max(0, sign)];
+    if (sign != 0) {
+      return sign * peaks[Math.max(0, sign)];
+    }
+    return held == null ? weights.mean() : held.mean();
   }
 
   long time(int sign) {

@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
@@ -24,6 +25,7 @@ import org.mesohub.storage.scan.DaySummaries.Skipped;
 import org.mesohub.storage.scan.VariableNames;
 import org.mesohub.storage.scan.derived.Derivation;
 import org.mesohub.storage.scan.derived.Derived;
+import org.mesohub.storage.scan.derived.HeldMean;
 import org.mesohub.storage.scan.derived.HeldValues;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Subject;
@@ -177,6 +179,12 @@ final class ValueInput implements StorableInput {
   /** Whether its values hold at the station of a row of the current batch. */
   boolean isHeld(int row) {
     return rows != null && HeldValues.holds(rows, row, cells.column());
+  }
+
+  /** A mean of no period, which takes the reports before the first. The row {@link #isHeld}. */
+  HeldMean heldMean(int row) {
+    return new HeldMean(
+        new TimeRange(0, 0), HeldValues.endMicros(Objects.requireNonNull(rows), row));
   }
 
   /** Whether the current batch has any derived value. */

@@ -12,6 +12,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.aggregate.RunBounds;
+import org.mesohub.storage.scan.derived.HeldMean;
 import org.mesohub.weather.statistics.Measure;
 import org.mesohub.weather.statistics.Statistic;
 import org.mesohub.weather.statistics.StatisticsRequest;
@@ -51,8 +52,13 @@ final class ValueSeries implements Series {
   private TimeRange period = new TimeRange(0, Long.MIN_VALUE);
   private boolean derived;
 
-  /** Null unless the values of the open period hold. */
+  /** That of the last report's period; null unless the values hold. */
   private @Nullable HeldMean held;
+
+  /** Of the means of held values in the open period, which are several in a daily cycle. */
+  private double heldSum;
+
+  private int heldCount;
 
   /**
    * @param dated whether each value is that of a whole date
@@ -116,6 +122,10 @@ final class ValueSeries implements Series {
     int end = firstAt(time, from, to, periods.range().toMicros());
     int start = firstAt(time, from, end, periods.range().fromMicros());
     addMargin(time, cells, from, start);
+    if (held == null && from < to && holds(to - 1)) {
+      held = input.heldMean(to - 1);
+    }
+    hold(held, time, cells, from, start);
     if (plan.kind != Subject.Kind.DIRECTION && summaries == null) {
       input.samples.read(time, cells, start, end);
       if (wind != null) {
@@ -127,6 +137,7 @@ final class ValueSeries implements Series {
       if (time[row] - plan.shift >= period.toMicros()) {
         close();
         period = periods.at(time[row] - plan.shift);
+        held = held == null ? null : held.next(period.intersect(periods.range()));
       }
       next = firstAt(time, row + 1, end, period.toMicros());
       if (plan.kind == Subject.Kind.DIRECTION) {
@@ -135,11 +146,7 @@ final class ValueSeries implements Series {
         input.samples.advance(period.toMicros() + plan.shift - 1);
         times.add(input.samples);
         addSamples(input.samples);
-        if (input.isHeld(row)) {
-          for (int at = row; at < next; at++) {
-            held().weigh(time[at], scalars.measured(QuantityCells.value(cells, at)));
-          }
-        }
+        hold(held, time, cells, row, next);
       } else {
         addSummaries(summaries, time, cells, row, next);
       }
@@ -167,21 +174,31 @@ final class ValueSeries implements Series {
       prepare(samples);
       times.addWithoutGaps(samples);
       addSamples(samples);
-      if (from < to && input.isHeld(rows[from])) {
-        for (int i = from; i < to; i++) {
-          held()
-              .weighHourOfDay(time[rows[i]], scalars.measured(QuantityCells.value(cells, rows[i])));
-        }
-      }
     }
     for (int i = from; input.mayBeDerived() && !derived && i < to; i++) {
       derived = input.hasDerived(rows[i], rows[i] + 1);
     }
   }
 
-  private HeldMean held() {
-    held = held == null ? new HeldMean() : held;
-    return held;
+  /** Whether its mean is that of held values, at the station of a row. */
+  boolean holds(int row) {
+    return plan.kind != Subject.Kind.DIRECTION && summaries == null && input.isHeld(row);
+  }
+
+  /** Gives some reports to a mean, if there is one. */
+  void hold(@Nullable HeldMean mean, long[] time, ColumnVector.Decimals cells, int from, int to) {
+    for (int row = from; mean != null && row < to; row++) {
+      mean.add(time[row], scalars.measured(QuantityCells.value(cells, row)));
+    }
+  }
+
+  /** Counts a finished mean in the open period, if there is one. */
+  void addHeld(@Nullable HeldMean finished) {
+    double mean = finished == null ? Double.NaN : finished.mean();
+    if (!Double.isNaN(mean)) {
+      heldSum += mean;
+      heldCount++;
+    }
   }
 
   /** Adds those of some {@link SampleRuns} that start in a part of the range. */
@@ -325,8 +342,10 @@ final class ValueSeries implements Series {
   }
 
   private void close() {
-    double heldMean = held == null ? Double.NaN : plan.conversion.apply(held.finish());
-    held = null;
+    addHeld(held);
+    double heldMean = heldCount == 0 ? Double.NaN : plan.conversion.apply(heldSum / heldCount);
+    heldSum = 0;
+    heldCount = 0;
     if (times.count() == 0) {
       return;
     }
