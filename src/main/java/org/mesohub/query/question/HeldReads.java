@@ -24,7 +24,9 @@ import org.mesohub.api.ForwardingResult;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
+import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -36,6 +38,7 @@ import org.mesohub.storage.scan.AnswerHeader;
 import org.mesohub.storage.scan.Condition;
 import org.mesohub.storage.scan.ConditionProbe;
 import org.mesohub.storage.scan.Conditions;
+import org.mesohub.storage.scan.EmptiedRows;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.RuleMode;
@@ -169,14 +172,29 @@ final class HeldReads {
     boolean readsLatest = latest && where.isEmpty();
     var values = new HeldValues(held);
     long start = readsLatest ? range.toMicros() : range.fromMicros();
+    Map<StationKey, AnswerBatch> measured = new ConcurrentHashMap<>();
     return before(context, input, values, values.lacking(), start, Day.MICROS)
+        .compose(
+            found -> {
+              Map<StationKey, Set<Column>> emptied = new TreeMap<>(held);
+              emptied
+                  .keySet()
+                  .retainAll(
+                      readsLatest && query.quality() == Quality.REMOVE
+                          ? values.emptied()
+                          : Set.of());
+              return lastMeasured(
+                  context, query, emptied, measured, range.toMicros(), Day.MICROS, eventLoop);
+            })
         .compose(found -> context.prepare(input, readsLatest))
         .map(
             rows -> {
+              List<AnswerBatch> earlier = List.copyOf(new TreeMap<>(measured).values());
               String variant =
                   DependentRead.hash(
                       Stream.of(
                           values.state(),
+                          state(held, earlier),
                           where,
                           query.variables(),
                           latest,
@@ -194,6 +212,7 @@ final class HeldReads {
                                   Result.of(
                                       result,
                                       values.copy(),
+                                      earlier,
                                       query,
                                       forMeans,
                                       endMicros,
@@ -203,6 +222,77 @@ final class HeldReads {
               return new FilteredRead(
                   reports, latest && !readsLatest, latest ? 0 : query.limit(), eventLoop);
             });
+  }
+
+  /**
+   * Applies the rule of {@link EmptiedRows} to reports: finds the last one before a time that has a
+   * requested measurement. It goes back step by step, within the range of the query.
+   */
+  private static Future<?> lastMeasured(
+      ReadContext context,
+      Query query,
+      Map<StationKey, Set<Column>> held,
+      Map<StationKey, AnswerBatch> found,
+      long micros,
+      long stepMicros,
+      Context eventLoop) {
+    long from = Math.max(micros - stepMicros, query.selection().range().fromMicros());
+    if (held.isEmpty() || from >= micros) {
+      return Future.succeededFuture();
+    }
+    // A read may name an own column only if its rows have it.
+    boolean readsAll = query.variables().stream().anyMatch(StoredNames::mayBeOwnColumn);
+    Query step =
+        query.toBuilder()
+            .selection(
+                rows(held.keySet(), new TimeRange(from, micros))
+                    .filteredBy(query.selection().bbox(), List.of()))
+            .variables(readsAll ? List.of() : query.variables())
+            .limit(0)
+            .hint(ScanHint.BY_STATION)
+            .build();
+    return read(
+            context,
+            aside ->
+                reports(aside, step, held, false, null, eventLoop)
+                    .compose(read -> read.begin().andThen(begun -> read.close())),
+            batch -> keepLastMeasured(query, batch, found))
+        .compose(
+            done -> {
+              Map<StationKey, Set<Column>> rest = new TreeMap<>(held);
+              rest.keySet().removeAll(found.keySet());
+              return lastMeasured(
+                  context, query, rest, found, from, (micros - from) * STEP_GROWTH, eventLoop);
+            });
+  }
+
+  private static void keepLastMeasured(
+      Query query, AnswerBatch batch, Map<StationKey, AnswerBatch> found) {
+    List<Column> all = columns(batch);
+    Set<Column> named = ReportFilter.named(query, all);
+    AnswerBatch shown =
+        batch.alignedWith(
+            all.stream()
+                .filter(one -> named.contains(one) || one.equals(Quality.ADJUSTED))
+                .toList());
+    ObservationBatch rows = shown.rows();
+    Set<StationKey> seen = new HashSet<>();
+    for (int row = rows.rows() - 1; row >= 0; row--) {
+      if (EmptiedRows.hasMeasurement(rows, row) && seen.add(rows.stationAt(row))) {
+        found.put(rows.stationAt(row), shown.part(row, row + 1));
+      }
+    }
+  }
+
+  private static List<Column> columns(AnswerBatch batch) {
+    return batch.rows().columns().stream().map(ColumnVector::column).toList();
+  }
+
+  /** A text that changes with the times and held values of some single reports. */
+  private static String state(Map<StationKey, Set<Column>> held, List<AnswerBatch> reports) {
+    var values = new HeldValues(reports.isEmpty() ? Map.of() : held);
+    reports.forEach(one -> values.begin(one.rows()));
+    return values.state() + reports.stream().map(one -> one.rows().timeMicros()[0]).toList();
   }
 
   private static Map<StationKey, Set<Column>> selected(
@@ -353,6 +443,10 @@ final class HeldReads {
     private final HeldValues values;
     private final List<Column> all;
     private final ReportFilter filter;
+
+    /** The reports that replace the latest ones of their stations. */
+    private final List<AnswerBatch> earlier;
+
     private final Context workers;
     private final long endMicros;
     private volatile @Nullable AnswerBatch waiting;
@@ -361,12 +455,13 @@ final class HeldReads {
     static AnswerStream of(
         AnswerStream input,
         HeldValues values,
+        List<AnswerBatch> earlier,
         Query query,
         boolean forMeans,
         long endMicros,
         Context workers) {
       try {
-        return new Result(input, values, query, forMeans, endMicros, workers);
+        return new Result(input, values, earlier, query, forMeans, endMicros, workers);
       } catch (RuntimeException e) {
         input.close();
         throw e;
@@ -376,6 +471,7 @@ final class HeldReads {
     private Result(
         AnswerStream input,
         HeldValues values,
+        List<AnswerBatch> earlier,
         Query query,
         boolean forMeans,
         long endMicros,
@@ -384,7 +480,11 @@ final class HeldReads {
       this.values = values;
       this.workers = workers;
       this.endMicros = endMicros;
-      this.all = values.columns(input.header().columns(), forMeans);
+      this.earlier = earlier;
+      Stream<Column> replacing = earlier.stream().flatMap(one -> columns(one).stream());
+      this.all =
+          values.columns(
+              Stream.concat(input.header().columns().stream(), replacing).toList(), forMeans);
       this.filter = new ReportFilter(query, all);
     }
 
@@ -420,7 +520,12 @@ final class HeldReads {
       if (batch == null) {
         return Optional.empty();
       }
-      return filter.apply(values.reports(batch, next == null ? null : next.rows(), all, endMicros));
+      AnswerBatch reports =
+          values.reports(batch, next == null ? null : next.rows(), all, endMicros);
+      return filter.apply(
+          earlier.isEmpty() || reports.rows().rows() == 0
+              ? reports
+              : EmptiedRows.replaced(reports, earlier).alignedWith(all));
     }
   }
 }

@@ -24,8 +24,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
-import org.mesohub.node.federation.OneAnswerOracle.Convention;
 import org.mesohub.node.federation.OneAnswerOracle.Effect;
 import org.mesohub.node.federation.OneAnswerOracle.Kind;
 import org.mesohub.node.federation.OneAnswerOracle.Question;
@@ -237,22 +235,8 @@ final class OneAnswerDraw {
         questions.add(question(kind, left.remove()));
       }
     }
-    questions.removeIf(OneAnswerDraw::endsInFailedHeldValue);
-    return questions;
-  }
 
-  /** Such a question meets the fault of {@code latest} in docs/reference/known-faults.md. */
-  private static boolean endsInFailedHeldValue(Question question) {
-    Kind kind = question.kind();
-    if (!question.station().holds || (kind != Kind.LATEST && kind != Kind.CURRENT)) {
-      return false;
-    }
-    Instant end =
-        kind == Kind.CURRENT ? Instant.MAX : question.to().atStartOfDay(ZoneOffset.UTC).toInstant();
-    String lastReport = String.valueOf(question.station().reports.lower(end));
-    return !new OneAnswerOracle(question, Set.of(Convention.UTC_DAYS))
-        .answer()
-        .containsKey(lastReport);
+    return questions;
   }
 
   /** No value equals a threshold, and no two reports are equally near to a moment. */

@@ -282,6 +282,29 @@ class HeldInterfacesIT {
   }
 
   @Test
+  void latest_is_the_last_report_before_a_failed_value() throws IOException {
+    day("last");
+
+    client.mesohub(
+        "flag -s last/HOUSE -v temp --from 2024-07-01T12:45Z --to 2024-07-01T12:46Z --as bad --reason test"
+            .split(" "));
+    String latest = "station,time,air_temperature&orderByMax(\"station,time\")";
+    assertThat(values("latest -s last/HOUSE -v temp")).containsExactly("20");
+    assertThat(client.table("last", latest)).containsExactly("HOUSE,2024-07-01T12:30:00Z,20.0");
+    assertThat(client.table("last", latest + "&time>=2024-07-01T13:00Z"))
+        .containsExactly("HOUSE,2024-07-01T23:00:00Z,NaN");
+    assertThat(client.table("last", latest.replace("&", ",relative_humidity&")))
+        .containsExactly("HOUSE,2024-07-01T23:00:00Z,NaN,61.0");
+
+    put(
+        "last",
+        line("outdoor_temperature", 5, 1_440)
+            + line("outdoor_humidity", 70, 1_500)
+            + line("outdoor_temperature", 85, 30 * 1_440));
+    assertThat(client.table("last", latest)).containsExactly("HOUSE,2024-07-02T01:00:00Z,5.0");
+  }
+
+  @Test
   void a_failed_value_ends_the_one_before_it_in_the_daily_summary_too() throws IOException {
     day("brief");
     put("brief", line("outdoor_temperature", 85, 725));

@@ -288,6 +288,15 @@ public final class HeldValues {
     return lacking;
   }
 
+  /** The stations whose last values have all failed or are missing. */
+  public Set<StationKey> emptied() {
+    return stations.entrySet().stream()
+        .filter(one -> !one.getValue().last.isEmpty())
+        .filter(one -> one.getValue().last.values().stream().allMatch(cell -> cell.row < 0))
+        .map(Map.Entry::getKey)
+        .collect(Collectors.toSet());
+  }
+
   /** Takes the values that a search for the {@link #lacking} ones has found. */
   public void addAll(HeldValues found) {
     found.stations.forEach(
