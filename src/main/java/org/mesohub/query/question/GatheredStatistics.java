@@ -38,7 +38,9 @@ final class GatheredStatistics implements StatisticsResult {
   private final int values;
 
   /**
-   * Throws unless the owners have read rows, and the results have the columns that this cluster would compute. A result of no rows is left to the read of rows, which confirms the digests of peers and explains it.
+   * Throws unless the owners have read rows, and the results have the columns that this cluster
+   * would compute. A result of no rows is left to the read of rows, which confirms the digests of
+   * peers and explains it.
    */
   GatheredStatistics(
       Vertx vertx,
@@ -53,7 +55,8 @@ final class GatheredStatistics implements StatisticsResult {
     if (layout.revision() != StatisticsRequest.REVISION) {
       throw Owners.declined("an owner runs a release with other methods");
     }
-    boolean isPooled = question.poolsNetworks() && layout.columns().contains(OverStations.STATIONS.name());
+    boolean isPooled =
+        question.poolsNetworks() && layout.columns().contains(OverStations.STATIONS.name());
     if (results.statistics.stream().anyMatch(page -> page.network().isEmpty() != isPooled)) {
       throw Owners.declined("an owner has pooled its stations in another way");
     }
