@@ -3,6 +3,7 @@ package org.mesohub.query.question;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,8 @@ import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.rules.Rules;
+import org.mesohub.observation.station.Ledger;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.AnswerBatch;
@@ -47,6 +50,7 @@ import org.mesohub.storage.scan.derived.Derivation;
 import org.mesohub.storage.scan.derived.HeldMean;
 import org.mesohub.storage.scan.derived.HeldValues;
 import org.mesohub.storage.scan.derived.ReportFilter;
+import org.mesohub.storage.scan.result.Review;
 import org.mesohub.weather.statistics.Subject;
 import org.mesohub.weather.statistics.precipitation.Reports;
 
@@ -151,7 +155,6 @@ final class HeldReads {
       boolean latest,
       @Nullable TimeRange means,
       Context eventLoop) {
-    boolean forMeans = means != null;
     TimeRange asked = query.selection().range();
     TimeRange range =
         means == null || means.isEmpty()
@@ -159,6 +162,44 @@ final class HeldReads {
             : asked.span(
                 new TimeRange(means.fromMicros() - HeldMean.HOLD_MICROS, means.fromMicros())
                     .intersect(TimeRange.ALL));
+    return flags(context, query.selecting(rows(held.keySet(), range)))
+        .compose(
+            flags -> reports(context, query, range, held, flags, latest, means != null, eventLoop));
+  }
+
+  /** The flags of all clusters that count for a query. A scan applies them only to stored cells. */
+  private static Future<Rules> flags(ReadContext context, Query query) {
+    if (query.quality() == Quality.KEEP && !query.rules().removesBad()) {
+      return Future.succeededFuture(Rules.NONE);
+    }
+    return context
+        .peerFlags(query.selection())
+        .compose(
+            ofPeers ->
+                context
+                    .flags(query.asOfCommit())
+                    .map(
+                        own -> {
+                          var all = new ArrayList<>(ofPeers);
+                          all.addAll(own);
+                          all.removeIf(flag -> !query.selection().covers(flag.station()));
+                          return Review.of(query, Rules.of(new Ledger(all))).rules();
+                        }));
+  }
+
+  /**
+   * @param range that of the query, and the time before it from which a value may hold into a mean
+   */
+  private static Future<PreparedRead> reports(
+      ReadContext context,
+      Query query,
+      TimeRange range,
+      Map<StationKey, Set<Column>> held,
+      Rules flags,
+      boolean latest,
+      boolean forMeans,
+      Context eventLoop) {
+    TimeRange asked = query.selection().range();
     long now = Math.floorDiv(context.nowMicros(), CLOCK_MICROS) * CLOCK_MICROS;
     long endMicros = forMeans ? Math.min(now, asked.toMicros()) : asked.toMicros();
     Query input =
@@ -169,7 +210,7 @@ final class HeldReads {
                 .build());
     List<Condition> where = query.selection().where();
     boolean readsLatest = latest && where.isEmpty();
-    var values = new HeldValues(held);
+    var values = new HeldValues(held, flags);
     long start = readsLatest ? range.toMicros() : range.fromMicros();
     Map<StationKey, AnswerBatch> measured = new ConcurrentHashMap<>();
     return before(context, input, values, values.lacking(), start, Day.MICROS)
@@ -193,6 +234,7 @@ final class HeldReads {
                   DependentRead.hash(
                       Stream.of(
                           values.state(),
+                          flags.hash(),
                           state(held, earlier),
                           where,
                           query.variables(),
@@ -289,7 +331,7 @@ final class HeldReads {
 
   /** A text that changes with the times and held values of some single reports. */
   private static String state(Map<StationKey, Set<Column>> held, List<AnswerBatch> reports) {
-    var values = new HeldValues(reports.isEmpty() ? Map.of() : held);
+    var values = new HeldValues(reports.isEmpty() ? Map.of() : held, Rules.NONE);
     reports.forEach(one -> values.begin(one.rows()));
     return values.state() + reports.stream().map(one -> one.rows().timeMicros()[0]).toList();
   }
@@ -347,7 +389,7 @@ final class HeldReads {
             .variables(readsAll ? List.of() : query.variables())
             .hint(ScanHint.BY_STATION)
             .build();
-    var found = new HeldValues(lacking);
+    var found = new HeldValues(lacking, Rules.NONE);
     return read(context, aside -> aside.query(earlier), batch -> found.begin(batch.rows()))
         .compose(
             done -> {

@@ -89,10 +89,8 @@ record RuleComparison(
               if (own.stream().anyMatch(target::covers)) {
                 return Future.succeededFuture(own);
               }
-              warnings.add(
-                  ChangeCode.RULE_WITHOUT_VALUES.of(
-                      edit.station(), new Argument.Variable(target.toString())));
-              return columns(edit.station(), TimeRange.ALL);
+              return warnOfNoValues(edit, target, !own.isEmpty())
+                  .compose(warned -> columns(edit.station(), TimeRange.ALL));
             })
         .compose(stored -> coverCopies(edit, stored).map(stored))
         .compose(
@@ -356,6 +354,23 @@ record RuleComparison(
   private static Selection rows(StationKey station, TimeRange range) {
     var selector = new StationSelector(station.network(), station.station());
     return Selection.ALL.withRange(range).withStations(List.of(selector));
+  }
+
+  /** A flag also covers the values that hold in the reports of its period. */
+  private Future<?> warnOfNoValues(Edit edit, Target target, boolean hasReports) {
+    return context
+        .held()
+        .map(
+            held -> {
+              boolean holds =
+                  held.getOrDefault(edit.station(), Set.of()).stream().anyMatch(target::covers);
+              if (!(holds && hasReports && edit.change() instanceof Change.Flag)) {
+                warnings.add(
+                    ChangeCode.RULE_WITHOUT_VALUES.of(
+                        edit.station(), new Argument.Variable(target.toString())));
+              }
+              return warnings;
+            });
   }
 
   private Future<List<Column>> columns(StationKey station, TimeRange range) {

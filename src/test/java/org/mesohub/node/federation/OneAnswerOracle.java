@@ -180,12 +180,15 @@ final class OneAnswerOracle {
         .toList();
   }
 
-  /** A held value is reviewed at the time when it was sent. */
+  /**
+   * A held value is reviewed at the time when it was sent. A report in a period that is flagged as
+   * bad lacks it, and later reports have it again.
+   */
   private List<Value> reviewed() {
     var values = new ArrayList<Value>();
     for (Instant report : station.reports) {
       Map.Entry<Instant, Sent> last = station.sent(variable).floorEntry(report);
-      if (last != null && (station.holds || last.getKey().equals(report))) {
+      if (last != null && (last.getKey().equals(report) || (station.holds && !isBad(report)))) {
         Instant next = Objects.requireNonNullElse(station.reports.higher(report), Instant.MAX);
         Instant end = Collections.min(List.of(next, report.plus(HOUR)));
 
@@ -194,6 +197,15 @@ final class OneAnswerOracle {
       }
     }
     return values;
+  }
+
+  private boolean isBad(Instant time) {
+    return station.rules.stream()
+        .filter(rule -> rule.effect == Effect.BAD || rule.effect == Effect.GOOD)
+        .filter(rule -> rule.covers(variable, time))
+        .reduce((earlier, later) -> later)
+        .filter(rule -> rule.effect == Effect.BAD)
+        .isPresent();
   }
 
   private Optional<Double> review(Instant time, Sent sent) {

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.mesohub.node.NodeFixture;
+import org.mesohub.node.federation.Organisations;
 
 /** A sender reports only changes. It is 2 °C all day, except for 45 minutes from noon. */
 class HeldInterfacesIT {
@@ -279,6 +280,73 @@ class HeldInterfacesIT {
             "2024-07-01T12:45:00Z,2.0,air_temperature:bad", "2024-07-01T13:00:00Z,NaN,");
     assertThat(client.table("flagged", "air_temperature&time=2024-07-01T20:00Z&.qc=mark"))
         .containsExactly("NaN,");
+  }
+
+  /** The temperature is sent once, and the humidity in every hour of three days. */
+  private static String deadSensor() {
+    var lines = new StringBuilder(line("outdoor_temperature", 31, 0));
+    for (int hour = 0; hour < 72; hour++) {
+      lines.append(line("outdoor_humidity", 60 + hour % 2, 60L * hour));
+    }
+    return lines.toString();
+  }
+
+  @Test
+  void the_flags_of_every_cluster_apply_to_held_values(@TempDir Path own) throws Exception {
+    try (var all = new Organisations(own)) {
+      var owner = new NodeClient(all.start("owner").port());
+      var peer = new NodeClient(all.start("peer").port());
+      all.run("owner", "answers set --network dead air_temperature[Cel]=outdoor_temperature");
+      Path lines = Files.writeString(own.resolve("dead.lp"), deadSensor());
+      owner.mesohub("put", lines.toString(), "--network", "dead");
+      String flag = "flag -s dead/HOUSE -v temp --zone UTC --reason test --as bad --from ";
+      var flagged = all.attempt("owner", (flag + "2024-07-02 --to 2024-07-03").split(" "));
+      assertThat(flagged.code()).isZero();
+      assertThat(flagged.out() + flagged.err()).doesNotContain("no values");
+
+      all.add("peer", "owner");
+      all.awaitCurrent("peer", "owner");
+      String count = "/stats.csv?station=dead/HOUSE&var=temp&every=all&stat=count";
+      String noon = "air_temperature&time=2024-07-02T12:00Z";
+      NodeFixture.eventually(
+          "the held values",
+          () ->
+              assertThat(peer.table("dead", AT_TEN)).containsExactly("2024-07-01T10:00:00Z,31.0"));
+      assertThat(peer.table("dead", noon)).containsExactly("NaN");
+      assertThat(peer.get(count)).contains(",48");
+
+      all.run("peer", flag + "2024-07-03T06:00");
+      assertThat(peer.table("dead", noon.replace("07-02", "07-03"))).containsExactly("NaN");
+      assertThat(peer.get(count)).contains(",30");
+      assertThat(all.run("peer", "latest -s dead/HOUSE -v temp")).contains("2024-07-03T05:00");
+    }
+  }
+
+  @Test
+  void a_report_in_a_period_that_is_flagged_as_bad_has_no_held_value() throws IOException {
+    answer("dead");
+    put("dead", deadSensor());
+    String noon = "air_temperature,relative_humidity&time=2024-07-02T12:00Z";
+    assertThat(client.table("dead", noon)).containsExactly("31.0,60.0");
+
+    String flag = "flag -s dead/HOUSE -v temp --zone UTC --reason test --as ";
+    client.mesohub((flag + "bad --from 2024-07-02 --to 2024-07-03").split(" "));
+    assertThat(client.table("dead", noon)).containsExactly("NaN,60.0");
+    assertThat(client.table("dead", noon + "&.units=english")).containsExactly("NaN,60.0");
+    assertThat(client.table("dead", noon.replace("07-02", "07-03"))).containsExactly("31.0,60.0");
+    for (String quality : List.of("remove", "keep")) {
+      assertThat(statistic("count", "network=dead&var=temp&every=all&qc=" + quality))
+          .containsExactly(48.0);
+    }
+    assertThat(statistic("mean", "network=dead&var=temp&every=day")).containsExactly(31.0, 31.0);
+
+    client.mesohub((flag + "bad --from 2024-07-03T06:00").split(" "));
+    String latest = "station,time,air_temperature&orderByMax(\"station,time\")";
+    assertThat(client.table("dead", latest)).containsExactly("HOUSE,2024-07-03T05:00:00Z,31.0");
+    assertThat(values("latest -s dead/HOUSE -v temp")).containsExactly("31");
+
+    client.mesohub((flag + "good --from 2024-07-02T12:00 --to 2024-07-02T13:00").split(" "));
+    assertThat(client.table("dead", noon)).containsExactly("31.0,60.0");
   }
 
   @Test

@@ -20,6 +20,8 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.VariableDictionary;
+import org.mesohub.observation.rules.Rules;
+import org.mesohub.observation.station.Change.Grade;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
@@ -72,7 +74,11 @@ public final class HeldValues {
       boolean hasFailed =
           ValueMark.parse(marks.getOrDefault(Quality.FAILED_CHECKS, "")).stream()
               .anyMatch(ValueMark::isFailed);
-      return hasFailed || !cells.isPresent(row) ? new Cell(cells, -1, Map.of()) : this;
+      return hasFailed || !cells.isPresent(row) ? missing() : this;
+    }
+
+    Cell missing() {
+      return new Cell(cells, -1, Map.of());
     }
 
     Column column() {
@@ -108,7 +114,7 @@ public final class HeldValues {
     Report(Station station, long startMicros, long readEndMicros) {
       this.held = station.names + " " + readEndMicros;
       this.endMicros = startMicros + REPORT_MICROS;
-      station.last.values().forEach(cell -> cells.put(cell.column(), cell));
+      station.heldAt(startMicros).forEach(cell -> cells.put(cell.column(), cell));
     }
 
     /** Writes its cell of a column. */
@@ -135,6 +141,8 @@ public final class HeldValues {
   }
 
   private static final class Station {
+    final StationKey key;
+    final Rules flags;
     final Set<Column> quantities;
     final String names;
     final Map<Column, Cell> last = new HashMap<>();
@@ -142,10 +150,26 @@ public final class HeldValues {
     /** The time of the last row that a report has taken. */
     long takenMicros = Long.MIN_VALUE;
 
-    Station(Set<Column> columns) {
+    /** The time of the last row before the read. */
+    long earlierMicros = Long.MIN_VALUE;
+
+    Station(StationKey key, Set<Column> columns, Rules flags) {
+      this.key = key;
+      this.flags = flags;
       this.quantities = columns.stream().map(HeldValues::quantity).collect(Collectors.toSet());
       this.names =
           columns.stream().map(VariableNames::of).sorted().collect(Collectors.joining(" "));
+    }
+
+    /** The last values as a report has them: missing if its time is flagged as bad. */
+    Stream<Cell> heldAt(long micros) {
+      var coverage = flags.cover(key, new long[] {micros});
+      return last.values().stream()
+          .map(
+              cell -> {
+                @Nullable Grade[] grades = coverage.grades(cell.column());
+                return grades != null && grades[0] == Grade.BAD ? cell.missing() : cell;
+              });
     }
 
     /** Adds a row to a report, unless it is too late or repeats one of its quantities. */
@@ -186,9 +210,10 @@ public final class HeldValues {
 
   /**
    * @param held by station, the columns whose values hold
+   * @param flags a report in a period that they flag as bad has no held value
    */
-  public HeldValues(Map<StationKey, Set<Column>> held) {
-    held.forEach((key, columns) -> stations.put(key, new Station(columns)));
+  public HeldValues(Map<StationKey, Set<Column>> held, Rules flags) {
+    held.forEach((key, columns) -> stations.put(key, new Station(key, columns, flags)));
   }
 
   /**
@@ -250,10 +275,10 @@ public final class HeldValues {
 
   /** A copy for one read, with the values that hold so far. */
   public HeldValues copy() {
-    var copy = new HeldValues(Map.of());
+    var copy = new HeldValues(Map.of(), Rules.NONE);
     stations.forEach(
         (key, station) -> {
-          var same = new Station(station.quantities);
+          var same = new Station(key, station.quantities, station.flags);
           same.last.putAll(station.last);
           copy.stations.put(key, same);
         });
@@ -264,9 +289,12 @@ public final class HeldValues {
   public void begin(ObservationBatch earlier) {
     for (int row = 0; row < earlier.rows(); row++) {
       Station station = stations.get(earlier.stationAt(row));
-      for (ColumnVector cells : station == null ? List.<ColumnVector>of() : earlier.columns()) {
-        if (station != null
-            && cells.states()[row] != CellState.ABSENT
+      if (station == null) {
+        continue;
+      }
+      station.earlierMicros = earlier.timeMicros()[row];
+      for (ColumnVector cells : earlier.columns()) {
+        if (cells.states()[row] != CellState.ABSENT
             && station.quantities.contains(quantity(cells.column()))) {
           station.last.put(quantity(cells.column()), Cell.of(earlier, cells, row).held());
         }
@@ -288,11 +316,13 @@ public final class HeldValues {
     return lacking;
   }
 
-  /** The stations whose last values have all failed or are missing. */
+  /** The stations whose last report before the read has none of the values that hold. */
   public Set<StationKey> emptied() {
     return stations.entrySet().stream()
         .filter(one -> !one.getValue().last.isEmpty())
-        .filter(one -> one.getValue().last.values().stream().allMatch(cell -> cell.row < 0))
+        .filter(
+            one ->
+                one.getValue().heldAt(one.getValue().earlierMicros).allMatch(cell -> cell.row < 0))
         .map(Map.Entry::getKey)
         .collect(Collectors.toSet());
   }
@@ -300,7 +330,11 @@ public final class HeldValues {
   /** Takes the values that a search for the {@link #lacking} ones has found. */
   public void addAll(HeldValues found) {
     found.stations.forEach(
-        (key, station) -> Objects.requireNonNull(stations.get(key)).last.putAll(station.last));
+        (key, station) -> {
+          Station own = Objects.requireNonNull(stations.get(key));
+          own.last.putAll(station.last);
+          own.earlierMicros = Math.max(own.earlierMicros, station.earlierMicros);
+        });
   }
 
   /** A text that changes with the values that hold. */
