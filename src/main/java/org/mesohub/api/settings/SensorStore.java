@@ -382,6 +382,32 @@ public final class SensorStore implements SensorRecords {
   /** Adds what a curator says. */
   public void set(RecordedTable table, Said said) {
     update(table, latest -> with(latest, said));
+    if (!said.putId.isEmpty()) {
+      unrecorded(movedHeld(table, said)).forEach(this::hold);
+    }
+  }
+
+  /** The new columns of held values that a correction names by their field or by their column. */
+  private List<HeldField> movedHeld(RecordedTable table, Said said) {
+    String network = network(table);
+    List<HeldField> moved = new ArrayList<>();
+    for (RecordedTable field : of(network, fields.get())) {
+      for (StoredSensors.Held held : field.stored().getHeldList()) {
+        StationKey station = present(network, held.getStation());
+        for (SensorRecord sensor : said.sensors) {
+          Column column = sensor.column();
+          boolean isNamed =
+              field.id().equals(table.id())
+                  || held.getColumn().equals(SensorCodec.label(sensor.former()));
+          if (column != null
+              && isNamed
+              && (said.station.isEmpty() || said.station.equals(station.station()))) {
+            moved.add(new HeldField(station, field.answer().getHeadings(0), column));
+          }
+        }
+      }
+    }
+    return moved;
   }
 
   /** Refuses what {@link #set} would refuse. */

@@ -424,6 +424,19 @@ class HeldInterfacesIT {
   }
 
   @Test
+  void values_hold_in_the_column_to_which_a_correction_moves_them() throws IOException {
+    put("moved", deadSensor());
+    client.mesohub(
+        "sensors", "set", "moved/HOUSE", "outdoor_temperature=air_temperature[Cel]", "--apply");
+    assertThat(client.table("moved", AT_TEN)).containsExactly("2024-07-01T10:00:00Z,31.0");
+    assertThat(values("latest -s moved/HOUSE -v temp")).containsExactly("31");
+
+    client.mesohub(
+        "sensors", "set", "moved/HOUSE", "air_temperature=dew_point_temperature[Cel]", "--apply");
+    assertThat(values("latest -s moved/HOUSE -v dew_point")).containsExactly("31");
+  }
+
+  @Test
   void an_alert_tests_the_values_that_hold() throws IOException {
     answer("cold");
     long now = (Instant.now().getEpochSecond() - MIDNIGHT) / 60;
