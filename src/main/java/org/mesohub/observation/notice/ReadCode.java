@@ -99,6 +99,10 @@ public enum ReadCode implements Code {
       ERROR,
       "cluster {cluster} did not list its stations, so their former ids are unknown",
       Remedy.everywhere("try again, or list without naming stations")),
+  STATION_UNAVAILABLE(
+      ERROR,
+      "cluster {clusters} did not respond, and may have the station {station}",
+      Remedy.everywhere("try again later")),
   WORKBOOK_INCOMPLETE(
       ERROR,
       "cluster {cluster} did not respond in full, so the workbook would be incomplete",

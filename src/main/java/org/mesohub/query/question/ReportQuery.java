@@ -22,7 +22,6 @@ import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.ReadCode;
-import org.mesohub.observation.notice.Severity;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.NetworkDescription;
 import org.mesohub.query.context.Notices;
@@ -63,7 +62,7 @@ final class ReportQuery implements ReportAnswer {
   }
 
   /**
-   * Throws NOT_FOUND if the station is unknown.
+   * Throws NOT_FOUND if the station is unknown, or UNAVAILABLE if a failed peer may have it.
    *
    * @param listed the stations of {@link ReportRequest#selection}
    */
@@ -74,10 +73,10 @@ final class ReportQuery implements ReportAnswer {
       NetworkDescriptions networks,
       Supplier<Workspace> workspaces) {
     List<String> failed = context.notices().failures().stream().map(PeerOutcome::cluster).toList();
-    if (listed.isEmpty() && !failed.isEmpty()) {
+    if (!failed.isEmpty() && listed.stream().noneMatch(one -> one.rows() > 0)) {
       throw new ApiException(
-          ApiException.Reason.NOT_FOUND,
-          ReadCode.UNCONFIRMED_NAME.of(request.station(), failed).as(Severity.ERROR));
+          ApiException.Reason.UNAVAILABLE,
+          ReadCode.STATION_UNAVAILABLE.of(failed, request.station()));
     }
     NetworkView view = context.view();
     ReportStation site = found(() -> station(request, listed));

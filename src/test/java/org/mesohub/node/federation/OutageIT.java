@@ -221,6 +221,17 @@ class OutageIT {
     assertThat(output.err()).doesNotContainPattern("\\b(lab|mine)\\b");
   }
 
+  @ParameterizedTest
+  @Order(1)
+  @ValueSource(strings = {"valley/ROOF", "NOPE"})
+  void a_report_names_the_peer_that_may_have_its_station(String station) {
+    var output = all.attempt("hub", "report", "-s", station, "--month", "2024-05");
+    assertThat(output.code()).as(output.err()).isEqualTo(3);
+    assertThat(output.err())
+        .containsPattern("cluster lab.* did not respond")
+        .doesNotContain("not found", "check the name");
+  }
+
   @Test
   @Order(1)
   void a_check_names_the_neighbours_that_it_lacks() {
