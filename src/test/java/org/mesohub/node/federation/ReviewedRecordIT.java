@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.vertx.core.json.JsonObject;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
@@ -59,11 +60,23 @@ class ReviewedRecordIT {
         "owner",
         "network,station,time,precipitation_gauge_total[mm]",
         "gauges,POT,2024-07-01T00:00Z,412");
+    var rain =
+        new ArrayList<>(
+            List.of("network,station,time,lwe_thickness_of_precipitation_amount[mm]/3600s"));
+    for (int hour = 1; hour <= 72; hour++) {
+      rain.add(
+          "wet,RAIN,%s,1"
+              .formatted(Instant.parse("2024-07-01T00:00:00Z").plusSeconds(3_600L * hour)));
+    }
+    all.put("owner", rain.toArray(String[]::new));
+    all.run("owner", "station set wet/RAIN --time-zone UTC --lat 50 --lon 0");
+    flag("wet/RAIN -v precipitation --from 2024-07-02 --to 2024-07-03");
+    flag("wet/RAIN -v precipitation --from 2024-07-03T05:30Z --to 2024-07-03T07:30Z");
     flag("hill/QC -v temp --from 2024-07-01T18:00Z --to 2024-07-01T19:00Z");
     flag("hill/LAST -v temp --from 2024-07-01T11:00Z");
     flag("home/HUT -v indoor_temperature --from 2024-07-01T00:00Z");
     all.run("owner", "station set hill/LAST --wigos 0-826-0-LAST");
-    all.partners("owner", "--share hill,home", "reader", "");
+    all.partners("owner", "--share hill,home,wet", "reader", "");
   }
 
   private static void flag(String what) {
@@ -169,6 +182,44 @@ class ReviewedRecordIT {
     assertThat(column(all.run("owner", stats + " --raw"), "max")).isEqualTo("75");
     assertThat(column(all.run("owner", stats + " --raw --qc remove"), "max")).isEqualTo("40");
     assertThat(column(http.get(url + "&raw").expect(200).text(), "max")).isEqualTo("75");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "owner, wet, 2024-07-01, 2024-07-02, 0",
+    "owner, wet, 2024-07-01, 2024-07-03, 24",
+    "owner, wet, 2024-07-02, 2024-07-03, 24",
+    "owner, wet, 2024-07-03, 2024-07-04, 3",
+    "reader, wet@owner, 2024-07-01, 2024-07-04, 27"
+  })
+  void aTotalCountsTheReportsThatFlagsLeaveOut(
+      String at, String network, String from, String to, int count) {
+    String stats =
+        "stats -s %s/RAIN -v precipitation --from %s --to %s".formatted(network, from, to);
+
+    assertThat(
+            all.attempt(at, stats.split(" "))
+                .err()
+                .lines()
+                .filter(line -> line.contains("removed")))
+        .hasSize(count == 0 ? 0 : 1)
+        .allMatch(line -> line.contains("removed " + count + " values;"));
+  }
+
+  @Test
+  void otherInterfacesCountFlaggedRain() {
+    assertThat(
+            http.get(
+                    "/v2/stations/precip?stid=RAIN&start=202407010000&end=202407030000&pmode=totals")
+                .expect(200)
+                .text())
+        .contains("\"TOTAL_OBSERVATIONS_FLAGGED\":24,");
+    assertThat(
+            http.get(
+                    "/edr/collections/insitu-observations-wet/locations/RAIN?datetime=2024-07-01T01:00:00Z/2024-07-03T00:00:00Z")
+                .expect(200)
+                .text())
+        .contains("mesohub_removed_values\":\"24\"");
   }
 
   @Test

@@ -135,6 +135,11 @@ public final class AmountInput implements StorableInput {
     return impossible;
   }
 
+  /** Counts a report that a flag leaves out. */
+  void countRemoved() {
+    removed++;
+  }
+
   /** False if it {@link #removes} no amount of a run. */
   boolean mayRemove(Column kind, RegularRun run) {
     for (int i = run.from(); kind.intervalSeconds() == 0 && i < run.to(); i++) {

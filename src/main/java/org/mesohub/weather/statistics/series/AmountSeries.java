@@ -97,19 +97,31 @@ public final class AmountSeries implements Series {
     }
 
     void report(long rowTime, long time, double millimetres, String rules) {
-      if (time > lastTime && gauge.add(rowTime, time, millimetres, rules)) {
+      if (time <= lastTime) {
+        return;
+      }
+      if (!gauge.add(rowTime, time, millimetres, rules)) {
+        countFlagged(time);
+        return;
+      }
+      noteDays(time, time);
+      lastTime = time;
+      if (isOfBadDay(time - interval, time)) {
+        countFlagged(time);
+        return;
+      }
+      if (reported != null && interval > 0) {
+        reported.accept(new Amount(time - interval, time, millimetres, kind, null));
+      }
+      if (maxima != null) {
+        maxima.add(time, millimetres);
+      }
+    }
 
-        noteDays(time, time);
-        lastTime = time;
-        if (isOfBadDay(time - interval, time)) {
-          return;
-        }
-        if (reported != null && interval > 0) {
-          reported.accept(new Amount(time - interval, time, millimetres, kind, null));
-        }
-        if (maxima != null) {
-          maxima.add(time, millimetres);
-        }
+    /** The rows of a total keep such reports, so no mark in them counts it. */
+    private void countFlagged(long time) {
+      if (periods.range().contains(instant(time - interval, time))) {
+        input.countRemoved();
       }
     }
 
@@ -172,8 +184,12 @@ public final class AmountSeries implements Series {
       if (!hasRules || IntervalExtremes.coversDay(kinds.get(kind))) {
         return false;
       }
-      long instant = Reports.instant(kinds.get(kind), start == end ? start - 1 : start, end);
+      long instant = instant(start, end);
       return gauge.rules().hasBadDay(instant, instant);
+    }
+
+    private long instant(long start, long end) {
+      return Reports.instant(kinds.get(kind), start == end ? start - 1 : start, end);
     }
 
     private void add(long start, long end, double millimetres, boolean rolls) {

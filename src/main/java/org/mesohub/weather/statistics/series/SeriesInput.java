@@ -54,7 +54,7 @@ public interface SeriesInput {
     return false;
   }
 
-  /** The amounts without a stated interval that it left out because they are impossible. */
+  /** The flagged reports and impossible amounts that it left out, although its rows have them. */
   default long removed() {
     return 0;
   }
