@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 public final class StatsCommand implements Callable<Integer>, RefusesOptions {
   private static final String NO_PERIOD =
       "no period has enough values, or periods are shorter than the reported amounts; try a longer"
-          + " --every, a lower --min-coverage or --qc keep";
+          + " --every, a lower --min-coverage, or --raw to use flagged and failed values too";
 
   @Mixin StatsRead call;
 

@@ -223,6 +223,16 @@ class ReviewedRecordIT {
   }
 
   @Test
+  void theAdviceForAFlaggedDayRestoresItsValues() {
+    String stats = "stats -s wet/RAIN -v precipitation --from 2024-07-02 --to 2024-07-03 -f csv";
+
+    assertThat(all.attempt("owner", stats.split(" ")).err())
+        .containsPattern("no period has enough values.*--raw")
+        .doesNotContain("--qc keep");
+    assertThat(column(all.run("owner", stats + " --raw"), "sum")).isEqualTo("24");
+  }
+
+  @Test
   void aChartLeavesOutWhatTheSourceRejects() {
     String url = "/pages/series?station=hill/QC&from=2024-07-01&to=2024-07-02&var=temperature";
 
