@@ -171,6 +171,19 @@ class PublishingIT {
   }
 
   @Test
+  void a_visitor_gets_flags_without_private_reasons_and_authors() throws IOException {
+    var visitor = new Client(node.port(), "");
+
+    assertThat(visitor.ok("flag --list --network uni"))
+        .contains("frozen", "OLD")
+        .doesNotContain("earlier", "elsewhere", "ops");
+    visitor.ok("export --package --network uni " + folder);
+    assertThat(String.join("\n", rows("flags.csv")))
+        .contains("frozen", "uni,OLD,wind_speed")
+        .doesNotContain("earlier", "elsewhere", "ops");
+  }
+
+  @Test
   void the_same_commit_gives_the_same_bytes_after_later_commits() throws IOException {
     String row = "later,A,2024-05-01T12:00:00Z,";
     ops.ok("put - --source first", HEADING + row + "1,2\nlater,A,2024-06-01T12:00:00Z,3,4");
