@@ -285,7 +285,11 @@ final class Load {
     try {
       List<QueryResponse> answer =
           latest
-              ? node.latest(LatestRequest.newBuilder().setSelection(rows.selection(keys)).build())
+              ? node.latest(
+                  LatestRequest.newBuilder()
+                      .setQuality(Quality.QUALITY_KEEP)
+                      .setSelection(rows.selection(keys))
+                      .build())
               : node.query(
                   QueryRequest.newBuilder()
                       .setQuality(Quality.QUALITY_KEEP)
