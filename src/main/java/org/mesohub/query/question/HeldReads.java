@@ -50,7 +50,6 @@ import org.mesohub.storage.scan.derived.Derivation;
 import org.mesohub.storage.scan.derived.HeldMean;
 import org.mesohub.storage.scan.derived.HeldValues;
 import org.mesohub.storage.scan.derived.ReportFilter;
-import org.mesohub.storage.scan.result.Review;
 import org.mesohub.weather.statistics.Subject;
 import org.mesohub.weather.statistics.precipitation.Reports;
 
@@ -169,7 +168,8 @@ final class HeldReads {
 
   /** The flags of all clusters that count for a query. A scan applies them only to stored cells. */
   private static Future<Rules> flags(ReadContext context, Query query) {
-    if (query.quality() == Quality.KEEP && !query.rules().removesBad()) {
+    if (query.rules() == RuleMode.RAW
+        || (query.quality() == Quality.KEEP && !query.rules().removesBad())) {
       return Future.succeededFuture(Rules.NONE);
     }
     return context
@@ -183,7 +183,10 @@ final class HeldReads {
                           var all = new ArrayList<>(ofPeers);
                           all.addAll(own);
                           all.removeIf(flag -> !query.selection().covers(flag.station()));
-                          return Review.of(query, Rules.of(new Ledger(all))).rules();
+                          Rules flags =
+                              Rules.of(new Ledger(all))
+                                  .select(query.selection().range(), List.of(), Set.of());
+                          return query.rules() == RuleMode.FOR_TOTALS ? flags.forTotals() : flags;
                         }));
   }
 
