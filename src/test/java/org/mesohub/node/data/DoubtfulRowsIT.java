@@ -35,7 +35,7 @@ class DoubtfulRowsIT {
           .isEqualTo(
               """
               network,station,variable,check,from,to,rows,value,next,expected,neighbours,evidence,event,text
-              8,ROOF,air_temperature[Cel],range,2018-03-17T11:30:00Z,2018-03-17T11:30:00Z,1,260.0,,60.0,,260.0 °C is 200.0 °C above what is possible (60.0 °C),1,Impossible temperature on Sat 17 Mar 2018 11:30 UTC (260.0 °C)
+              8,ROOF,air_temperature[Cel],range,2018-03-17T11:30:00Z,2018-03-17T11:30:00Z,1,260.0,,60.0,,260.0 °C is 200.0 °C above what is possible (60.0 °C),1,Impossible temperature on Sat 17 Mar 2018 04:30 -07:00 (260.0 °C)
               """);
       assertThat(mesohub(node, "stations", "--moves"))
           .isEqualTo(

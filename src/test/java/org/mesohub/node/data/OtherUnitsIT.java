@@ -122,9 +122,10 @@ class OtherUnitsIT {
     assertThat(Double.isNaN(left)).isEqualTo(!isGood);
     assertThat(mesohub(node, "get", "--var", "TMPF", "--qc", "keep").lines().toList().get(1) + ",")
         .startsWith("default,WBB,2018-03-16T22:50:00Z," + fahrenheit + ",");
-    assertThat(last(get(node, "/erddap/tabledap/observations.csv0?time,air_temperature")))
-        .isEqualTo(celsius);
-    assertThat(get(node, "/v2/stations/latest?stid=wbb&vars=air_temp"))
+    String table = "/erddap/tabledap/observations.csv0?time,air_temperature";
+    assertThat(Double.isNaN(last(get(node, table)))).isEqualTo(!isGood);
+    assertThat(last(get(node, table + "&.qc=keep"))).isEqualTo(celsius);
+    assertThat(get(node, "/v2/stations/latest?stid=wbb&vars=air_temp&qc=off"))
         .contains("\"value\":" + celsius + ",");
     JsonObject series =
         new JsonObject(get(node, "/pages/series?station=default/WBB&to=2018-03-17&qc=mark"));

@@ -24,7 +24,10 @@ import org.mesohub.cli.Console;
 import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.PutResponse;
 
-/** What a node writes gives the same output in an empty node, and changes nothing in its own. */
+/**
+ * What a node writes without removing values gives the same output in an empty node, and changes
+ * nothing in its own.
+ */
 class RoundTripIT {
   private static final String RICH =
       """
@@ -69,7 +72,8 @@ class RoundTripIT {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"get -f json", "get -f ndjson", "get -f json --qc mark"})
+  @ValueSource(
+      strings = {"get -f json --qc keep", "get -f ndjson --qc keep", "get -f json --qc mark"})
   void json_keeps_everything(String command) throws IOException {
     roundTrip(RICH + UNUSUAL + NULL_WORD, command);
   }
@@ -77,7 +81,7 @@ class RoundTripIT {
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "get -f csv",
+        "get -f csv --qc keep",
         "get -f csv --qc mark",
         "csv",
         "csvp",
@@ -120,7 +124,8 @@ class RoundTripIT {
 
       copy.put(export(origin, "get -f json --history").getBytes(UTF_8));
 
-      assertThat(export(copy, "get -f json")).isEqualTo(export(origin, "get -f json"));
+      assertThat(export(copy, "get -f json --qc keep"))
+          .isEqualTo(export(origin, "get -f json --qc keep"));
     }
   }
 
@@ -155,7 +160,7 @@ class RoundTripIT {
   private void roundTrip(String rows, String format) throws IOException {
     NodeFixture origin = origins.computeIfAbsent(rows, RoundTripIT::origin);
     try (var copy = new NodeFixture(folder)) {
-      String stored = export(origin, "get -f json");
+      String stored = export(origin, "get -f json --qc keep");
       String output = export(origin, format);
 
       PutResponse copied = copy.put(output.getBytes(UTF_8));
@@ -166,7 +171,7 @@ class RoundTripIT {
       assertThat(export(copy, format)).isEqualTo(output);
       assertThat(again.getCorrected()).isZero();
       assertThat(again.getUnchanged()).isEqualTo(count(rows));
-      assertThat(export(origin, "get -f json")).isEqualTo(stored);
+      assertThat(export(origin, "get -f json --qc keep")).isEqualTo(stored);
     }
   }
 
@@ -185,7 +190,8 @@ class RoundTripIT {
     String address = "127.0.0.1:" + node.port();
     if (!format.startsWith("get ")) {
       // HttpClient of Java 17 cannot read trailers.
-      var url = URI.create("http://" + address + "/erddap/tabledap/observations." + format);
+      String query = format.contains("?") ? "&.qc=keep" : "?&.qc=keep";
+      var url = URI.create("http://" + address + "/erddap/tabledap/observations." + format + query);
       try (InputStream in = url.toURL().openStream()) {
         return new String(in.readAllBytes(), UTF_8);
       }
