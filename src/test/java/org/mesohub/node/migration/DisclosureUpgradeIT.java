@@ -63,11 +63,14 @@ class DisclosureUpgradeIT {
           () -> assertThat(visitor.ok("get --network=school")).contains("0.77", "21.37"));
 
       assertThat(visitor.ok("get --network=home")).contains("0.77").doesNotContain("21.37");
-      assertThat(ops.ok("status"))
-          .contains(
-              "network farm withholds from visitors and partners: indoor sensors: indoor_temperature;",
-              "network home withholds from visitors and partners: attributes: phone; notes;")
-          .doesNotContain("network school", "network vault");
+      eventually(
+          "the choices of every network",
+          () ->
+              assertThat(ops.ok("status"))
+                  .contains(
+                      "network farm withholds from visitors and partners: indoor sensors: indoor_temperature;",
+                      "network home withholds from visitors and partners: attributes: phone; notes;")
+                  .doesNotContain("network school", "network vault"));
       assertThat(ops.ok("access show farm")).contains("values: air_temperature, pond");
       assertThat(ops.ok("access show vault")).contains("columns of unknown meaning: pond");
       assertThat(ops.ok("status")).contains("network home").doesNotContain("network farm");
