@@ -118,7 +118,8 @@ class ReleasedPartnerIT {
 
   private static void awaitRows(Site at, String network, String scope, Site owner, int days)
       throws InterruptedException {
-    String command = "get -f csv -v air_temperature -n %s --scope %s".formatted(network, scope);
+    String command =
+        "get -f csv --qc keep -v air_temperature -n %s --scope %s".formatted(network, scope);
     eventually(
         command + " at " + at.name,
         () ->
@@ -169,7 +170,7 @@ class ReleasedPartnerIT {
 
   /** What an administrator reads of a network. */
   private static String everything(Site at, String network) {
-    return Stream.of("get -f csv -n %s", "stations -f json -n %s", "station show %s/A")
+    return Stream.of("get -f csv --qc keep -n %s", "stations -f json -n %s", "station show %s/A")
         .map(command -> at.run(command.formatted(network)))
         .collect(Collectors.joining());
   }
