@@ -132,7 +132,7 @@ final class DisclosedResult extends ForwardingResult {
     return header;
   }
 
-  /** A peer's count does not name its columns, so it is told only if nothing was withheld. */
+  /** A peer's count does not name its columns, so it is omitted if any value is withheld. */
   @Override
   public long removedAtPeers() {
     boolean isWhole =

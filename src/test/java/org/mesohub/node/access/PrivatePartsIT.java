@@ -130,7 +130,7 @@ class PrivatePartsIT {
     assertThat(found).containsExactlyInAnyOrderElementsOf(PrivateParts.all());
   }
 
-  /** The search would pass in vain if it could not read the compressed results of questions. */
+  /** Shows that the search for private values can read the compressed results of questions. */
   @Test
   @Order(1)
   void each_function_of_a_table_gives_an_administrator_a_withheld_number() throws Exception {

@@ -170,7 +170,7 @@ class LocalDatesIT {
     assertThat(cli.ok("get --count -s cut/A --zone station" + SECOND).strip()).isEqualTo("0");
   }
 
-  /** Two days of a rain of 6 mm in every third hour, without the hours of one gap. */
+  /** Puts 48 hours with 6 mm of rain in every third, omitting four hours from {@code gap} on. */
   private static void putGauge(
       String network, String station, String column, int step, int offset, int gap) {
     var rows = new StringBuilder("station,time," + column + "\n");
