@@ -58,7 +58,17 @@ final class DerivedReads {
       ReadContext context, Query query, TimeRange periods, List<Derived> derived) {
     return prepare(
         context,
-        (input, last) -> HeldReads.prepare(context, input, last, periods),
+        new Rows() {
+          @Override
+          public Future<PreparedRead> prepare(Query input, boolean last) {
+            return HeldReads.prepare(context, input, last, periods);
+          }
+
+          @Override
+          public boolean keepsUnits() {
+            return true;
+          }
+        },
         query,
         false,
         derived);
@@ -67,6 +77,11 @@ final class DerivedReads {
   /** Prepares the read of the rows from which variables are derived. */
   private interface Rows {
     Future<PreparedRead> prepare(Query query, boolean latest);
+
+    /** Whether each row has its derived values in the units of its own inputs. */
+    default boolean keepsUnits() {
+      return false;
+    }
   }
 
   private static Future<PreparedRead> prepare(
@@ -161,7 +176,9 @@ final class DerivedReads {
                       new DependentRead(
                           rows,
                           variant,
-                          header -> new Derivation(query, derived, header, elevations)));
+                          header ->
+                              new Derivation(
+                                  query, derived, header, elevations, source.keepsUnits())));
         });
   }
 

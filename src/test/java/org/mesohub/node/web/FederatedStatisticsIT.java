@@ -306,7 +306,7 @@ class FederatedStatisticsIT {
 
     edit(here, "station set f/F2 --time-zone Asia/Tokyo --elevation 3000");
     assertThat(isComputedByPeers("station=F2&zone=station,UTC&" + SPRING)).isFalse();
-    assertThat(isComputedByPeers("station=F2&var=wet_bulb_temperature&units=english")).isFalse();
+    assertThat(isComputedByPeers("station=F2&var=wet_bulb_temperature")).isFalse();
   }
 
   @Test

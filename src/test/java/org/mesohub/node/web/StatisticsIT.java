@@ -104,6 +104,18 @@ class StatisticsIT {
   }
 
   @Test
+  void eachStationHasItsDerivedStatisticsInItsOwnUnit() {
+    node.put("network,station,time,TMPF,RELH\nmixed,F,2005-01-03T12:00Z,68,50\n".getBytes(UTF_8));
+    node.put(
+        "network,station,time,air_temperature[Cel],RELH\nmixed,C,2005-01-03T12:00Z,20,50\n"
+            .getBytes(UTF_8));
+    assertThat(client.get("/stats.csv?network=mixed&var=dew_point&derive&stat=mean"))
+        .contains(
+            "C,2005-01-03,dew_point_temperature,Cel,9.27,",
+            "F,2005-01-03,dew_point_temperature,[degF],48.69,");
+  }
+
+  @Test
   void observedValuesWinAndDerivedOnesAreMarked() {
     node.put(
         """

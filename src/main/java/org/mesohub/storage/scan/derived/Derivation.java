@@ -52,6 +52,7 @@ public final class Derivation {
   private final List<Input> inputs;
   private final Channels inputCells;
   private final Channels observedCells;
+  private final List<Output> outputs;
   private final List<Column> columns;
   private final RowPredicate predicate;
   private final @Nullable AdjustedMarks adjusted;
@@ -65,9 +66,29 @@ public final class Derivation {
   /** Per column, its position among those that are read followed by those that are derived. */
   private final int[] positions;
 
-  /** With elevations that may change over time. */
+  /**
+   * A column to fill.
+   *
+   * @param variable its position in {@link #derived}
+   * @param units null if it is filled in all rows
+   */
+  private record Output(int variable, Column column, @Nullable RowUnits units) {}
+
+  /** With one column for each derived variable. */
   public Derivation(
       Query query, List<Derived> derived, List<Column> header, Elevations elevations) {
+    this(query, derived, header, elevations, false);
+  }
+
+  /**
+   * @param inRowUnits whether a variable has a column for each of its {@link RowUnits}
+   */
+  public Derivation(
+      Query query,
+      List<Derived> derived,
+      List<Column> header,
+      Elevations elevations,
+      boolean inRowUnits) {
     query.variables().stream()
         .filter(name -> Derived.named(name).isEmpty() && readsAll(derived))
         .filter(name -> !name.equals(Quality.FAILED_CHECKS.variable()))
@@ -89,11 +110,19 @@ public final class Derivation {
                                 !unit.equals(input.unit())
                                     && Units.convertible(unit, input.unit())));
     UnitChoice units = UnitChoice.parse(query.units());
-    List<Column> targets = derived.stream().map(one -> target(one, header, units)).toList();
+    List<Column> single = derived.stream().map(one -> target(one, header, units)).toList();
+    this.outputs = outputs(derived, single, header, inRowUnits);
+    List<Column> targets = outputs.stream().map(Output::column).toList();
     this.observedCells = Channels.withPlainNames(header, targets);
     this.adjusted =
         header.contains(Quality.ADJUSTED)
-            ? new AdjustedMarks(header, inputs, inputCells, derived, targets, observedCells)
+            ? new AdjustedMarks(
+                header,
+                inputs,
+                inputCells,
+                derived,
+                single,
+                Channels.withPlainNames(header, single))
             : null;
     this.checked = query.quality() == Quality.REMOVE;
     List<Column> available =
@@ -124,6 +153,22 @@ public final class Derivation {
     this.positions = shown.stream().mapToInt(available::lastIndexOf).toArray();
     shown.add(MARKS);
     this.columns = List.copyOf(shown);
+  }
+
+  private static List<Output> outputs(
+      List<Derived> derived, List<Column> single, List<Column> header, boolean inRowUnits) {
+    var outputs = new ArrayList<Output>();
+    for (int i = 0; i < derived.size(); i++) {
+      var units = new RowUnits(derived.get(i), header);
+      if (inRowUnits && units.columns().size() > 1) {
+        for (Column column : units.columns()) {
+          outputs.add(new Output(i, column, units));
+        }
+      } else {
+        outputs.add(new Output(i, single.get(i), null));
+      }
+    }
+    return outputs;
   }
 
   /** Throws {@link InvalidQueryException} for a query that cannot derive these variables. */
@@ -261,15 +306,19 @@ public final class Derivation {
     int rows = batch.rows();
 
     List<ColumnVector> observed = observedCells.apply(batch).columns();
-    var outputs = new DerivedCells[derived.size()];
-    Arrays.setAll(outputs, i -> new DerivedCells(derived.get(i), observed.get(i), rows));
+    var vectors = new ArrayList<ColumnVector>();
     var filled = new int[rows];
     var adjustedCells = new ColumnBuilder(Quality.ADJUSTED, adjusted == null ? 1 : rows);
     // The marks of adjusted values need the inputs of every row.
     int[] open = adjusted == null ? unobserved(observed, rows) : IntStream.range(0, rows).toArray();
     var air = new Air(values(batch, open));
-    for (int i = 0; i < outputs.length; i++) {
-      outputs[i].fill(air, open, filled, 1 << i);
+    for (int i = 0; i < outputs.size(); i++) {
+      Output output = outputs.get(i);
+      var cells = new DerivedCells(derived.get(output.variable), observed.get(i), rows);
+      boolean[] own =
+          output.units == null ? null : output.units.rowsIn(output.column.unit(), batch);
+      cells.fill(air, open, own, filled, 1 << output.variable);
+      vectors.add(cells.vector(rows));
     }
     for (int row = 0; adjusted != null && row < rows; row++) {
       adjusted.write(batch, row, air.at(row), filled[row], adjustedCells);
@@ -278,7 +327,7 @@ public final class Derivation {
     if (adjusted != null) {
       available.set(adjusted.position, adjustedCells.vector(rows));
     }
-    Stream.of(outputs).forEach(output -> available.add(output.vector(rows)));
+    available.addAll(vectors);
     available.add(marks(filled));
     return batch.withColumns(available);
   }

@@ -40,9 +40,13 @@ final class DerivedCells {
    * Sets all cells, and a bit of {@code filled} in the rows in which they were derived.
    *
    * @param open the rows that {@code air} has, ascending; they include those without a value
+   * @param own by row, whether it has a cell in this column; null for all rows
    */
-  void fill(Air air, int[] open, int[] filled, int bit) {
+  void fill(Air air, int[] open, boolean @Nullable [] own, int[] filled, int bit) {
     for (int row = 0, at = 0; row < filled.length; row++) {
+      if (own != null && !own[row]) {
+        continue;
+      }
       if (observedStates[row] >= 0) {
         copy(row);
         continue;
