@@ -116,12 +116,12 @@ public record DisclosedNode(
 
   @Override
   public Future<AnswerStream> query(Query query) {
-    return reads().open(query, node::query);
+    return reads().open(query, false, node::query);
   }
 
   @Override
   public Future<AnswerStream> latest(Query query) {
-    return reads().open(query, node::latest);
+    return reads().open(query, true, node::latest);
   }
 
   @Override

@@ -9,6 +9,7 @@ import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +26,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.ReadCode;
 import org.mesohub.observation.station.Disclosure;
 import org.mesohub.observation.station.Disclosures;
+import org.mesohub.storage.scan.EmptiedRows;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.ScanHint;
@@ -94,10 +96,11 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
   }
 
   /** Opens a query that {@code read} would answer with all columns. */
-  public Future<AnswerStream> open(Query query, Function<Query, Future<AnswerStream>> read) {
+  public Future<AnswerStream> open(
+      Query query, boolean latest, Function<Query, Future<AnswerStream>> read) {
     return isWhole(query.selection())
         ? read.apply(query)
-        : plan(query).compose(plan -> filtered(plan, () -> read.apply(plan.query)));
+        : plan(query).compose(plan -> filtered(plan, latest, () -> read.apply(plan.query)));
   }
 
   Future<PreparedRead> prepare(Query query, boolean latest) {
@@ -107,10 +110,11 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
     return plan(query)
         .compose(
             plan ->
-                node.prepare(plan.query, latest).map(read -> filtered(plan, query.hint(), read)));
+                node.prepare(plan.query, latest)
+                    .map(read -> filtered(plan, latest, query.hint(), read)));
   }
 
-  private PreparedRead filtered(Plan plan, ScanHint asked, PreparedRead read) {
+  private PreparedRead filtered(Plan plan, boolean latest, ScanHint asked, PreparedRead read) {
     String variant =
         " disclosing "
             + HexFormat.of().formatHex(Sha256.of(disclosures + " " + plan.blank))
@@ -127,7 +131,7 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
 
       @Override
       public Future<AnswerStream> begin() {
-        return filtered(plan, read::begin);
+        return filtered(plan, latest, read::begin);
       }
     };
   }
@@ -240,20 +244,34 @@ public record DisclosedReads(NodeApi node, Disclosures disclosures, Predicate<St
                     .collect(Collectors.toSet()));
   }
 
-  private Future<AnswerStream> filtered(Plan plan, Supplier<Future<AnswerStream>> read) {
-
+  private Future<AnswerStream> filtered(
+      Plan plan, boolean latest, Supplier<Future<AnswerStream>> read) {
     return headed(plan.query)
         .compose(
-            headed ->
-                read.get()
-                    .map(
-                        all ->
-                            new DisclosedResult(
-                                all,
-                                disclosures,
-                                headed,
-                                plan.blank,
-                                plan.query.versions() != null)));
+            headed -> {
+              UnaryOperator<AnswerStream> disclose =
+                  all ->
+                      new DisclosedResult(
+                          all, disclosures, headed, plan.blank, plan.query.versions() != null);
+              return read.get()
+                  .compose(
+                      all ->
+                          latest && mayDependOnWithheld(plan.query, all.header().columns())
+                              ? new DisclosedLatest(node, disclosures, plan.query, disclose).of(all)
+                              : Future.succeededFuture(disclose.apply(all)));
+            });
+  }
+
+  /**
+   * Whether a withheld value may have decided which rows are the latest. A reader of versions
+   * chooses them itself, from what is disclosed.
+   */
+  private boolean mayDependOnWithheld(Query query, List<Column> columns) {
+    return query.quality() == Quality.REMOVE
+        && query.versions() == null
+        && withholdsAny(
+            query.selection(),
+            columns.stream().filter(EmptiedRows::isMeasured).map(Column::variable).toList());
   }
 
   /**

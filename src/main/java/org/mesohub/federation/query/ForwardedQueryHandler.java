@@ -98,7 +98,7 @@ public record ForwardedQueryHandler(
                 : order == Order.KEYS ? node.query(subquery) : node.latest(subquery);
     Disclosures disclosures = policies.now().disclosedAlong(ticket.path());
     Function<Query, Future<AnswerStream>> read =
-        subquery -> new DisclosedReads(node, disclosures).open(subquery, whole);
+        subquery -> new DisclosedReads(node, disclosures).open(subquery, relayed.latest(), whole);
     Future<AnswerStream> result =
         access.allowsAll()
                 || (forwards

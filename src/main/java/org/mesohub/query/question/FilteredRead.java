@@ -2,9 +2,13 @@ package org.mesohub.query.question;
 
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import java.util.HashSet;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.CountedResult;
@@ -12,7 +16,11 @@ import org.mesohub.api.ForwardingResult;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.ResultDrain;
+import org.mesohub.observation.CellState;
+import org.mesohub.observation.ObservationBatch;
+import org.mesohub.observation.StationKey;
 import org.mesohub.storage.scan.AnswerBatch;
+import org.mesohub.storage.scan.EmptiedRows;
 import org.mesohub.storage.scan.LatestFold;
 
 /**
@@ -23,9 +31,15 @@ import org.mesohub.storage.scan.LatestFold;
  *     {@code latest} and {@code limit}
  * @param limit 0 for none; does not apply to the latest rows
  * @param context whose workers encode the latest rows
+ * @param holding the stations at which a missing cell may stand for a held value that was removed
  */
-record FilteredRead(PreparedRead rows, boolean latest, long limit, Context context)
+record FilteredRead(
+    PreparedRead rows, boolean latest, long limit, Context context, Set<StationKey> holding)
     implements PreparedRead {
+  FilteredRead(PreparedRead rows, boolean latest, long limit, Context context) {
+    this(rows, latest, limit, context, Set.of());
+  }
+
   @Override
   public long commit() {
     return rows.commit();
@@ -41,7 +55,8 @@ record FilteredRead(PreparedRead rows, boolean latest, long limit, Context conte
     return rows.begin()
         .map(
             input ->
-                new CountedResult(latest ? new Latest(input, context) : new Limited(input, limit)));
+                new CountedResult(
+                    latest ? new Latest(input, context, holding) : new Limited(input, limit)));
   }
 
   @Override
@@ -100,10 +115,12 @@ record FilteredRead(PreparedRead rows, boolean latest, long limit, Context conte
 
   private static final class Latest extends Result {
     private final Context context;
+    private final Set<StationKey> holding;
     private @Nullable Future<Iterator<AnswerBatch>> folded;
 
-    Latest(AnswerStream input, Context context) {
+    Latest(AnswerStream input, Context context, Set<StationKey> holding) {
       super(input);
+      this.holding = holding;
       this.context = context;
     }
 
@@ -120,15 +137,56 @@ record FilteredRead(PreparedRead rows, boolean latest, long limit, Context conte
 
     private Future<Iterator<AnswerBatch>> fold() {
       var fold = new LatestFold(header().columns());
+      var measured = new LatestFold(header().columns());
       return ResultDrain.first(
               delegate,
               batch -> {
                 if (batch.rows().rows() > 0) {
                   fold.add(batch, header().columns());
+                  measured.add(EmptiedRows.lastMeasured(batch), header().columns());
                 }
                 return Optional.empty();
               })
-          .compose(end -> context.executeBlocking(() -> fold.latest().iterator(), false));
+          .compose(
+              end ->
+                  context.executeBlocking(
+                      () -> {
+                        List<AnswerBatch> earlier = measured.latest();
+                        return fold.latest().stream()
+                            .map(batch -> withoutEmptied(batch, earlier))
+                            .toList()
+                            .iterator();
+                      },
+                      false));
+    }
+
+    /** Applies the rule of {@link EmptiedRows}. */
+    private AnswerBatch withoutEmptied(AnswerBatch latest, List<AnswerBatch> measured) {
+      ObservationBatch rows = latest.rows();
+      var emptied = new HashSet<>(EmptiedRows.of(latest).keySet());
+      IntStream.range(0, rows.rows())
+          .filter(row -> holding.contains(rows.stationAt(row)) && lacksMeasurement(rows, row))
+          .forEach(row -> emptied.add(rows.stationAt(row)));
+      return emptied.isEmpty()
+          ? latest
+          : EmptiedRows.replaced(
+              latest, measured.stream().map(batch -> only(batch, emptied)).toList());
+    }
+
+    private static boolean lacksMeasurement(ObservationBatch rows, int row) {
+      return !EmptiedRows.hasMeasurement(rows, row)
+          && rows.columns().stream()
+              .anyMatch(
+                  cells ->
+                      cells.states()[row] == CellState.MISSING
+                          && EmptiedRows.isMeasured(cells.column()));
+    }
+
+    private static AnswerBatch only(AnswerBatch batch, Set<StationKey> stations) {
+      return batch.gather(
+          IntStream.range(0, batch.rows().rows())
+              .filter(row -> stations.contains(batch.rows().stationAt(row)))
+              .toArray());
     }
   }
 }

@@ -27,7 +27,6 @@ import org.mesohub.api.ResultDrain;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
-import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
@@ -264,7 +263,11 @@ final class HeldReads {
                     }
                   };
               return new FilteredRead(
-                  reports, latest && !readsLatest, latest ? 0 : query.limit(), eventLoop);
+                  reports,
+                  latest && !readsLatest,
+                  latest ? 0 : query.limit(),
+                  eventLoop,
+                  query.quality() == Quality.REMOVE ? held.keySet() : Set.of());
             });
   }
 
@@ -319,12 +322,9 @@ final class HeldReads {
             all.stream()
                 .filter(one -> named.contains(one) || one.equals(Quality.ADJUSTED))
                 .toList());
-    ObservationBatch rows = shown.rows();
-    Set<StationKey> seen = new HashSet<>();
-    for (int row = rows.rows() - 1; row >= 0; row--) {
-      if (EmptiedRows.hasMeasurement(rows, row) && seen.add(rows.stationAt(row))) {
-        found.put(rows.stationAt(row), shown.part(row, row + 1));
-      }
+    AnswerBatch last = EmptiedRows.lastMeasured(shown);
+    for (int row = 0; row < last.rows().rows(); row++) {
+      found.put(last.rows().stationAt(row), last.part(row, row + 1));
     }
   }
 

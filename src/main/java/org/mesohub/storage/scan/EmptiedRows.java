@@ -1,9 +1,11 @@
 package org.mesohub.storage.scan;
 
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
@@ -38,6 +40,25 @@ public final class EmptiedRows {
   public static boolean hasMeasurement(ObservationBatch rows, int row) {
     return rows.columns().stream()
         .anyMatch(cells -> cells.isPresent(row) && isMeasured(cells.column()));
+  }
+
+  /** Each station's last row that has a measurement, of some rows in key order. */
+  public static AnswerBatch lastMeasured(AnswerBatch batch) {
+    return last(batch, row -> hasMeasurement(batch.rows(), row));
+  }
+
+  /** Each station's last row that passes a test, of some rows in key order. */
+  public static AnswerBatch last(AnswerBatch batch, IntPredicate test) {
+    ObservationBatch rows = batch.rows();
+    var stations = new BitSet();
+    var picks = new BitSet();
+    for (int row = rows.rows() - 1; row >= 0; row--) {
+      if (!stations.get(rows.station()[row]) && test.test(row)) {
+        stations.set(rows.station()[row]);
+        picks.set(row);
+      }
+    }
+    return batch.gather(picks.stream().toArray());
   }
 
   /**

@@ -509,6 +509,49 @@ class DisclosureIT {
   }
 
   @Test
+  void latest_is_the_last_row_with_a_disclosed_value_whether_or_not_a_withheld_one_fails()
+      throws Exception {
+    Client lab = start("lab", OPS);
+    Client hub = start("hub", OPS);
+    lab.ok(
+        "put - --network=home",
+        """
+        station,time,air_temperature[Cel],indoor_temperature[Cel]
+        BESIDE,2024-03-01T00:00Z,5,21
+        BESIDE,2024-05-01T00:00Z,99,21
+        ALONE,2024-03-01T00:00Z,6,
+        ALONE,2024-04-01T00:00Z,,21
+        ALONE,2024-05-01T00:00Z,,21
+        INSIDE,2024-04-01T00:00Z,,21
+        INSIDE,2024-05-01T00:00Z,,21
+        """);
+    lab.ok("access publish home");
+    hub.ok("peer join " + lab.ok("peer invite hub --share=home").strip());
+    eventually("the share", () -> assertThat(hub.ok("get --network=home@lab")).contains("INSIDE"));
+    assertLatestDisclosed(visitor(lab), "home");
+    assertLatestDisclosed(hub, "home@lab");
+
+    for (String station : List.of("BESIDE", "ALONE", "INSIDE")) {
+      lab.ok(
+          "flag -v indoor_temperature --as=bad --reason=oven --from=2024-04-20 --to=2024-05-10 -s home/"
+              + station);
+    }
+
+    assertLatestDisclosed(visitor(lab), "home");
+    assertLatestDisclosed(hub, "home@lab");
+  }
+
+  private static void assertLatestDisclosed(Client reader, String network) {
+    String alone = network + ",ALONE,2024-03-01T00:00:00Z,6";
+    assertThat(reader.ok("latest --network=" + network).lines().skip(1))
+        .containsExactly(
+            alone,
+            network + ",BESIDE,2024-03-01T00:00:00Z,5",
+            network + ",INSIDE,2024-05-01T00:00:00Z,");
+    assertThat(reader.ok("latest -s " + network + "/ALONE").lines().skip(1)).containsExactly(alone);
+  }
+
+  @Test
   void a_withheld_variable_takes_its_extremes_and_the_texts_of_reports_with_it() throws Exception {
     Client ops = start("lab", OPS);
     ops.ok(

@@ -358,6 +358,8 @@ class HeldInterfacesIT {
             .split(" "));
     String latest = "station,time,air_temperature&orderByMax(\"station,time\")";
     assertThat(values("latest -s last/HOUSE -v temp")).containsExactly("20");
+    assertThat(values("latest -s last/HOUSE -v temp --where rh>0")).containsExactly("20");
+    assertThat(values("latest -s last/HOUSE -v temp --where rh>60")).containsExactly("2");
     assertThat(client.table("last", latest)).containsExactly("HOUSE,2024-07-01T12:30:00Z,20.0");
     assertThat(client.table("last", latest + "&time>=2024-07-01T13:00Z"))
         .containsExactly("HOUSE,2024-07-01T23:00:00Z,NaN");

@@ -50,7 +50,7 @@ public final class ResultFingerprint {
   private static final int CHECKS_REVISION = 2;
 
   /** Changes with what a response says of removed values, and with the choice of latest rows. */
-  private static final int REMOVAL_REVISION = 1;
+  private static final int REMOVAL_REVISION = 2;
 
   private final MessageDigest digest = Sha256.newDigest();
 
