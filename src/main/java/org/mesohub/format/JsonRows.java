@@ -11,7 +11,7 @@ import org.mesohub.observation.ValueKind;
 /**
  * Rows as JSON objects: {@code
  * {"network":"8","station":"KSLC","time":"2018-03-16T22:10:00Z","TMPF":35.60}}. Numbers are digit
- * for digit; a missing cell is null, an absent one is left out.
+ * for digit; an absent cell is left out, and a missing one is as in {@link RowStyle#writesMissing}.
  */
 abstract class JsonRows extends RowWriter {
   private static final byte[] NULL = "null".getBytes(StandardCharsets.US_ASCII);
@@ -55,7 +55,7 @@ abstract class JsonRows extends RowWriter {
     o[at++] = '"';
     for (int i = 0; i < keys.length; i++) {
       int state = state(i, row);
-      if (state == CellState.ABSENT) {
+      if (state == CellState.ABSENT || (state == CellState.MISSING && !style.writesMissing())) {
         continue;
       }
       at = put(o, at, keys[i]);

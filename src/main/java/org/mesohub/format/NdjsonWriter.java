@@ -3,10 +3,7 @@ package org.mesohub.format;
 import java.util.List;
 import org.mesohub.observation.Column;
 
-/**
- * One JSON object per line. Numbers are digit for digit; a missing cell is null, an absent one is
- * left out.
- */
+/** One JSON object per line, as in {@link JsonRows}. */
 public final class NdjsonWriter extends JsonRows {
   /** Writes these columns, in this order. */
   public NdjsonWriter(List<Column> columns) {

@@ -9,9 +9,25 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.VariableDictionary;
 
-/** How a writer names columns, and the zone in which it shows times. */
-public record RowStyle(Function<Column, String> headings, ZoneId zone) {
+/**
+ * How a writer names columns, and the zone in which it shows times.
+ *
+ * @param writesMissing whether JSON has null for a missing cell, which it otherwise leaves out
+ */
+public record RowStyle(Function<Column, String> headings, ZoneId zone, boolean writesMissing) {
   public static final RowStyle DEFAULT = new RowStyle(VariableDictionary::label, ZoneOffset.UTC);
+
+  public RowStyle(Function<Column, String> headings, ZoneId zone) {
+    this(headings, zone, true);
+  }
+
+  /**
+   * For a read that removes failed values. Their cells are missing, and a put of null would replace
+   * the stored values.
+   */
+  public RowStyle withoutMissing() {
+    return new RowStyle(headings, zone, false);
+  }
 
   public String heading(Column column) {
     return headings.apply(column);

@@ -107,7 +107,7 @@ public final class GetCommand implements Callable<Integer> {
             .setCountOnly(count)
             .build();
     OutputFormat format = format();
-    RowStyle style = output.style(format, zone);
+    RowStyle style = output.style(format, zone, query.getQuality());
     if (format.has(Trait.BINARY) && (count || rejects)) {
       throw CliException.usage(
           "--count and --rejects write text, not " + format + "; change --format or -o");

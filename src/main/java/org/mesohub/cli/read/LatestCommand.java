@@ -38,7 +38,7 @@ public final class LatestCommand implements Callable<Integer> {
     QueryRequest query = read.query(zone).build();
     OutputOptions output = read.output;
     OutputFormat format = output.target.format(console);
-    RowStyle style = output.style(format, zone);
+    RowStyle style = output.style(format, zone, query.getQuality());
     var contents = new ResultContents(query);
     try (NodeClient client = read.connect(console, query)) {
       var stations = StationTimelines.of(format, client, query);

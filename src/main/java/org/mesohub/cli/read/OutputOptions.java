@@ -17,6 +17,7 @@ import org.mesohub.format.RowStyle;
 import org.mesohub.http.wire.table.OutputFormat;
 import org.mesohub.http.wire.table.OutputFormat.Trait;
 import org.mesohub.observation.Wording;
+import org.mesohub.proto.v1.Quality;
 import org.mesohub.storage.scan.InvalidQueryException;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -47,6 +48,12 @@ public final class OutputOptions {
 
   public FormulaGuard guard() {
     return guard.value();
+  }
+
+  /** The style of the rows that a query returns. */
+  RowStyle style(OutputFormat chosen, ZoneId zone, Quality quality) {
+    RowStyle style = style(chosen, zone);
+    return quality == Quality.QUALITY_REMOVE ? style.withoutMissing() : style;
   }
 
   RowStyle style(OutputFormat chosen, ZoneId zone) {

@@ -6,6 +6,7 @@ import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ReadOption;
@@ -67,7 +68,7 @@ public final class NumberField implements FieldReader {
   private MissingCodes zeroCodes = ownCodes;
   private @Nullable Boolean bracketsNegate;
   private boolean verbatim;
-  private boolean missingIsAbsent;
+  private Predicate<String> isAbsent = word -> false;
   TableEvidence.@Nullable Watch watch;
 
   /** Shows the language of compass points; null for English. */
@@ -170,9 +171,12 @@ public final class NumberField implements FieldReader {
     return this;
   }
 
-  /** For tables that write NaN for every cell without a value. */
-  public NumberField missingAsAbsent() {
-    missingIsAbsent = true;
+  /**
+   * Sets the words for a missing value that store nothing, in a table that writes NaN for every
+   * cell without a value.
+   */
+  public NumberField absent(Predicate<String> words) {
+    isAbsent = words;
     return this;
   }
 
@@ -200,7 +204,7 @@ public final class NumberField implements FieldReader {
     if (ownCodes.hasWord(text)
         || (tableCodes.hasWord(text) && !CellKinds.isNumber(text))
         || CellKinds.isMissingWord(text)) {
-      if (!missingIsAbsent) {
+      if (!isAbsent.test(text)) {
         out.missing(slot);
       }
       return;

@@ -141,11 +141,12 @@ public final class CallTranscoder {
     SendBudget.Account account =
         guard.sendBudget().open(ProxyHeaders.host(request), request.path(), request.connection());
     guard.connections().onRequestEnd(request, account::close);
+    var response = new JsonResponse(request, method, account, jsonWorkers, completeness);
     transcodeBuffered(
         request,
-        new JsonResponse(request, method, account, jsonWorkers, completeness),
+        response,
         "%s expects a %s".formatted(method.getFullName(), method.getInputType().getFullName()),
-        body -> framed(method, body.toString(StandardCharsets.UTF_8)));
+        body -> framed(method, body.toString(StandardCharsets.UTF_8), response));
   }
 
   /** Converts a request body to length-prefixed gRPC messages. */
@@ -193,7 +194,7 @@ public final class CallTranscoder {
   }
 
   /** Converts JSON to a length-prefixed message; for a client-streaming method, one per line. */
-  private static Buffer framed(MethodDescriptor method, String text)
+  private static Buffer framed(MethodDescriptor method, String text, JsonResponse response)
       throws InvalidProtocolBufferException {
     Buffer framed = Buffer.buffer();
     for (String json : method.isClientStreaming() ? text.lines().toList() : List.of(text)) {
@@ -205,7 +206,9 @@ public final class CallTranscoder {
         new JsonObject(json); // rejects trailing text, which the protobuf parser ignores
         JsonFormat.parser().merge(json, message);
       }
-      byte[] bytes = message.build().toByteArray();
+      DynamicMessage built = message.build();
+      response.requested(built);
+      byte[] bytes = built.toByteArray();
       framed.appendByte((byte) 0).appendInt(bytes.length).appendBytes(bytes);
     }
     return framed;

@@ -5,6 +5,7 @@ import static org.mesohub.grpc.wire.GrpcDeframer.PREFIX_BYTES;
 import com.google.protobuf.Descriptors.MethodDescriptor;
 import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import com.google.protobuf.util.JsonFormat;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
@@ -105,6 +106,11 @@ public final class JsonResponse extends TranscodedResponse implements JsonRespon
     this.headerNext = METHODS_WITH_HEADER.contains(method.getFullName());
     this.workers = workers;
     this.method = method;
+  }
+
+  /** Takes a message of the request, before the response begins. */
+  void requested(Message message) {
+    rows.requested(message);
   }
 
   @Override

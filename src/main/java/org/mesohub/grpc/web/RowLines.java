@@ -1,19 +1,26 @@
 package org.mesohub.grpc.web;
 
+import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.InvalidProtocolBufferException;
+import com.google.protobuf.Message;
 import io.vertx.core.buffer.Buffer;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.NoSuchElementException;
 import org.mesohub.format.ByteBuilder;
 import org.mesohub.format.NdjsonWriter;
+import org.mesohub.format.RowStyle;
 import org.mesohub.grpc.AnswerMessage;
 import org.mesohub.grpc.BatchCodec;
+import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.Provenance;
+import org.mesohub.proto.v1.Quality;
 import org.mesohub.proto.v1.QueryResponse;
 import org.mesohub.storage.scan.HistoryColumns;
 
@@ -29,6 +36,21 @@ final class RowLines {
 
   private List<Column> columns = List.of();
   private NdjsonWriter writer = new NdjsonWriter(columns);
+  private volatile RowStyle style = RowStyle.DEFAULT;
+
+  /** Takes the request, which says whether failed values are removed. */
+  void requested(Message request) {
+    Map<String, Object> fields = new HashMap<>();
+    request.getAllFields().forEach((field, value) -> fields.put(field.getName(), value));
+    Quality named =
+        fields.get("quality") instanceof EnumValueDescriptor value
+            ? Quality.forNumber(value.getNumber())
+            : Quality.QUALITY_UNSPECIFIED;
+    boolean asStored = fields.containsKey("raw") || fields.containsKey("history");
+    if (named != null && RequestCodec.ofClient(named, asStored) == Quality.QUALITY_REMOVE) {
+      style = style.withoutMissing();
+    }
+  }
 
   /**
    * Returns a lazy iterator over the lines of one message, for one thread at a time.
@@ -44,7 +66,7 @@ final class RowLines {
       columns = BatchCodec.columns(read.header().getColumnsList());
       var shown = new ArrayList<>(Provenance.COLUMNS);
       shown.addAll(columns);
-      writer = new NdjsonWriter(shown);
+      writer = new NdjsonWriter(shown, style);
     }
     String line = JsonResponse.PRINTER.print(QueryResponse.parseFrom(message));
     return Collections.singleton(Buffer.buffer(line + "\n")).iterator();

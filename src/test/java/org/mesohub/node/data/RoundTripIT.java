@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.URI;
+import java.net.URLConnection;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
@@ -25,8 +26,8 @@ import org.mesohub.node.NodeFixture;
 import org.mesohub.proto.v1.PutResponse;
 
 /**
- * What a node writes without removing values gives the same output in an empty node, and changes
- * nothing in its own.
+ * What a node writes changes nothing in its own store. Unless it has removed values, it gives the
+ * same output in an empty node.
  */
 class RoundTripIT {
   private static final String RICH =
@@ -52,6 +53,13 @@ class RoundTripIT {
       """
       {"network":"8","station":"D","time":"2024-05-02T00:00:00Z","air_temperature[Cel]":999.9,\
       "air_temperature[Cel]@2":7,"rain[mm]":1.5,"höhe[m]":2,"code[]!text":"12"}
+      """;
+
+  /** A row of the default network whose temperature is out of range. */
+  private static final String FAILED =
+      """
+      {"network":"default","station":"A","time":"2024-05-01T12:00:00Z","SLAT":40.77,"SLON":-111.85,\
+      "TMPF":170,"RELH":55,"battery[V]":12.7}
       """;
 
   private static final String NULL_WORD =
@@ -92,6 +100,60 @@ class RoundTripIT {
       })
   void tables_keep_every_value(String format) throws IOException {
     roundTrip(RICH + UNUSUAL + NULL_WORD, format);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "get -f json",
+        "get -f ndjson",
+        "get -f csv",
+        "latest -f json",
+        "Query",
+        "Latest",
+        "csv?",
+        "json?",
+        "nccsv?",
+        "geoJson?",
+        "nc?",
+        "parquet?",
+        "xlsx?",
+        "csv?station,time,air_temperature,battery",
+        "csvp?station,time,air_temperature",
+        "tsv?station,time,air_temperature",
+        "nccsv?station,time,air_temperature"
+      })
+  void a_default_download_does_not_replace_the_values_that_it_lacks(String format)
+      throws IOException {
+    NodeFixture origin = origins.computeIfAbsent(FAILED, RoundTripIT::origin);
+
+    PutResponse again = origin.put(download(origin, format));
+
+    assertThat(again.getUnchanged()).isPositive();
+    assertThat(export(origin, "get --raw -f ndjson"))
+        .contains("\"TMPF\":170", "\"battery[V]\":12.7")
+        .doesNotContain("\"air_temperature[Cel]\":null");
+  }
+
+  @Test
+  void a_raw_download_has_missing_values_and_a_file_can_store_them() throws IOException {
+    try (var node = new NodeFixture(folder)) {
+      String key = "A,2024-05-01T12:00:00Z,";
+      node.put(FAILED.getBytes(UTF_8));
+
+      node.put(("station,time (UTC),temp (F)\n" + key + "NaN\n").getBytes(UTF_8));
+      node.put(("station,time (UTC),relative_humidity (percent)\n" + key + "M\n").getBytes(UTF_8));
+      node.put(FAILED.replaceFirst("\"TMPF.*", "\"battery[V]\":null}").getBytes(UTF_8));
+
+      assertThat(
+              List.of(
+                  export(node, "get --raw -f ndjson"),
+                  new String(post(node, "Query", "{\"raw\":true}"), UTF_8)))
+          .allSatisfy(
+              raw ->
+                  assertThat(raw)
+                      .contains("\"TMPF\":null", "\"RELH\":null", "\"battery[V]\":null"));
+    }
   }
 
   @Test
@@ -185,16 +247,40 @@ class RoundTripIT {
     return rows.lines().filter(row -> !row.startsWith("network")).count();
   }
 
+  /** The output of a command, a gRPC method as JSON, or an HTTP table, with the default quality. */
+  private static byte[] download(NodeFixture node, String format) throws IOException {
+    if (format.contains(" ")) {
+      return export(node, format).getBytes(UTF_8);
+    }
+    if (!format.contains("?")) {
+      return post(node, format, "{}");
+    }
+    try (InputStream in = open(node, "/erddap/tabledap/observations." + format).getInputStream()) {
+      return in.readAllBytes();
+    }
+  }
+
+  private static byte[] post(NodeFixture node, String method, String request) throws IOException {
+    URLConnection call = open(node, "/mesohub.v1.ObservationService/" + method);
+    call.setRequestProperty("content-type", "application/json");
+    call.setDoOutput(true);
+    call.getOutputStream().write(request.getBytes(UTF_8));
+    try (InputStream in = call.getInputStream()) {
+      return in.readAllBytes();
+    }
+  }
+
+  /** HttpClient of Java 17 cannot read trailers. */
+  private static URLConnection open(NodeFixture node, String path) throws IOException {
+    return URI.create("http://127.0.0.1:" + node.port() + path).toURL().openConnection();
+  }
+
   /** The output of a command, or the HTTP table of a file type. */
   private static String export(NodeFixture node, String format) throws IOException {
     String address = "127.0.0.1:" + node.port();
-    if (!format.startsWith("get ")) {
-      // HttpClient of Java 17 cannot read trailers.
-      String query = format.contains("?") ? "&.qc=keep" : "?&.qc=keep";
-      var url = URI.create("http://" + address + "/erddap/tabledap/observations." + format + query);
-      try (InputStream in = url.toURL().openStream()) {
-        return new String(in.readAllBytes(), UTF_8);
-      }
+    if (!format.contains(" ")) {
+      return new String(
+          download(node, format + (format.contains("?") ? "&.qc=keep" : "?&.qc=keep")), UTF_8);
     }
     var out = new ByteArrayOutputStream();
     var err = new ByteArrayOutputStream();

@@ -175,6 +175,9 @@ final class NccsvData {
     for (int i = 0; i < variables.size(); i++) {
       String cell = i < scalars.size() ? scalars.get(i) : cells.get(i - scalars.size());
       String value = variables.get(i).decode(cell);
+      if (value.equals("NaN") && !cell.equals(value) && !variables.get(i).text("units").isEmpty()) {
+        value = "NA"; // a declared code is missing, while NaN stores nothing in an ERDDAP table
+      }
       UnaryOperator<BigDecimal> conversion = columns.get(i).conversion();
       BigDecimal number = conversion == null ? null : variables.get(i).number(value);
       values.add(

@@ -1,6 +1,7 @@
 package org.mesohub.format.table.layout.columns;
 
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.mesohub.format.table.Table;
 import org.mesohub.format.table.heading.ColumnNames;
@@ -14,9 +15,13 @@ import org.mesohub.format.table.heading.OwnNames;
  * @param hasKeys whether it has Mesohub's key columns
  * @param isCsv whether it also has Mesohub's labels
  * @param isWholeTable whether it is an HTTP table with all its columns
+ * @param isErddap whether it names its time and a measurement as an ERDDAP table of Mesohub does
  */
-public record ExportKind(boolean hasCodes, boolean hasKeys, boolean isCsv, boolean isWholeTable) {
-  public static final ExportKind NONE = new ExportKind(false, false, false, false);
+public record ExportKind(
+    boolean hasCodes, boolean hasKeys, boolean isCsv, boolean isWholeTable, boolean isErddap) {
+  public static final ExportKind NONE = new ExportKind(false, false, false, false, false);
+
+  private static final Set<String> POSITION = Set.of("latitude", "longitude", "altitude");
 
   public static ExportKind of(Table table) {
     boolean hasCodes = table.names().stream().anyMatch(ColumnNames::isDistinctCode);
@@ -30,7 +35,16 @@ public record ExportKind(boolean hasCodes, boolean hasKeys, boolean isCsv, boole
                 || table.names().contains("GUST")
                 || table.names().stream().anyMatch(name -> ColumnNames.label(name).isPresent()));
     List<String> names = table.headings().stream().map(Heading::name).toList();
-    return new ExportKind(hasCodes, hasKeys, isCsv, OwnNames.isWholeTable(names));
+    return new ExportKind(
+        hasCodes, hasKeys, isCsv, OwnNames.isWholeTable(names), isErddap(table.headings()));
+  }
+
+  private static boolean isErddap(List<Heading> headings) {
+    return headings.stream().anyMatch(one -> one.name().equals("time") && one.unit().equals("UTC"))
+        && headings.stream()
+            .map(Heading::name)
+            .filter(name -> name.matches("[a-z0-9_]+") && !POSITION.contains(name))
+            .anyMatch(name -> OwnNames.variable(name).isPresent());
   }
 
   public boolean isCertain() {

@@ -322,7 +322,9 @@ final class MappedFields {
         Objects.requireNonNullElse(traces, List.of()),
         Objects.requireNonNullElse(setting(mapping.codes().zeros(), index, reference), List.of()));
     if (found.export.mayBeHttpTable() && !mapping.isLong()) {
-      numbers.missingAsAbsent();
+      numbers.absent(word -> true);
+    } else if (found.export.isErddap()) {
+      numbers.absent("NaN"::equals);
     }
     if (!mapping.codes().flag().isEmpty() || !mapping.codes().traceFlag().isEmpty()) {
       var flagged = new FlaggedField(mapping, table, index, column, numbers);
