@@ -20,6 +20,9 @@ public record ValueMark(String label, List<String> words) {
    */
   public static final String UNADJUSTABLE = "unadjustable";
 
+  /** Starts the word with the removed value, which only the reads of statistics have. */
+  public static final String VALUE = "=";
+
   public static List<ValueMark> parse(String cell) {
     var marks = new ArrayList<ValueMark>();
     for (String mark : cell.split(" ", -1)) {
@@ -34,6 +37,12 @@ public record ValueMark(String label, List<String> words) {
 
   public boolean has(String word) {
     return words.contains(word);
+  }
+
+  /** The value that was removed, in the unit of its column; NaN if the mark does not have it. */
+  public double value() {
+    String last = words.get(words.size() - 1);
+    return last.startsWith(VALUE) ? Double.parseDouble(last.substring(VALUE.length())) : Double.NaN;
   }
 
   /** A suspect value is marked, but has not failed. */
