@@ -6,7 +6,9 @@ import io.vertx.core.Vertx;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
 import org.mesohub.api.ForwardingRead;
@@ -21,55 +23,72 @@ import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.AnswerHeader;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.weather.statistics.precipitation.EarlierReadings;
+import org.mesohub.weather.statistics.precipitation.ExcursionSearch;
 
 /**
- * Reads for totals of precipitation. They begin with the {@link EarlierReadings} of their running
- * totals, so that an amount is the same in every range.
+ * Reads for totals of precipitation. They include the distant readings that their running totals
+ * need, so that an amount is the same in every range.
  */
 public final class RainReads {
-  public static final RainReads NONE = new RainReads(List.of());
+  public static final RainReads NONE = new RainReads(List.of(), List.of());
 
   private final List<AnswerBatch> earlier;
+  private final List<AnswerBatch> later;
 
-  private RainReads(List<AnswerBatch> earlier) {
+  private RainReads(List<AnswerBatch> earlier, List<AnswerBatch> later) {
     this.earlier = earlier;
+    this.later = later;
   }
 
-  /** Finds the earlier readings of a query. */
+  /** Finds the distant readings of a query. */
   public static Future<RainReads> of(ReadContext context, Query query) {
     var readings = new EarlierReadings(query);
     return run(context, readings.probes())
-        .map(probed -> readings.searches())
-        .compose(
-            searches ->
-                run(context, searches)
-                    .map(done -> searches.isEmpty() ? NONE : new RainReads(readings.rows())));
+        .compose(probed -> run(context, readings.searches()))
+        .compose(searched -> complete(context, new ExcursionSearch(readings)));
   }
 
   private static Future<?> run(ReadContext context, List<EarlierReadings.Step> steps) {
     return Future.all(
-        steps.stream()
-            .map(
-                step ->
-                    context
-                        .latest(step.latest())
-                        .compose(result -> ResultDrain.into(result, step.rows())))
-            .toList());
+        steps.stream().map(step -> read(context, step.latest(), true, step.rows())).toList());
   }
 
-  /** The read of the query, after the earlier readings. Call it on a Vert.x context. */
+  private static Future<RainReads> complete(ReadContext context, ExcursionSearch search) {
+    List<ExcursionSearch.Read> reads = search.next();
+    if (reads.isEmpty()) {
+      return Future.succeededFuture(new RainReads(search.before(), search.after()));
+    }
+    return Future.all(
+            reads.stream()
+                .map(one -> read(context, one.query(), one.isLatest(), one.rows()))
+                .toList())
+        .compose(done -> complete(context, search));
+  }
+
+  private static Future<AnswerStream> read(
+      ReadContext context, Query query, boolean isLatest, Consumer<AnswerBatch> rows) {
+    return (isLatest ? context.latest(query) : context.query(query))
+        .compose(result -> ResultDrain.into(result, rows));
+  }
+
+  /** The read of the query, between the distant readings. Call it on a Vert.x context. */
   public PreparedRead before(PreparedRead rows) {
-    if (earlier.isEmpty()) {
+    if (distant().isEmpty()) {
       return rows;
     }
     Context workers = Vertx.currentContext();
     return new ForwardingRead(
-        new DependentRead(rows, DependentRead.hash(earlier.stream().map(RainReads::text)), null)) {
+        new DependentRead(
+            rows, DependentRead.hash(distant().stream().map(RainReads::text)), null)) {
       @Override
       public Future<AnswerStream> begin() {
-        return rows.begin().map(result -> new Result(result, earlier, workers));
+        return rows.begin().map(result -> new Result(result, RainReads.this, workers));
       }
     };
+  }
+
+  private List<AnswerBatch> distant() {
+    return Stream.concat(earlier.stream(), later.stream()).toList();
   }
 
   /** All that a batch holds, for the cache key. */
@@ -96,12 +115,15 @@ public final class RainReads {
   private static final class Result extends ForwardingResult {
     private final List<Column> columns;
     private final Iterator<AnswerBatch> earlier;
+    private final Iterator<AnswerBatch> later;
     private final Context workers;
+    private boolean hasEnded;
 
-    Result(AnswerStream rows, List<AnswerBatch> earlier, Context workers) {
+    Result(AnswerStream rows, RainReads reads, Context workers) {
       super(rows);
-      this.columns = EarlierReadings.columns(rows.header().columns(), earlier);
-      this.earlier = earlier.iterator();
+      this.columns = EarlierReadings.columns(rows.header().columns(), reads.distant());
+      this.earlier = reads.earlier.iterator();
+      this.later = reads.later.iterator();
       this.workers = workers;
     }
 
@@ -112,16 +134,26 @@ public final class RainReads {
 
     @Override
     public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
-      if (earlier.hasNext()) {
-        AnswerBatch batch = earlier.next();
+      Iterator<AnswerBatch> distant = hasEnded ? later : earlier;
+      if (distant.hasNext()) {
+        AnswerBatch batch = distant.next();
         return workers.<@Nullable T>executeBlocking(
             () -> encode.apply(batch.alignedWith(columns)), false);
       }
+      if (hasEnded) {
+        return Future.succeededFuture();
+      }
       // An unchanged consumer can take stored summaries in place of rows.
-      return delegate.next(
-          columns.equals(delegate.header().columns())
-              ? encode
-              : batch -> encode.apply(batch.alignedWith(columns)));
+      return delegate
+          .<T>next(
+              columns.equals(delegate.header().columns())
+                  ? encode
+                  : batch -> encode.apply(batch.alignedWith(columns)))
+          .<@Nullable T>compose(
+              value -> {
+                hasEnded = value == null;
+                return hasEnded ? next(encode) : Future.succeededFuture(value);
+              });
     }
   }
 }

@@ -152,6 +152,11 @@ public final class WindowTotals {
     if (!amounts.isEmpty() && lastMayBeSpike(amounts, station)) {
       amounts.pollLastEntry(); // it waits for the next reading
     }
+    amounts.descendingMap().values().stream()
+        .filter(Amount::isWet)
+        .findFirst()
+        .filter(last -> station.series.isOfCounter(last) && mayBeStuck(amounts, last))
+        .ifPresent(last -> amounts.remove(last.end())); // it waits until the counter rises again
     var totals = new TreeMap<Long, Total>();
     for (Amount last : amounts.values()) {
       if (endsWindow(last)) {
@@ -186,9 +191,16 @@ public final class WindowTotals {
 
   private static boolean lastMayBeSpike(NavigableMap<Long, Amount> amounts, Station station) {
     Amount last = amounts.lastEntry().getValue();
-    Map.Entry<Long, Amount> before = amounts.lowerEntry(last.end());
-    return station.series.isOfCounter(last)
-        && Doubt.mayBeSpike(last, before != null && before.getValue().isWet());
+    return station.series.isOfCounter(last) && Doubt.mayBeSpike(last, followsRain(amounts, last));
+  }
+
+  private static boolean mayBeStuck(NavigableMap<Long, Amount> amounts, Amount lastWet) {
+    return Doubt.mayBeStuck(lastWet) && !followsRain(amounts, lastWet);
+  }
+
+  private static boolean followsRain(NavigableMap<Long, Amount> amounts, Amount amount) {
+    Map.Entry<Long, Amount> before = amounts.lowerEntry(amount.end());
+    return before != null && before.getValue().isWet();
   }
 
   private boolean endsWindow(Amount last) {

@@ -97,7 +97,7 @@ class GaugesIT {
     "LOWERED, 1800*26 1765*8 1775*1 1785*1 1795*1 1805*60, 40.0 NaN",
     "DRAINED, 200*32 130*2 150*1 170*1 190*1 210*60, 80.0 NaN",
     "REFILLED, 10*24 0*12 10*30, 0.0 10.0",
-    "NEAR_ZERO, 65*24 0.1*72 65*30, 0.0 65.0",
+    "NEAR_ZERO, 65*24 0.1*72 65*30, 0.0 64.9",
     "WRAPPED, 90*24 8*30, 0.0 8.0",
     "ALONE, 400*24 476.8*30, 76.8 76.8"
   })
@@ -108,7 +108,7 @@ class GaugesIT {
 
   @Test
   void a_doubt_marks_its_day_everywhere_until_it_is_dismissed() throws IOException {
-    put("BACK", "12*24 0*490 14*1 18*100");
+    put("BACK", "10*24 0*490 14*1 18*100");
     assertThat(total("BACK", "2024-06-22", "2024-06-23")).isEqualTo("18.0 14.0");
     assertThat(synoptic("BACK", "20240622", "20240623").getDouble("doubt")).isEqualTo(14);
     assertThat(
@@ -141,6 +141,45 @@ class GaugesIT {
     assertThat(total("SAME", "2024-06", "2024-07")).isEqualTo("20.0 NaN");
     cli.ok(flag + "bad");
     assertThat(total("SAME", "2024-06", "2024-07")).isEqualTo("0.0 NaN");
+  }
+
+  /** The day and the sum of each day with a total. */
+  private static List<String> days(String station, String from, String to) {
+    return cli.ok(
+            "stats -s %s -v precipitation --stat=sum --every=day --from=%s --to=%s -f csv"
+                .formatted(station, from, to))
+        .lines()
+        .skip(1)
+        .map(line -> line.split(",", -1))
+        .map(cells -> cells[2].substring(5) + " " + cells[5])
+        .toList();
+  }
+
+  @Test
+  void a_false_reading_is_no_rain_unless_it_is_confirmed() {
+    put("FALSE", "412*36 655.3*36 412*48");
+    assertThat(total("FALSE", "2024-06", "2024-07")).isEqualTo("0.0 243.3");
+    put("WEEKS", "412*36 655.3*720 415*48");
+    assertThat(days("WEEKS", "2024-06-02", "2024-06-03")).containsExactly("06-02 0.0");
+    assertThat(days("WEEKS", "2024-06-15", "2024-06-16")).isEmpty();
+    assertThat(synoptic("WEEKS", "20240601", "20240604").getDouble("total")).isEqualTo(0);
+    assertThat(total("WEEKS", "2024-07", "2024-08")).isEqualTo("3.0 NaN");
+
+    cli.ok(
+        "flag -s WEEKS -v precipitation --from=2024-06-02T12:00Z --to=2024-06-02T12:01Z --reason=seen --as=good");
+
+    assertThat(days("WEEKS", "2024-06-02", "2024-06-03")).containsExactly("06-02 243.3");
+    assertThat(days("WEEKS", "2024-06-15", "2024-06-16")).containsExactly("06-15 0.0");
+  }
+
+  @Test
+  void an_outage_has_no_dry_days() {
+    put("OUTAGE", "412*48 0*72 430*49");
+    assertThat(days("OUTAGE", "2024-06", "2024-07"))
+        .containsExactly("06-01 0.0", "06-02 0.0", "06-06 0.0", "06-07 0.0");
+    assertThat(total("OUTAGE", "2024-06", "2024-07")).isEqualTo("18.0 412.0");
+    put("MONTH", "412*48 0*720 430*49");
+    assertThat(days("MONTH", "2024-06-15", "2024-06-16")).isEmpty();
   }
 
   @Test

@@ -391,7 +391,7 @@ class OverviewIT {
         assertThat(get.apply(url + from))
             .as(url + from)
             .contains("possible_outage doubtful")
-            .containsPattern("A,2024-03-09.*,2\\.0,")
+            .containsPattern("A,2024-03-09.*,0\\.0,")
             .containsPattern("B,2024-03-09.*,7\\.0,");
       }
       for (String options : List.of("", "&hfmetars=0", "&limit=2")) {
@@ -415,7 +415,7 @@ class OverviewIT {
 
     put(head + rows("winter/A", 3_000 * HOUR, HOUR, 40, i -> 120));
 
-    assertThat(column("network=winter", "today_rain")).containsExactly("2", "7");
+    assertThat(column("network=winter", "today_rain")).containsExactly("0", "7");
   }
 
   @Test

@@ -235,4 +235,10 @@ class WindowsTest {
     assertThat(downpour(4_123, 4_123, 4_891, 4_123)).containsExactly("no", "waits", "no");
     assertThat(downpour(4_123, 4_123, 4_891, 4_895)).containsExactly("no", "waits", "77.2");
   }
+
+  @Test
+  void a_false_reading_that_is_repeated_fires_nothing() {
+    assertThat(downpour(4_123, 4_123, 4_891, 4_891, 4_891, 4_123)).containsOnly("no", "waits");
+    assertThat(downpour(4_123, 4_123, 4_891, 4_891, 4_895)).endsWith("77.2");
+  }
 }

@@ -19,13 +19,16 @@ import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.Timestamps;
+import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.Condition;
+import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.weather.statistics.index.IndexRequest;
 import org.mesohub.weather.statistics.precipitation.EarlierReadings;
+import org.mesohub.weather.statistics.precipitation.ExcursionSearch;
 
 /** Rows for tests, aggregated in batches of any size and with any buffer. */
 final class Observations {
@@ -110,16 +113,21 @@ final class Observations {
     List<Column> columns =
         rows.stream().flatMap(row -> row.cells.keySet().stream()).distinct().toList();
     var earlier = new EarlierReadings(request.query());
-    earlier.probes().forEach(this::readLatest);
-    earlier.searches().forEach(this::readLatest);
+    earlier.probes().forEach(step -> step.rows().accept(readGauge(step.latest(), true)));
+    earlier.searches().forEach(step -> step.rows().accept(readGauge(step.latest(), true)));
+    var search = new ExcursionSearch(earlier);
+    for (List<ExcursionSearch.Read> reads; !(reads = search.next()).isEmpty(); ) {
+      reads.forEach(read -> read.rows().accept(readGauge(read.query(), read.isLatest())));
+    }
     List<Row> sorted = sorted(Selection.ALL.withRange(request.query().selection().range()));
     var workers = new Workers(ForkJoinPool.commonPool(), threads);
     var aggregation = new Aggregation(request, columns, stations, new Heap(), workers);
-    earlier.rows().forEach(one -> aggregation.add(one.alignedWith(columns).rows()));
+    search.before().forEach(one -> aggregation.add(one.alignedWith(columns).rows()));
     for (int from = 0; from < sorted.size(); from += batchRows) {
       aggregation.add(
           batch(columns, sorted.subList(from, Math.min(sorted.size(), from + batchRows))));
     }
+    search.after().forEach(one -> aggregation.add(one.alignedWith(columns).rows()));
     var result = new ArrayList<StatisticsRow>();
     for (List<StatisticsRow> page; !(page = aggregation.next(pageRows)).isEmpty(); ) {
       page.forEach(row -> result.add(showsBases ? row : withoutBases(request, row)));
@@ -129,25 +137,42 @@ final class Observations {
     return result;
   }
 
-  private void readLatest(EarlierReadings.Step step) {
-    Selection selection = step.latest().selection();
-    boolean aboveZero = selection.where().get(0).op() == Condition.Op.GT;
-    var latest = new TreeMap<StationKey, Row>();
-    for (Row row : sorted(selection)) {
+  private AnswerBatch readGauge(Query query, boolean isLatest) {
+    Selection selection = query.selection();
+    var found = new ArrayList<Row>();
+    for (Row row : rows) {
       row.cells.forEach(
           (column, value) -> {
             if (column.variable().equals("precipitation_gauge_total")
-                && (!aboveZero || Double.parseDouble(value) > 0)) {
-              latest.put(row.station, new Row(row.station, row.time, Map.of(column, value)));
+                && selection.range().contains(row.time)
+                && selection.covers(row.station)
+                && holds(
+                    selection.where().get(0),
+                    Units.convert(Double.parseDouble(value), column.unit(), "mm"))) {
+              found.add(new Row(row.station, row.time, Map.of(column, value)));
             }
           });
     }
+    found.sort(Comparator.comparingLong(Row::time));
+    var latest = new TreeMap<StationKey, Row>();
+    found.forEach(row -> latest.put(row.station, row));
+    List<Row> result =
+        isLatest
+            ? List.copyOf(latest.values())
+            : found.stream().limit(query.limit() == 0 ? found.size() : query.limit()).toList();
     List<Column> columns =
-        latest.values().stream().flatMap(row -> row.cells.keySet().stream()).distinct().toList();
-    step.rows()
-        .accept(
-            new AnswerBatch(
-                batch(columns, List.copyOf(latest.values())), null, List.of(), null, null));
+        result.stream().flatMap(row -> row.cells.keySet().stream()).distinct().toList();
+    return new AnswerBatch(batch(columns, result), null, List.of(), null, null);
+  }
+
+  private static boolean holds(Condition condition, double value) {
+    double bound = Double.parseDouble(condition.values().get(0));
+    return switch (condition.op()) {
+      case LT -> value < bound;
+      case GT -> value > bound;
+      case GE -> value >= bound;
+      default -> throw new IllegalArgumentException(condition.toString());
+    };
   }
 
   private List<Row> sorted(Selection selection) {

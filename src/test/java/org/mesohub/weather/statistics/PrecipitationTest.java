@@ -233,11 +233,12 @@ class PrecipitationTest {
       rain before a daily dip | gauge | 508*9 516*63 508*72 516*72 508*72 516*1 | 8 | true
       deep dip | gauge | 50*72 42*36 47*36 50*9 | 0 | false
       outage or reset at a low level | gauge | 4*36 0*36 4*73 | 4 | false
-      outage or reset | gauge | 20*36 0*36 26*73 | 26 | false
-      outage of days | gauge | 20*36 0*300 21*9 | 21 | false
+      outage of hours | gauge | 20*36 0*36 26*73 | 6 | false
+      outage of days | gauge | 20*36 0*300 21*9 | 1 | false
       reset or outage | gauge | 4*36 0*36 10*73 | 10 | false
       spike | gauge | 100*50 160*8 100*87 | 0 | true
       long spike | gauge | 100*50 160*50 100*45 | 0 | false
+      spike of days | gauge | 412*50 655.3*216 412*45 | 0 | false
       rain, then emptied | gauge | 50*50 54*1 58*1 62*50 50*43 | 12 | false
       overflow | gauge | 30*60 31*6 2.5*6 4.5*73 | 3 | false
       spike of an empty gauge | gauge | 0*50 60*8 0*87 | 0 | false

@@ -80,14 +80,64 @@ class RainRangesTest {
 
   @ParameterizedTest
   @MethodSource("seeds")
-  void aGaugeThatReadsZeroForDays(int seed) {
-    Random random = rain(seed);
-    int from = 100 + random.nextInt(600);
-    int to = from + 72 + random.nextInt(96);
+  void aGaugeThatReadsZeroForDaysOrWeeks(int seed) {
+    assertThatOnlyTheFaultIsUnknown(rain(seed), 1_500, 0);
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aFalseReadingThatLastsForDaysOrWeeks(int seed) {
+    assertThatOnlyTheFaultIsUnknown(rain(seed), seed % 2 * 4_120, 9_999);
+  }
+
+  private void assertThatOnlyTheFaultIsUnknown(Random random, int level, int shown) {
+    int from = 24 + random.nextInt(200);
+    int to = from + 48 + random.nextInt(600);
     for (int hour = 0; hour <= HOURS; hour++) {
-      report(GAUGE, hour * HOUR, hour >= from && hour < to ? 0 : 1_500 + fallen[hour]);
+      report(GAUGE, hour * HOUR, hour >= from && hour < to ? shown : level + fallen[hour]);
     }
-    assertThat(sum(sameInEveryRange(""))).isCloseTo(fallen[HOURS] / 10.0, within(1e-6));
+    List<StatisticsRow> days = sameInEveryRange("");
+    for (int day = 0; day < DAYS; day++) {
+      String date = FIRST.plusDays(day).toString();
+      var row = days.stream().filter(one -> one.period().equals(date)).findAny();
+      int known =
+          Math.max(0, Math.min(24, from - 1 - 24 * day))
+              + Math.max(0, Math.min(24, 24 * day + 24 - to));
+      assertThat(row.map(StatisticsRow::coverage).orElse(0.0))
+          .as(date)
+          .isCloseTo(known / 24.0, within(1e-4));
+      if (known == 24) {
+        assertThat(row.orElseThrow().values()[0]).isCloseTo(truth(row.orElseThrow()), within(1e-6));
+      } else if (known == 0) {
+        assertThat(row.map(one -> one.values()[0]).orElse(Double.NaN)).as(date).isNaN();
+      }
+    }
+    assertThat(sum(data.run(days(0, DAYS) + "&every=all")))
+        .isCloseTo(fallen[HOURS] / 10.0, within(1e-6));
+  }
+
+  @ParameterizedTest
+  @MethodSource("seeds")
+  void aResetKeepsTheDryDaysAfterIt(int seed) {
+    Random random = rain(seed);
+    int reset = 24 * (1 + random.nextInt(5));
+    int dryUntil = reset + 48 + random.nextInt(600);
+    for (int hour = 0; hour <= HOURS; hour++) {
+      report(
+          GAUGE, hour * HOUR, hour < reset ? 1_500 : Math.max(0, fallen[hour] - fallen[dryUntil]));
+    }
+    List<StatisticsRow> days = sameInEveryRange("");
+    assertThat(days.subList(reset / 24, DAYS)).allMatch(day -> day.coverage() == 1);
+    assertThat(sum(days)).isCloseTo((fallen[HOURS] - fallen[dryUntil]) / 10.0, within(1e-6));
+  }
+
+  @Test
+  void aSpikeAfterAResetIsNotTheRainOfAnOutage() {
+    for (int hour = 0; hour <= HOURS; hour++) {
+      report(GAUGE, hour * HOUR, hour < 48 ? 1_000 : hour == 400 ? 3_000 : 0);
+    }
+    sameInEveryRange("");
+    assertThat(sum(data.run(days(0, DAYS) + "&every=all"))).isZero();
   }
 
   @ParameterizedTest
@@ -179,7 +229,7 @@ class RainRangesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"100, 0.0, 0.9583", "103, 3.0, 0.9583", "30, 30.0, 1.0"})
+  @CsvSource({"100, 0.0, 0.5", "103, 0.0, 0.5", "30, 30.0, 1.0"})
   void aJumpAfterWeeksAtZeroDependsOnTheEarlierLevel(int level, double rain, double coverage) {
     for (int hour = 0; hour <= HOURS; hour++) {
       report(GAUGE, hour * HOUR, hour < 48 ? 1_000 : hour < 30 * 24 + 12 ? 0 : 10 * level);
@@ -217,7 +267,7 @@ class RainRangesTest {
 
   private void assertTheReturnIsDoubtful(String range) {
     assertThat(data.lines(range.replace("stat=sum", "stat=sum,doubt")))
-        .contains("2020-03-31 [22.0, 22.0] 1.0");
+        .contains("2020-03-31 [0.0, 20.0] 0.5");
   }
 
   @Test
@@ -229,7 +279,7 @@ class RainRangesTest {
   @Test
   void theRowsThatAreReadForAnOutageDoNotDecideUnits() {
     outage(hour -> 0);
-    data.add("precipitation_gauge_total[in_i]", "1T00:30=0.79");
+    data.add("precipitation_gauge_total[[in_i]]", "1T00:30=0.79");
     data.rows.remove(0);
     assertThat(data.run(days(30, 31))).map(StatisticsRow::unit).containsExactly("mm");
   }

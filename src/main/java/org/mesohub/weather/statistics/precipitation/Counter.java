@@ -52,7 +52,7 @@ abstract class Counter implements ReportDecoder {
   }
 
   @Override
-  public final void finish() {
+  public void finish() {
     while (readings.size() > 0) {
       step();
     }
@@ -151,7 +151,7 @@ abstract class Counter implements ReportDecoder {
   }
 
   @Override
-  public final long bytes() {
+  public long bytes() {
     return readings.bytes();
   }
 }

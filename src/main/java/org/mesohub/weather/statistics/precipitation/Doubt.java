@@ -54,6 +54,11 @@ public record Doubt(long start, long end, double millimetres, Cause cause, boole
     return exceeds(followsRain ? HOURLY_ALONE : HOURLY_HEAVY, amount.measured(), amount.length());
   }
 
+  /** Whether an amount of a counter is more often a false reading than rain, if none follows it. */
+  public static boolean mayBeStuck(Amount amount) {
+    return exceeds(HOURLY_STEEP, amount.measured(), amount.length());
+  }
+
   /** The instant that decides which period it marks: that of its amount, if it has one. */
   public long instant() {
     return isCounted ? Reports.instantOfStep(start, end) : end - 1;

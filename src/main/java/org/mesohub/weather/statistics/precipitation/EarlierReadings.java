@@ -30,15 +30,18 @@ import org.mesohub.storage.scan.Selection;
  * <p>The caller reads the latest rows of each {@link #probes probe}, and then of each {@link
  * #searches search}. The steps of one list may run at the same time.
  *
- * <p>A cluster that needs such a search declines to compute its part of federated statistics.
+ * <p>{@link ExcursionSearch} continues from here.
  */
 public final class EarlierReadings {
+  /** The microseconds at the start of a read whose steps cannot reach into the totals' range. */
+  static final long START = Reports.MARGIN - Reports.WINDOW;
+
   /** For more stations than this, a search names none. */
   private static final int NAMED_MAX = 2_000;
 
-  private static final Condition ABOVE_ZERO =
+  static final Condition ABOVE_ZERO =
       new Condition(Reports.GAUGE, Condition.Op.GT, List.of("0"), "mm");
-  private static final Condition PRESENT =
+  static final Condition PRESENT =
       new Condition(Reports.GAUGE, Condition.Op.GE, List.of("0"), "mm");
 
   /** A query of each station's latest row, and what takes its result. */
@@ -66,18 +69,23 @@ public final class EarlierReadings {
    * Find the gauges that are above zero in the read, but not at its start. Empty if none can be.
    */
   public List<Step> probes() {
-    Selection rows = read.selection();
-    long from = rows.range().fromMicros();
-    if (!(read.variables().isEmpty() || appliesTo(read.variables()))
-        || from <= TimeRange.TIME_MIN_MICROS) {
+    long from = range().fromMicros();
+    if (!applies() || from <= TimeRange.TIME_MIN_MICROS) {
       return List.of();
     }
-    Selection start =
-        rows.withRange(
-            rows.range().intersect(new TimeRange(from, from + Reports.MARGIN - Reports.WINDOW)));
+    TimeRange start = range().intersect(new TimeRange(from, from + START));
     return List.of(
-        new Step(query(rows, ABOVE_ZERO), batch -> aboveZero.addAll(stations(batch))),
-        new Step(query(start, ABOVE_ZERO), batch -> known.addAll(stations(batch))));
+        new Step(query(List.of(), range(), ABOVE_ZERO), batch -> aboveZero.addAll(stations(batch))),
+        new Step(query(List.of(), start, ABOVE_ZERO), batch -> known.addAll(stations(batch))));
+  }
+
+  /** Whether the read can have a running total. */
+  boolean applies() {
+    return read.variables().isEmpty() || appliesTo(read.variables());
+  }
+
+  TimeRange range() {
+    return read.selection().range();
   }
 
   private static List<StationKey> stations(AnswerBatch batch) {
@@ -90,22 +98,25 @@ public final class EarlierReadings {
     if (aboveZero.isEmpty()) {
       return List.of();
     }
-    Selection rows = read.selection();
-    Selection before =
-        rows.withRange(new TimeRange(TimeRange.TIME_MIN_MICROS, rows.range().fromMicros()));
-    if (aboveZero.size() <= NAMED_MAX) {
-      before =
-          before.withStations(
-              aboveZero.stream()
+    var before = new TimeRange(TimeRange.TIME_MIN_MICROS, range().fromMicros());
+    return List.of(
+        new Step(query(aboveZero, before, ABOVE_ZERO), lastAboveZero::add),
+        new Step(query(aboveZero, before, PRESENT), last::add));
+  }
+
+  /**
+   * @param stations those that are needed; empty for all of the read
+   */
+  Query query(Collection<StationKey> stations, TimeRange range, Condition condition) {
+    Selection rows = read.selection().withRange(range);
+    if (!stations.isEmpty() && stations.size() <= NAMED_MAX) {
+      rows =
+          rows.withStations(
+              stations.stream()
+                  .sorted()
                   .map(key -> new StationSelector(key.network(), key.station()))
                   .toList());
     }
-    return List.of(
-        new Step(query(before, ABOVE_ZERO), lastAboveZero::add),
-        new Step(query(before, PRESENT), last::add));
-  }
-
-  private Query query(Selection rows, Condition condition) {
     return Query.builder(rows.filteredBy(rows.bbox(), List.of(condition)))
         .variables(List.of(Reports.GAUGE))
         .units(read.units())

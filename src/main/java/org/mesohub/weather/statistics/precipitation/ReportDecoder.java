@@ -64,6 +64,14 @@ public interface ReportDecoder {
   /** After the last report. */
   default void finish() {}
 
+  /**
+   * Whether readings from before the first or after the last could change an amount that lies over
+   * five days after the first, and over two days before the last. Valid after {@link #finish}.
+   */
+  default boolean needsDistantReadings() {
+    return false;
+  }
+
   /** Heap of the reports that are held back. */
   default long bytes() {
     return 0;

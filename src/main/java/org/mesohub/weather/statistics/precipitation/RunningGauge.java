@@ -7,9 +7,10 @@ import org.mesohub.observation.station.GaugeKind;
 import org.mesohub.weather.statistics.time.Micros;
 
 /**
- * A total that runs until somebody resets it. A rise counts, a fall sets a new level, and an
- * excursion that returns within a day is ignored. Only the noise of a weighing gauge is measured
- * against a high-water mark. An undeclared gauge counts as one on days with several small falls.
+ * A total that runs until somebody resets it. A rise counts, a fall sets a new level, and a change
+ * that is taken back within a day is ignored. So is an {@link Excursion} of any length. Only the
+ * noise of a weighing gauge is measured against a high-water mark. An undeclared gauge counts as
+ * one on days with several small falls.
  */
 final class RunningGauge extends Counter {
   /**
@@ -48,11 +49,30 @@ final class RunningGauge extends Counter {
 
   private long lastSmallFall = Long.MIN_VALUE;
 
+  /** The last reading that was judged, even if it was then ignored. */
+  private double judged = Double.NaN;
+
+  /** The jump since which the reading has not changed; null for none. Its amounts are held back. */
+  private @Nullable Excursion excursion;
+
+  private final HeldAmounts held;
+
+  /** The time of the first reading, and whether any other has differed from it. */
+  private long first;
+
+  private boolean hasChanged;
+  private boolean needsDistantReadings;
+
   /**
    * @param kind null if none is declared
    */
   RunningGauge(@Nullable GaugeKind kind, Amounts out) {
-    super(out);
+    this(new HeldAmounts(out), kind);
+  }
+
+  private RunningGauge(HeldAmounts held, @Nullable GaugeKind kind) {
+    super(held);
+    this.held = held;
     this.kind = kind;
   }
 
@@ -62,7 +82,8 @@ final class RunningGauge extends Counter {
       turnDay(Day.epochDayOf(time));
     }
 
-    boolean accepted = judge(time, value);
+    boolean accepted = value == judged ? judge(time, value) : change(time, value);
+    judged = value;
     lastPositive = value > 0 ? value : lastPositive;
     if (accepted) {
       lastSmallFall = isSmallFall(previous, value) ? time : lastSmallFall;
@@ -74,6 +95,101 @@ final class RunningGauge extends Counter {
       }
     }
     return accepted;
+  }
+
+  /** Judges a reading that differs from the one before. It may close an excursion, and open one. */
+  private boolean change(long time, double value) {
+    if (Double.isNaN(judged)) {
+      first = time;
+      return judge(time, value);
+    }
+    boolean isFree = !out.isConfirmed(time);
+    Excursion closed =
+        excursion != null && isFree && excursion.isClosedBy(time, value, time - last)
+            ? excursion
+            : null;
+    if (closed == null) {
+      held.release();
+    } else {
+      discard(closed, time);
+    }
+    boolean opens =
+        isFree
+            && Excursion.opens(judged, value, time - last)
+            && (value < judged || value > mark)
+            && !(judged == 0 && isBack(value, lastPositive));
+    noteFirstChange(time, value, opens);
+    excursion = opens ? new Excursion(last, time, judged, value) : null;
+    if (opens) {
+      held.hold();
+    }
+    // The rise that ends an outage may itself be a spike.
+    if (closed != null
+        && (closed.isRise() || isBack(value, closed.level()) || endOfSpike(value) == 0)) {
+      resume(closed, time, value);
+      return true;
+    }
+    boolean accepted = judge(time, value);
+    if (!accepted) {
+      excursion = null;
+      held.release();
+    }
+    return accepted;
+  }
+
+  /** Drops the amounts of an excursion. Its doubt is at the rise, which a flag can confirm. */
+  private void discard(Excursion closed, long time) {
+    held.discard();
+    if (closed.isRise()) {
+      out.doubt(
+          new Doubt(closed.start(), closed.jumpTime(), closed.size(), Doubt.Cause.SPIKE, false));
+    } else {
+      doubt(Doubt.Cause.RETURN, closed.size(), false);
+    }
+  }
+
+  /** Counts what fell during an excursion as one step, which covers no day. */
+  private void resume(Excursion closed, long time, double value) {
+    if (value > closed.level()) {
+      boolean isLong = time - closed.start() > Reports.STEP_MAX;
+      out.add(isLong ? closed.start() : time - 1, time, value - closed.level());
+    }
+    if (closed.isRise()) {
+      rememberFall(time, value);
+    }
+    setLevel(value);
+  }
+
+  /** The first change may close an excursion that began earlier, or regain an earlier level. */
+  private void noteFirstChange(long time, double value, boolean opens) {
+    if (!hasChanged) {
+      needsDistantReadings =
+          time - first > EarlierReadings.START
+              ? judged == 0 || Excursion.mayClose(judged, value)
+              : judged == 0 && opens;
+    }
+    hasChanged = true;
+  }
+
+  @Override
+  public void finish() {
+    super.finish();
+    needsDistantReadings |=
+        hasChanged
+            ? excursion != null && last - excursion.jumpTime() > Micros.DAY
+            : last - first > EarlierReadings.START;
+    excursion = null;
+    held.release();
+  }
+
+  @Override
+  public boolean needsDistantReadings() {
+    return needsDistantReadings;
+  }
+
+  @Override
+  public long bytes() {
+    return super.bytes() + held.bytes();
   }
 
   /**
@@ -171,10 +287,20 @@ final class RunningGauge extends Counter {
     if (!wraps(time, value)) {
       lose(time, value);
     }
+    setLevel(value);
+    return true;
+  }
+
+  private void setLevel(double value) {
     mark = value;
     highToday = NONE;
     highYesterday = NONE;
-    return true;
+  }
+
+  private void rememberFall(long time, double value) {
+    fallLevel = mark;
+    fallSize = mark - value;
+    fallTime = time;
   }
 
   /** Counts the rain across a declared wrap; false if that does not explain a fall. */
@@ -199,9 +325,7 @@ final class RunningGauge extends Counter {
       rise(time, value);
       return;
     }
-    fallLevel = mark;
-    fallSize = mark - value;
-    fallTime = time;
+    rememberFall(time, value);
     boolean mayHaveRestarted =
         value > 0 && value <= mark / 2 && !isDeclared(GaugeKind.Type.WEIGHING);
     if (mayHaveRestarted
