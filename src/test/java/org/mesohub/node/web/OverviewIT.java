@@ -348,14 +348,13 @@ class OverviewIT {
 
     put(head + rows("outage/A", 120 * HOUR, HOUR, 24, i -> 120));
 
-    assertThat(column("network=outage", "today_rain")).containsExactly("2");
+    assertThat(column("network=outage", "today_rain")).containsExactly("0");
     String stats =
         "/stats.csv?network=outage&var=precipitation&stat=sum&from=2024-03-10&to=2024-03-11";
-    assertThat(http.get(stats, "authorization", OPS).expect(200).text())
-        .contains(",mm,2.0,0.9167,");
+    assertThat(http.get(stats, "authorization", OPS).expect(200).text()).contains(",mm,0.0,");
     String totals = "/v2/stations/precip?network=outage&start=202403100000&end=202403101200";
     assertThat(http.get(totals, "authorization", OPS).expect(200).text())
-        .containsPattern("\"total_precip_value_1\":2[.,]");
+        .contains("\"total_precip_value_1\":0.0", "the gauge rose by 2.0 mm");
   }
 
   @Test
@@ -398,7 +397,10 @@ class OverviewIT {
         String start = from.replace("-", "") + "0000" + options;
         assertThat(get.apply(totals + start))
             .doesNotContain(notice)
-            .containsSubsequence("\"total_precip_value_1\":2.0", "\"total_precip_value_1\":7.0");
+            // Only the longest range is long enough for the step across the outage.
+            .containsSubsequence(
+                "\"total_precip_value_1\":" + (from.equals("2024-01-01") ? 2.0 : 0.0),
+                "\"total_precip_value_1\":7.0");
         assertThat(get.apply(series + start))
             .doesNotContain(notice, "122.0")
             .containsSubsequence("2.0,2.0]", "7.0,7.0]");
