@@ -55,6 +55,9 @@ final class DisclosedResult extends ForwardingResult {
 
   /** The columns that a network withholds. */
   private static final class Withheld {
+    /** Bounds the remembered cells, which are seldom equal if their marks have values. */
+    private static final int KNOWN_MAX = 1_000;
+
     final Set<Column> columns;
     private final Map<String, String> marks = new ConcurrentHashMap<>();
 
@@ -66,6 +69,9 @@ final class DisclosedResult extends ForwardingResult {
      * A cell of marks without the words for these columns, such as {@code indoor_humidity[%]:bad}.
      */
     String without(String cell) {
+      if (marks.size() > KNOWN_MAX) {
+        marks.clear();
+      }
       return marks.computeIfAbsent(
           cell,
           text -> {

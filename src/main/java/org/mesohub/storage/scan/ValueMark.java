@@ -23,6 +23,14 @@ public record ValueMark(String label, List<String> words) {
   /** Starts the word with the removed value, which only the reads of statistics have. */
   public static final String VALUE = "=";
 
+  /**
+   * Whether the marks of a result have the removed values that a value over a longer interval may
+   * include. No such result shows its marks to a user.
+   */
+  public static boolean hasValues(Query query) {
+    return query.rules().removesBad() && query.quality() != Quality.MARK;
+  }
+
   public static List<ValueMark> parse(String cell) {
     var marks = new ArrayList<ValueMark>();
     for (String mark : cell.split(" ", -1)) {

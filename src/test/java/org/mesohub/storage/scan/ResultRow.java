@@ -34,6 +34,11 @@ public record ResultRow(RowKey key, Map<Column, Object> cells, int flags, Origin
     return "'" + String.join(" ", words.stream().sorted().toList());
   }
 
+  /** {@link RemovedValueMarksTest} checks the values in marks, which depend on the header. */
+  private static String withoutValues(String marks) {
+    return marks.replaceAll(",=[^ ]+", "");
+  }
+
   static RowKey key(ObservationBatch rows, int row) {
     return new RowKey(rows.stationAt(row), rows.timeMicros()[row]);
   }
@@ -46,7 +51,7 @@ public record ResultRow(RowKey key, Map<Column, Object> cells, int flags, Origin
         boolean isList = List.of(Quality.FAILED_CHECKS, Quality.ADJUSTED).contains(vector.column());
         cells.put(
             vector.column(),
-            isList ? list(List.of(((String) cell).substring(1).split(" "))) : cell);
+            isList ? list(List.of(withoutValues((String) cell).substring(1).split(" "))) : cell);
       }
     }
     return cells;

@@ -16,6 +16,7 @@ import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.Named;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.PlainNames;
+import org.mesohub.observation.ValueKind;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.rules.RuleCoverage;
 import org.mesohub.observation.rules.Rules;
@@ -27,6 +28,7 @@ import org.mesohub.storage.scan.RemovedCells;
 import org.mesohub.storage.scan.RowSources;
 import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.UnitChoice;
+import org.mesohub.storage.scan.ValueMark;
 
 /**
  * Projects stored columns onto result columns. When units are converted, columns that differ only
@@ -36,9 +38,14 @@ import org.mesohub.storage.scan.UnitChoice;
  * @param sources per column of the answer the stored columns it is made of
  * @param review what is done to stored values
  * @param flags stored columns with what sources say of values, where that counts
+ * @param marksValues see {@link ValueMark#hasValues}
  */
 public record Projection(
-    List<Column> columns, List<List<Column>> sources, Review review, Set<Column> flags) {
+    List<Column> columns,
+    List<List<Column>> sources,
+    Review review,
+    Set<Column> flags,
+    boolean marksValues) {
 
   /**
    * Throws {@code InvalidQueryException} for units. A variable that no column has is none here.
@@ -69,7 +76,12 @@ public record Projection(
         && !own.rules().adjustments().covering(returned).isEmpty()) {
       targets.putIfAbsent(Quality.ADJUSTED, List.of());
     }
-    return new Projection(List.copyOf(targets.keySet()), List.copyOf(targets.values()), own, flags);
+    return new Projection(
+        List.copyOf(targets.keySet()),
+        List.copyOf(targets.values()),
+        own,
+        flags,
+        ValueMark.hasValues(query));
   }
 
   /** The columns that variables have, in the order of the variables; all when none is named. */
@@ -109,7 +121,8 @@ public record Projection(
         Stream.concat(Stream.of(column), columns.stream()).toList(),
         Stream.concat(Stream.of(List.of(column)), sources.stream()).toList(),
         review,
-        flags);
+        flags,
+        marksValues);
   }
 
   /** Stored columns that must be decoded. */
@@ -212,7 +225,8 @@ public record Projection(
       int offset) {
     int rows = hits.count();
     if (target.equals(Quality.FAILED_CHECKS)) {
-      return ValueChecks.marks(hits, review.quality(), coverage, columns, this.sources, rows);
+      return ValueChecks.marks(
+          hits, review.quality(), coverage, columns, this.sources, valuesBelow(), rows);
     }
     if (target.equals(GaugeRules.COLUMN)) {
       return GaugeRules.cells(hits, review.rules(), coverage, stored());
@@ -243,8 +257,20 @@ public record Projection(
     return result;
   }
 
+  /** The interval in seconds below which a mark has the value that was removed. */
+  private int valuesBelow() {
+    return marksValues
+        ? columns.stream()
+            .filter(column -> column.kind() != ValueKind.TEXT)
+            .mapToInt(Column::intervalSeconds)
+            .max()
+            .orElse(0)
+        : 0;
+  }
+
   /** Stored columns as they are. */
   public static Projection identity(List<Column> columns) {
-    return new Projection(columns, columns.stream().map(List::of).toList(), Review.NONE, Set.of());
+    return new Projection(
+        columns, columns.stream().map(List::of).toList(), Review.NONE, Set.of(), false);
   }
 }

@@ -2,9 +2,12 @@ package org.mesohub.storage.scan.result;
 
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.StringJoiner;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.IntFunction;
+import java.util.function.IntToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
@@ -275,6 +278,7 @@ public final class ValueChecks {
    * @param quality with {@link Quality#KEEP}, only the flags of people are marked
    * @param columns of the result, whose labels the marks have
    * @param sources stored columns of each
+   * @param valuesBelow a failed value over fewer seconds is written into its mark
    */
   static @Nullable ColumnVector marks(
       Hits hits,
@@ -282,6 +286,7 @@ public final class ValueChecks {
       RuleCoverage coverage,
       List<Column> columns,
       List<List<Column>> sources,
+      int valuesBelow,
       int rows) {
     boolean checks = quality != Quality.KEEP;
     return labelled(
@@ -289,7 +294,7 @@ public final class ValueChecks {
         columns,
         sources,
         rows,
-        source -> {
+        (column, source) -> {
           ColumnVector stored = checks || coverage.covers(source) ? hits.picked(source) : null;
           if (stored == null) {
             return null;
@@ -298,10 +303,25 @@ public final class ValueChecks {
           ValueRange bounds = bounds(hits, coverage, source);
           byte[] automatic =
               checks ? failures(hits::picked, pickedStations(hits), cells, bounds, rows) : null;
-          return withUnadjustable(
-              graded(automatic, coverage, stored, rows), coverage, stored, cells, rows);
-        },
-        ValueChecks::words);
+          byte[] failures =
+              withUnadjustable(
+                  graded(automatic, coverage, stored, rows), coverage, stored, cells, rows);
+          if (failures == null) {
+            return null;
+          }
+          return new RowLabels.Marks(
+              failures,
+              ValueChecks::words,
+              column.intervalSeconds() < valuesBelow
+                  ? failedValues(failures, CellConversion.apply(cells, rows, column, true))
+                  : null);
+        });
+  }
+
+  /** By row, the value if it has failed; otherwise NaN. */
+  private static IntToDoubleFunction failedValues(byte[] failures, ColumnVector cells) {
+    return row ->
+        (failures[row] & ~SUSPECT) != 0 && cells.isPresent(row) ? cells.doubleAt(row) : Double.NaN;
   }
 
   private static String words(int failure) {
@@ -328,7 +348,7 @@ public final class ValueChecks {
             columns,
             sources,
             rows,
-            source -> {
+            (column, source) -> {
               boolean[] adjusted = coverage.adjusted(source);
               ColumnVector cells = adjusted == null ? null : hits.picked(source);
               if (adjusted == null || cells == null) {
@@ -339,33 +359,35 @@ public final class ValueChecks {
               for (int row = 0; row < rows; row++) {
                 marks[row] = (byte) (adjusted[row] && states[row] >= 0 ? 1 : 0);
               }
-              return withUnadjustable(
-                  marks, coverage, cells, coverage.adjustOrMissing(cells), rows);
-            },
-            mark -> mark == UNADJUSTABLE ? words(mark) : "");
+              return new RowLabels.Marks(
+                  Objects.requireNonNull(
+                      withUnadjustable(
+                          marks, coverage, cells, coverage.adjustOrMissing(cells), rows)),
+                  mark -> mark == UNADJUSTABLE ? words(mark) : "",
+                  null);
+            });
   }
 
   /**
    * A text column that names values of each row; null if it would name none.
    *
-   * @param marks for a stored column, per row a mark, or 0 to leave it out
-   * @param suffix what follows the label of a value with a mark
+   * @param marks of a column of the result, and one of its sources; null for none
    */
   private static @Nullable ColumnVector labelled(
       Column target,
       List<Column> columns,
       List<List<Column>> sources,
       int rows,
-      Function<Column, byte @Nullable []> marks,
-      IntFunction<String> suffix) {
+      BiFunction<Column, Column, RowLabels.@Nullable Marks> marks) {
     RowLabels labels = null;
     for (int i = 0; i < columns.size(); i++) {
       for (Column source : sources.get(i)) {
-        byte[] own = source.kind() == ValueKind.TEXT ? null : marks.apply(source);
+        RowLabels.Marks own =
+            source.kind() == ValueKind.TEXT ? null : marks.apply(columns.get(i), source);
         if (own != null) {
-          String label = VariableDictionary.label(columns.get(i));
+
           labels = labels == null ? new RowLabels(rows) : labels;
-          labels.append(own, mark -> label + suffix.apply(mark));
+          labels.append(VariableDictionary.label(columns.get(i)), own);
         }
       }
     }
