@@ -213,6 +213,13 @@ marks() {
   mesohub adjust -s lab/A -v air_temperature --from 2024-02 --zone UTC --offset '1 Cel' --reason secret
 }
 
+# Three hours of rain, and a flag of the second that reaches into the third.
+flags() {
+  printf '%s\n' 'time,lwe_thickness_of_precipitation_amount[mm]/3600s' 2024-02-01T07:00Z,3 2024-02-01T08:00Z,22 2024-02-01T09:00Z,5 |
+    mesohub put - --network lab --station A
+  mesohub flag -s lab/A -v precipitation --from 2024-02-01T08:00Z --to 2024-02-01T08:30Z --as bad --reason test
+}
+
 # Also leaves a killed folder whose log, after its last snapshot, gives up a lost day and follows a peer's revert.
 lost() {
   local config='data: lost\ncluster: {id: main}\nfederation: {acceptDeletionsFrom: [peer]}' header='network,station,time,air_temperature[Cel]'
@@ -317,5 +324,6 @@ if mesohub put --help | grep -e --replace-all >/dev/null; then
 fi
 if mesohub flag --help | grep -e --public >/dev/null; then
   separate_backup marks
+  separate_backup flags
 fi
 pack

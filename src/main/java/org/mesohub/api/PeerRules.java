@@ -43,8 +43,8 @@ public final class PeerRules {
             });
   }
 
-  /** The flags in force for some rows, by their current stations, at the clusters that respond. */
-  public static Future<List<Edit>> flags(NodeApi node, Selection rows) {
+  /** The rules in force for some rows, by their current stations, at the clusters that respond. */
+  public static Future<List<Edit>> inForce(NodeApi node, Selection rows) {
     Query marked = Query.builder(rows).quality(Quality.MARK).build();
     return node.query(marked.asVersions(VersionRead.UNFILTERED))
         .map(
@@ -52,7 +52,7 @@ public final class PeerRules {
               result.close();
               Ledger ledger = ledger(result);
               return ledger.inForce().stream()
-                  .filter(edit -> edit.change() instanceof Change.Flag)
+                  .filter(edit -> edit.change() instanceof Change.Rule)
                   .filter(edit -> !edit.stamp().cluster().isEmpty())
                   .flatMap(edit -> ledger.renames().byStation(edit).stream())
                   .toList();

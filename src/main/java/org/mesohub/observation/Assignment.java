@@ -117,6 +117,18 @@ public final class Assignment {
         : ofInterval(start, time);
   }
 
+  /**
+   * Whether a value is an extreme of temperature over several hours that counts for the day in
+   * which the samples peak. Its {@link #of instant} is then only the likelier one.
+   */
+  public static boolean goesBySamples(Column column, long time, ZoneId zone) {
+    int sign = temperatureSign(column);
+    long start = time - column.intervalSeconds() * SECOND;
+    return sign != 0
+        && !IntervalExtremes.coversDay(column)
+        && usualTime(sign, start, time, zone) <= start;
+  }
+
   /** Whether a row's time fits a date in some zone: as its last minute, or else as its start. */
   public static boolean isOfDate(long time, LocalDate date) {
     long stamp = (date.toEpochDay() + (isLastMinute(time) ? 1 : 0)) * Day.MICROS;

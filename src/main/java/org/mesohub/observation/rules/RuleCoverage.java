@@ -370,6 +370,27 @@ public final class RuleCoverage {
     return adjusted;
   }
 
+  /**
+   * Whether an adjustment of days is for two columns, but changes only one of them in a row,
+   * because the other value belongs to another day.
+   */
+  public boolean separates(Column one, Column other, int row) {
+    for (Span span : spans) {
+      Rule rule = span.rule;
+      if (span.from <= row
+          && row < span.to
+          && rule.adjusts()
+          && rule.isOfDays()
+          && rule.target.covers(one)
+          && rule.target.covers(other)
+          && RulePeriod.covers(rule.edit, one, span.times[row], null)
+              != RulePeriod.covers(rule.edit, other, span.times[row], null)) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   /** Rows with a flag. */
   public record Flagged(int from, int to, Grade grade) {}
 

@@ -72,7 +72,19 @@ public final class RulePeriod {
     ZoneId zone = daysZone(edit, column);
     return zone == null
         ? covers(edit.period(), edit.change() instanceof Change.Adjust, column, time)
-        : edit.period().contains(Assignment.of(column, time, tableDate, zone));
+        : edit.period().contains(Assignment.of(column, time, tableDate, zone))
+            || coversAcrossMidnight(edit, column, time, zone);
+  }
+
+  /**
+   * A flag of days by value also covers an extreme that may count for them, if more than an hour of
+   * it lies in them.
+   */
+  private static boolean coversAcrossMidnight(Edit edit, Column column, long time, ZoneId zone) {
+    long start = time - column.intervalSeconds() * 1_000_000L;
+    return ((Change.Rule) edit.change()).isByValue()
+        && (edit.period().contains(start + HOUR) || edit.period().contains(time - HOUR - 1))
+        && Assignment.goesBySamples(column, time, zone);
   }
 
   /** The same for a rule that goes by rows. */

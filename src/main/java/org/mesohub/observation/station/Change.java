@@ -33,6 +33,18 @@ public sealed interface Change {
       return !daysZone().isEmpty();
     }
 
+    /** See {@link Flag}. */
+    default boolean isByValue() {
+      return false;
+    }
+
+    /** The same rule with another {@link #isByValue}, which only a flag has. */
+    default Rule byValue(boolean isByValue) {
+      return this instanceof Flag flag
+          ? new Flag(flag.variable, flag.grade, flag.daysZone, isByValue)
+          : this;
+    }
+
     /** The same rule for other columns. */
     default Rule of(String target) {
       return with(target, daysZone());
@@ -45,7 +57,7 @@ public sealed interface Change {
     private Rule with(String target, String zone) {
       return this instanceof Adjust adjust
           ? new Adjust(target, adjust.operation, adjust.amount, adjust.unit, zone)
-          : new Flag(target, ((Flag) this).grade, zone);
+          : new Flag(target, ((Flag) this).grade, zone, isByValue());
     }
 
     /** {@code bad}, {@code offset -1.2 Cel}. */
@@ -145,9 +157,14 @@ public sealed interface Change {
     }
   }
 
-  record Flag(String variable, Grade grade, String daysZone) implements Rule {
+  /**
+   * @param isByValue whether it covers the same values in rows and in totals. The flags of releases
+   *     up to 0.5.0 do not: a bad one removes from totals every amount that overlaps its period,
+   *     and one of days may miss an extreme across midnight.
+   */
+  record Flag(String variable, Grade grade, String daysZone, boolean isByValue) implements Rule {
     public Flag(String variable, Grade grade) {
-      this(variable, grade, "");
+      this(variable, grade, "", false);
     }
   }
 

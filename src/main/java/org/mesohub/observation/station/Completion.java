@@ -11,7 +11,7 @@ public final class Completion {
 
   /** A known edit with what another copy of it adds; an equal edit if that is nothing. */
   public static Edit of(Edit known, Edit copy) {
-    Edit formed = copy.isNewerForm() && !known.isNewerForm() ? known.with(copy.change()) : known;
+    Edit formed = copy.form().length() > known.form().length() ? known.with(copy.change()) : known;
     if (!known.stamp().cluster().equals(copy.stamp().cluster())) {
       return formed; // no cluster speaks for another
     }

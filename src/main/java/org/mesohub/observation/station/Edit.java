@@ -52,18 +52,20 @@ public record Edit(
     return index == 0 ? stamp.batch() : stamp.batch() + "." + index;
   }
 
-  /** Its id, and whether it is in a {@link #isNewerForm newer form}. */
+  /** Its id, and its {@link #form}. */
   public String revision() {
-    return isNewerForm() ? id() + (change instanceof Change.Rule ? " days" : " join") : id();
+    return id() + form();
   }
 
   /**
-   * Whether an earlier release stores its copy in a plain form: a join as a rename, and a rule of
-   * days as one of rows.
+   * Names what an earlier release leaves out when it stores a copy: that a rename is a join, and
+   * that a rule is of days or by value. Of two copies, the newer form is the longer.
    */
-  boolean isNewerForm() {
-    return (change instanceof Change.Rule rule && rule.isOfDays())
-        || (change instanceof Change.Rename rename && rename.join() != null);
+  String form() {
+    if (change instanceof Change.Rule rule) {
+      return (rule.isOfDays() ? " days" : "") + (rule.isByValue() ? " by value" : "");
+    }
+    return change instanceof Change.Rename rename && rename.join() != null ? " join" : "";
   }
 
   /** Whether a text is its id or that of its batch. */

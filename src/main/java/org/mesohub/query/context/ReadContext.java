@@ -41,6 +41,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.Code;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.ReadCode;
+import org.mesohub.observation.station.Change;
 import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.storage.catalog.DayEntry;
@@ -384,13 +385,18 @@ public final class ReadContext {
     return read(node -> PeerRules.adjustments(node, rows));
   }
 
-  /** See {@link PeerRules#flags}. Records no outcome: a read of the same rows does. */
+  /** The flags among the {@link #peerRules}. */
   public Future<List<Edit>> peerFlags(Selection rows) {
+    return peerRules(rows).map(ReadContext::onlyFlags);
+  }
+
+  /** See {@link PeerRules#inForce}. Records no outcome: a read of the same rows does. */
+  public Future<List<Edit>> peerRules(Selection rows) {
     return asksPeers(rows)
         .compose(
             asks ->
                 asks
-                    ? read(node -> PeerRules.flags(node, rows))
+                    ? read(node -> PeerRules.inForce(node, rows))
                     : Future.succeededFuture(List.of()));
   }
 
@@ -441,10 +447,20 @@ public final class ReadContext {
     return read(node -> node.edits().list(filter));
   }
 
-  /** The flags in force at a commit; 0 for the latest. */
+  /** The flags among the {@link #rules}. */
   public Future<List<Edit>> flags(long asOfCommit) {
+    return rules(asOfCommit).map(ReadContext::onlyFlags);
+  }
+
+  private static List<Edit> onlyFlags(List<Edit> rules) {
+    return rules.stream().filter(edit -> edit.change() instanceof Change.Flag).toList();
+  }
+
+  /** The flags and adjustments in force at a commit; 0 for the latest. */
+  public Future<List<Edit>> rules(long asOfCommit) {
     return edits(
-            new StationEdits.Filter(Selection.ALL, Set.of("flag"), false, asOfCommit, any -> true))
+            new StationEdits.Filter(
+                Selection.ALL, Set.of("flag", "adjust"), false, asOfCommit, any -> true))
         .map(all -> all.stream().map(StationEdits.Entry::edit).toList());
   }
 

@@ -53,12 +53,12 @@ record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros) {
   private Map<StationKey, Checked> check(List<Status> checked, Collection<Listing> all) {
     List<CheckedSite> sites = all.stream().flatMap(station -> station.sites().stream()).toList();
     Ledger ledger = snapshot.state().edits().ledger();
-    List<Edit> flags =
+    List<Edit> rules =
         Stream.concat(
                 ledger.inForce().stream()
-                    .filter(edit -> edit.change() instanceof Change.Flag)
+                    .filter(edit -> edit.change() instanceof Change.Rule)
                     .flatMap(edit -> ledger.renames().byStation(edit).stream()),
-                peers.rules().stream().filter(edit -> edit.change() instanceof Change.Flag))
+                peers.rules().stream().filter(edit -> edit.change() instanceof Change.Rule))
             .toList();
     // The same for every part of the stations, so that a finding does not depend on its part.
     double rowsPerDay = sites.stream().mapToDouble(site -> Math.max(48, site.rowsPerDay())).sum();
@@ -74,7 +74,7 @@ record SnapshotChecks(PinnedReads snapshot, Survey peers, long nowMicros) {
     new CheckSuite(
             new CheckReads(new Reads(snapshot, withGauges(all), nowMicros), options),
             sites,
-            flags,
+            rules,
             budget)
         .run(
             keys::contains,

@@ -38,7 +38,7 @@ import org.mesohub.weather.check.Reviews;
 import org.mesohub.weather.overview.Listing;
 
 /**
- * The steps of one {@link CheckQuery}: it lists stations and flags, runs the checks and groups
+ * The steps of one {@link CheckQuery}: it lists stations and rules, runs the checks and groups
  * their findings. Blocks.
  */
 final class CheckRun {
@@ -60,9 +60,9 @@ final class CheckRun {
   StationResults run() {
     if (hasRows()) {
       Set<StationKey> selected = listStations();
-      List<Edit> flags = flags();
-      CheckOutcomes outcomes = check(selected, flags);
-      results.events.addAll(events(outcomes.findings(), flags));
+      List<Edit> rules = rules();
+      CheckOutcomes outcomes = check(selected, rules);
+      results.events.addAll(events(outcomes.findings(), rules));
       results.unchecked.addAll(outcomes.unchecked());
       results.testedRows.putAll(outcomes.testedRows());
     }
@@ -143,23 +143,23 @@ final class CheckRun {
     }
   }
 
-  private List<Edit> flags() {
+  private List<Edit> rules() {
     if (query.rules() == RuleMode.RAW) {
       return List.of();
     }
-    var flags = new ArrayList<>(source.await(() -> source.reads.flags(query.asOfCommit())));
+    var rules = new ArrayList<>(source.await(() -> source.reads.rules(query.asOfCommit())));
     if (query.asOfCommit() == 0) {
-      Set<String> stored = flags.stream().map(Edit::id).collect(Collectors.toSet());
+      Set<String> stored = rules.stream().map(Edit::id).collect(Collectors.toSet());
       Selection rows = query.selection().filteredBy(null, List.of());
-      source.await(() -> source.reads.peerFlags(rows)).stream()
-          .filter(flag -> !stored.contains(flag.id()))
-          .forEach(flags::add);
+      source.await(() -> source.reads.peerRules(rows)).stream()
+          .filter(rule -> !stored.contains(rule.id()))
+          .forEach(rules::add);
     }
-    return flags;
+    return rules;
   }
 
   /** Starts again without the stations whose rows cannot be read. */
-  private CheckOutcomes check(Set<StationKey> selected, List<Edit> flags) {
+  private CheckOutcomes check(Set<StationKey> selected, List<Edit> rules) {
     var budget =
         new CheckSuite.Budget(
             source.memory.groupBytes() / CheckReads.HEAP_BYTES_PER_HOUR,
@@ -173,7 +173,7 @@ final class CheckRun {
               .flatMap(one -> one.listing().sites().stream())
               .toList();
       try {
-        new CheckSuite(new CheckReads(source, query), sites, flags, budget)
+        new CheckSuite(new CheckReads(source, query), sites, rules, budget)
             .run(selected::contains, variables, query.selection().range(), outcomes);
         return outcomes;
       } catch (FailedRead e) {
@@ -191,14 +191,14 @@ final class CheckRun {
         || (e instanceof InvalidQueryException invalid && !invalid.isTooLarge());
   }
 
-  private List<Event> events(Map<StationKey, List<Finding>> found, List<Edit> flags) {
+  private List<Event> events(Map<StationKey, List<Finding>> found, List<Edit> rules) {
     var events = new ArrayList<Event>();
     boolean dismissed = false;
     for (var entry : found.entrySet()) {
       Listing station = Objects.requireNonNull(source.stations.get(entry.getKey())).listing();
       List<Edit> own =
           request.brief()
-              ? flags.stream().filter(one -> one.station().equals(station.key())).toList()
+              ? rules.stream().filter(one -> one.station().equals(station.key())).toList()
               : List.of();
       List<Finding> open = entry.getValue();
       ZoneId zone = station.zoneAt(open.get(0).fromMicros());

@@ -76,7 +76,8 @@ public final class EditCodec {
       return message.setFlag(
           ValueFlag.newBuilder()
               .setVariable(flag.variable())
-              .setGrade(ValueFlag.Grade.valueOf(flag.grade().name())));
+              .setGrade(ValueFlag.Grade.valueOf(flag.grade().name()))
+              .setByValue(flag.isByValue()));
     } else if (change instanceof Change.Adjust adjust) {
       return message.setAdjust(write(adjust));
     } else if (change instanceof Change.Withdraw withdraw) {
@@ -237,7 +238,11 @@ public final class EditCodec {
   private static Change.Flag read(ValueFlag flag) {
     return switch (flag.getGrade()) {
       case GOOD, SUSPECT, BAD ->
-          new Change.Flag(flag.getVariable(), Change.Grade.valueOf(flag.getGrade().name()));
+          new Change.Flag(
+              flag.getVariable(),
+              Change.Grade.valueOf(flag.getGrade().name()),
+              "",
+              flag.getByValue());
       case GRADE_UNSPECIFIED, UNRECOGNIZED ->
           throw new IllegalArgumentException("flag.grade: expected GOOD, SUSPECT or BAD");
     };

@@ -29,13 +29,16 @@ public final class Snapshots {
    * What this release may use of the catalogue; a snapshot that uses more is refused. The levels
    * are listed in {@code docs/development/stored-formats.md}.
    */
-  public static final int FEATURE_LEVEL = 20;
+  public static final int FEATURE_LEVEL = 21;
 
   /** Level that every voter must know before a chunk says how its values were read. */
   public static final int WITH_MEANINGS = 19;
 
   /** Level that every voter must know before an edit is marked public. */
   public static final int WITH_PUBLIC_EDITS = 20;
+
+  /** Level that every voter must know before a flag is {@link Change.Flag#isByValue by value}. */
+  public static final int WITH_FLAGS_BY_VALUE = 21;
 
   // Every member reads these. A snapshot records them, so that no older release misreads it.
   private static final int WITHOUT_PARTS = 2;
@@ -149,13 +152,16 @@ public final class Snapshots {
   /** Level that a release must know to store some edits. */
   public static int levelOf(List<Edit> edits) {
     return edits.stream()
-        .mapToInt(edit -> edit.isPublic() ? WITH_PUBLIC_EDITS : levelOf(edit.change()))
+        .mapToInt(edit -> Math.max(edit.isPublic() ? WITH_PUBLIC_EDITS : 0, levelOf(edit.change())))
         .max()
         .orElse(WITH_EDITS);
   }
 
   /** The same for one change. */
   public static int levelOf(Change change) {
+    if (change instanceof Change.Rule rule && rule.isByValue()) {
+      return WITH_FLAGS_BY_VALUE;
+    }
     if (change instanceof Change.Rule rule && rule.isOfDays()) {
       return WITH_DAY_RULES;
     }

@@ -18,7 +18,8 @@ import org.mesohub.observation.station.StoredId;
 /**
  * A cell of {@link GaugeRules#COLUMN}. Clusters exchange it as text, with a line {@code TARGET FROM
  * TO EFFECT CLUSTER} for each rule, whose effect is a grade or a gain, followed by {@code days} for
- * a rule of whole days. For a joined station, a last line {@code (gauge) SINCE ID} names the
+ * a rule of whole days. A flag by value has {@code values} in place of its cluster, which no
+ * release reads of a flag. For a joined station, a last line {@code (gauge) SINCE ID} names the
  * instrument.
  *
  * @param rules in their order; for a joined station, those of the instrument
@@ -30,6 +31,8 @@ public record GaugeCell(List<Rule> rules, @Nullable Instrument instrument) {
   /** Begins the line of the instrument. Read as a rule, it would cover no column. */
   private static final String INSTRUMENT = "(gauge) ";
 
+  private static final String BY_VALUE = "values";
+
   /** A flag or a gain. */
   public sealed interface Rule {
     Target target();
@@ -37,7 +40,8 @@ public record GaugeCell(List<Rule> rules, @Nullable Instrument instrument) {
     boolean isOfDays();
   }
 
-  record Flag(Target target, TimeRange period, Grade grade, boolean isOfDays) implements Rule {}
+  record Flag(Target target, TimeRange period, Grade grade, boolean isOfDays, boolean isByValue)
+      implements Rule {}
 
   /**
    * @param cluster equal for the rules of one cluster
@@ -93,7 +97,7 @@ public record GaugeCell(List<Rule> rules, @Nullable Instrument instrument) {
     var period = new TimeRange(Long.parseLong(words[1]), Long.parseLong(words[2]));
     boolean isOfDays = words.length > 5;
     if (Character.isLetter(words[3].charAt(0))) {
-      return new Flag(target, period, Grade.valueOf(words[3]), isOfDays);
+      return new Flag(target, period, Grade.valueOf(words[3]), isOfDays, words[4].equals(BY_VALUE));
     }
     return new Gain(target, period, Double.parseDouble(words[3]), words[4], isOfDays);
   }
@@ -115,7 +119,8 @@ public record GaugeCell(List<Rule> rules, @Nullable Instrument instrument) {
         var rule = (Change.Rule) edit.change();
         TimeRange period = edit.period();
         String times = period.fromMicros() + " " + period.toMicros();
-        int cluster = clusters.indexOf(edit.stamp().cluster());
+        String cluster =
+            rule.isByValue() ? BY_VALUE : String.valueOf(clusters.indexOf(edit.stamp().cluster()));
         lines.add(
             rule.variable()
                 + " "

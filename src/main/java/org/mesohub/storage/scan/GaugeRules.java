@@ -58,22 +58,30 @@ public final class GaugeRules {
       Set.of(PlainNames.SINCE_0000_UTC, PlainNames.SINCE_LOCAL_MIDNIGHT, PlainNames.GAUGE_TOTAL);
 
   /**
-   * @param badHours whether a flag that is not one of {@link RulePeriod#isDates dates} makes it bad
+   * @param spoils whether a flag that is not by value makes it bad, and so every amount that
+   *     includes it
+   * @param spoilsHours the same, of the flags that are not of {@link RulePeriod#isDates dates}
    * @param rowGrade that of a report whose row has this time
    * @param gain of a report whose row has this time
    */
-  private record State(boolean bad, boolean badHours, @Nullable Grade rowGrade, double gain) {
-    State flagged(Grade grade, boolean dates) {
-      return new State(
-          grade == Grade.BAD, grade == Grade.BAD && (badHours || !dates), rowGrade, gain);
+  private record State(
+      boolean bad, boolean spoils, boolean spoilsHours, @Nullable Grade rowGrade, double gain) {
+    State flagged(GaugeCell.Flag flag) {
+      if (flag.grade() != Grade.BAD) {
+        return new State(false, false, false, rowGrade, gain);
+      }
+      return flag.isByValue()
+          ? new State(true, spoils, spoilsHours, rowGrade, gain)
+          : new State(
+              true, true, spoilsHours || !RulePeriod.isDates(flag.period()), rowGrade, gain);
     }
 
     State withRow(Grade grade) {
-      return new State(bad, badHours, grade, gain);
+      return new State(bad, spoils, spoilsHours, grade, gain);
     }
 
     State times(double factor) {
-      return new State(bad, badHours, rowGrade, gain * factor);
+      return new State(bad, spoils, spoilsHours, rowGrade, gain * factor);
     }
   }
 
@@ -85,7 +93,7 @@ public final class GaugeRules {
   private record DayState(@Nullable Target bad, double gain) {}
 
   /** By the time from which each applies. */
-  private final Timeline<State> states = new Timeline<>(new State(false, false, null, 1));
+  private final Timeline<State> states = new Timeline<>(new State(false, false, false, null, 1));
 
   private final Timeline<DayState> days = new Timeline<>(new DayState(null, 1));
 
@@ -177,8 +185,7 @@ public final class GaugeRules {
   }
 
   private void add(GaugeCell.Flag flag, TimeRange rows) {
-    states.change(
-        flag.period(), state -> state.flagged(flag.grade(), RulePeriod.isDates(flag.period())));
+    states.change(flag.period(), state -> state.flagged(flag));
     states.change(rows, state -> state.withRow(flag.grade()));
     if (flag.grade() != Grade.BAD) {
       days.change(flag.period(), day -> new DayState(null, day.gain));
@@ -246,20 +253,27 @@ public final class GaugeRules {
     return states.has(first, last, State::bad);
   }
 
-  /** As {@link #hasBad}, without the flags of whole dates, which a daily table has by its rows. */
-  public boolean hasBadHours(long first, long last) {
-    return states.has(first, last, State::badHours);
+  /**
+   * As {@link #hasBad}, of the flags that remove every amount which includes some of their period.
+   */
+  public boolean spoils(long first, long last) {
+    return states.has(first, last, State::spoils);
+  }
+
+  /** As {@link #spoils}, without the flags of whole dates, which a daily table has by its rows. */
+  public boolean spoilsHours(long first, long last) {
+    return states.has(first, last, State::spoilsHours);
   }
 
   /**
-   * Whether the amount of the 24 hours up to a time includes a bad period. A daily table's row, at
-   * 23:59, is not lost to a flag of another date.
+   * Whether the amount of the 24 hours up to a time includes a period that {@link #spoils} it. A
+   * daily table's row, at 23:59, is not lost to a flag of another date.
    */
   public boolean spoilsDay(long end) {
     long start = end - Day.MICROS + TimeUnit.MINUTES.toMicros(1);
     // A day on which the clocks go forward starts an hour later than its interval.
-    return hasBadHours(start, end - 1)
-        || (!Assignment.isLastMinute(end) && hasBad(start + TimeUnit.HOURS.toMicros(1), end - 1));
+    return spoilsHours(start, end - 1)
+        || (!Assignment.isLastMinute(end) && spoils(start + TimeUnit.HOURS.toMicros(1), end - 1));
   }
 
   /** The columns whose rules matter to a result: the text of a METAR implies a dry hour. */

@@ -50,22 +50,22 @@ public final class CheckSuite {
 
   private final Observations observations;
   private final List<CheckedSite> sites;
-  private final List<Edit> flags;
+  private final List<Edit> edits;
   private final Budget budget;
 
   /**
    * @param sites of all stations that may serve as neighbours
-   * @param flags those in force, of any station and time
+   * @param edits the flags and adjustments in force, of any station and time
    */
-  public CheckSuite(Observations observations, List<CheckedSite> sites, List<Edit> flags) {
-    this(observations, sites, flags, new Budget(ReadPlan.GROUP_HOURS_MAX, Long.MAX_VALUE));
+  public CheckSuite(Observations observations, List<CheckedSite> sites, List<Edit> edits) {
+    this(observations, sites, edits, new Budget(ReadPlan.GROUP_HOURS_MAX, Long.MAX_VALUE));
   }
 
   public CheckSuite(
-      Observations observations, List<CheckedSite> sites, List<Edit> flags, Budget budget) {
+      Observations observations, List<CheckedSite> sites, List<Edit> edits, Budget budget) {
     this.observations = observations;
     this.sites = sites;
-    this.flags = flags;
+    this.edits = edits;
     this.budget = budget;
   }
 
@@ -112,7 +112,7 @@ public final class CheckSuite {
       variables.addAll(Gauges.VARIABLES);
     }
     List<ReadPlan> plans = ReadPlan.of(sites, selected, withWitnesses(variables), stored, budget);
-    Rules rules = Rules.of(new Ledger(flags));
+    Rules rules = Rules.of(new Ledger(edits));
     Rules forHistory = withoutOwnFlags(stations, range);
     for (ReadPlan plan : plans) {
       var sensors = checkValues(plan, variables, stored, rules, forHistory, outcomes).gauges();
@@ -124,8 +124,9 @@ public final class CheckSuite {
   }
 
   /**
-   * The flags without those that this very check may have stored. Their values are analysed again,
-   * so that a repeated check sees the same data and finds nothing new. They are never reported.
+   * The rules without the flags that this very check may have stored. Their values are analysed
+   * again, so that a repeated check sees the same data and finds nothing new. They are never
+   * reported.
    */
   private Rules withoutOwnFlags(Predicate<StationKey> stations, TimeRange range) {
     Predicate<Edit> own =
@@ -133,7 +134,7 @@ public final class CheckSuite {
             FindingReason.isOfCheck(edit)
                 && stations.test(edit.station())
                 && edit.period().intersect(range).equals(edit.period());
-    return Rules.of(new Ledger(flags.stream().filter(own.negate()).toList()));
+    return Rules.of(new Ledger(edits.stream().filter(own.negate()).toList()));
   }
 
   /** Adds the variables that confirm or contradict some others. */

@@ -36,11 +36,13 @@ final class CheckedCells {
   final int side;
 
   private final ColumnVector vector;
+  private final RuleCoverage rules;
   private final Units.Conversion conversion;
   private final ValueRange possible;
   private final @Nullable Grade @Nullable [] grades;
 
-  private CheckedCells(ColumnVector vector, Limits limits, String unit, RuleCoverage flags) {
+  private CheckedCells(ColumnVector vector, Limits limits, String unit, RuleCoverage rules) {
+    this.rules = rules;
     this.vector = vector;
     this.limits = limits;
     column = vector.column();
@@ -54,12 +56,12 @@ final class CheckedCells {
     possible =
         VariableDictionary.range(quantity)
             .orElse(new ValueRange(-Float.MAX_VALUE, Float.MAX_VALUE));
-    grades = flags.grades(column);
+    grades = rules.grades(column);
   }
 
   /** Samples come before extremes. */
   static List<CheckedCells> of(ObservationBatch batch, Rules rules) {
-    RuleCoverage flags =
+    RuleCoverage coverage =
         rules.cover(batch.rows(), batch::stationAt, row -> batch.timeMicros()[row]);
     var all = new ArrayList<CheckedCells>();
     for (ColumnVector vector : batch.columns()) {
@@ -68,7 +70,7 @@ final class CheckedCells {
       if (limits != null && column.kind() != ValueKind.TEXT) {
         String unit = VariableDictionary.variable(column.variable()).orElseThrow().unit();
         if (Units.convertible(column.unit(), unit)) {
-          all.add(new CheckedCells(vector, limits, unit, flags));
+          all.add(new CheckedCells(vector, limits, unit, coverage));
         }
       }
     }
@@ -130,6 +132,11 @@ final class CheckedCells {
 
   boolean isBad(int row) {
     return grades != null && grades[row] == Grade.BAD;
+  }
+
+  /** Whether an adjustment leaves two values of a row incomparable. */
+  boolean isSeparatedFrom(CheckedCells other, int row) {
+    return rules.separates(column, other.column, row);
   }
 
   /** Whether a flag has settled that the value is good or bad. */

@@ -29,10 +29,12 @@ public final class Reviews {
   }
 
   /**
-   * @param flags those of the finding's station
+   * @param rules those of the finding's station
    */
-  public static boolean isReviewed(Finding finding, List<Edit> flags, RecordHistory history) {
-    return isDismissed(finding, history) || flags.stream().anyMatch(flag -> covers(flag, finding));
+  public static boolean isReviewed(Finding finding, List<Edit> rules, RecordHistory history) {
+    return isDismissed(finding, history)
+        || rules.stream()
+            .anyMatch(rule -> rule.change() instanceof Change.Flag && covers(rule, finding));
   }
 
   public static boolean isDismissed(Finding finding, RecordHistory history) {

@@ -134,7 +134,8 @@ final class RowChecks {
         CheckedCells other = columns.get(partner.column);
         if (other.isPresent(row)
             && !other.isBad(row)
-            && partner.rule.fails(cells.value(row), other.value(row))) {
+            && partner.rule.fails(cells.value(row), other.value(row))
+            && !cells.isSeparatedFrom(other, row)) {
           return partner.column;
         }
       }

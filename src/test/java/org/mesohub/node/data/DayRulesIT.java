@@ -215,6 +215,58 @@ class DayRulesIT {
   }
 
   @Test
+  void a_flag_covers_the_extreme_of_its_day_that_is_reported_after_midnight() {
+    cli.ok(
+        "put - --network=night",
+        """
+        station,time,air_temperature[Cel],air_temperature_maximum[Cel]/21600s
+        A,2024-07-02T23:30Z,44,
+        A,2024-07-03T00:30Z,13,
+        A,2024-07-03T03:30Z,14,45
+        A,2024-07-03T05:30Z,15,16
+        """);
+    assertThat(
+            cli.ok(
+                "flag -s night/A -v temp --from=2024-07-02 --to=2024-07-03 --zone=station,UTC --as=bad --reason=test"))
+        .contains("covers 2 stored values");
+    assertThat(cli.ok("get -s night/A -v air_temperature_maximum -f csv"))
+        .contains(",16")
+        .doesNotContain(",45");
+  }
+
+  @Test
+  void an_offset_of_days_causes_no_finding_at_its_midnights() {
+    var rows =
+        new StringBuilder(
+            "station,time,air_temperature[Cel],air_temperature_maximum[Cel]/3600s,air_temperature_minimum[Cel]/3600s\n");
+    ZonedDateTime first = FIRST.atStartOfDay(ZoneOffset.UTC);
+    for (int hour = 0; hour < 96; hour++) {
+      int tenths = 140 + 2 * Math.abs(hour % 24 - 12);
+      int minimum = hour == 36 ? tenths + 15 : tenths - 3;
+      rows.append(
+          "A,%s,%s,%s,%s\n"
+              .formatted(
+                  first.plusHours(hour).toInstant(),
+                  tenths / 10.0,
+                  (tenths + 20) / 10.0,
+                  minimum / 10.0));
+    }
+    cli.ok("put - --network=shift", rows.toString());
+    String adjust = "adjust -s shift/A -v temp --zone=station,UTC --reason=test ";
+    cli.ok(adjust + "--from=2024-03-09 --to=2024-03-10 --offset=-1.8Cel");
+    cli.ok(adjust + "--from=2024-03-10 --to=2024-03-11 --offset=-3.6Cel");
+    assertThat(
+            RecoveryRig.run(
+                    node, "check -s shift/A --from=2024-03-08 --to=2024-03-12 -f csv".split(" "))
+                .out()
+                .lines()
+                .skip(1))
+        .singleElement()
+        .asString()
+        .contains("consistency", "2024-03-09T12:00");
+  }
+
+  @Test
   void a_deletion_names_what_it_leaves_of_a_day_and_can_go_by_days() {
     cli.ok("put - --network=gone", rows(Shape.HOURS, ZoneOffset.UTC, new Random(1)));
     cli.ok("station set gone/HOURS --time-zone=UTC");

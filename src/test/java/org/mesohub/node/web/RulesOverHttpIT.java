@@ -178,11 +178,12 @@ class RulesOverHttpIT {
 
   @ParameterizedTest
   @EnumSource
-  void aBadPeriodWithoutRowsAddsNoRain(Kind kind) {
+  void aBadPeriodWithoutRowsRemovesOnlyTheStepOfACounter(Kind kind) {
     String station = "FLUSHED_" + kind;
     gauge(station, kind, hour -> rain(hour) + (hour == 33 ? 30 : 0))
         .flag("precipitation", hour(32.25), hour(32.5), Grade.BAD);
-    assertTotal(station, sum(RulesOverHttpIT::rain, 1, HOURS) - rain(33));
+    boolean isCounter = kind.heading.startsWith("precipitation");
+    assertTotal(station, sum(RulesOverHttpIT::rain, 1, HOURS) + (isCounter ? -rain(33) : 30));
   }
 
   @ParameterizedTest
@@ -203,6 +204,13 @@ class RulesOverHttpIT {
                 .getJsonObject("OBSERVATIONS")
                 .getBoolean("adjusted_1"))
         .isTrue();
+  }
+
+  @Test
+  void aFlagRemovesFromTotalsOnlyTheAmountsOfItsRows() {
+    List<String> rows = List.of(hour(7) + ",3", hour(8) + ",22", hour(9) + ",5");
+    put("EXACT", AMOUNT + "/3600s", rows).flag("precipitation", hour(8), hour(8.5), Grade.BAD);
+    assertThat(stats("EXACT", "&var=precipitation").getDouble("sum")).isEqualTo(8);
   }
 
   @Test

@@ -108,7 +108,11 @@ public record EditWriter(
 
   /** Whether every member can store some edits. */
   boolean isSupported(CatalogueState state, List<Edit> edits) {
-    int level = Snapshots.levelOf(edits);
+    return isSupported(state, Snapshots.levelOf(edits));
+  }
+
+  /** Whether every member can store a feature level. */
+  boolean isSupported(CatalogueState state, int level) {
     return mayWrite.test(level) || Snapshots.levelOf(state) >= level;
   }
 
@@ -139,7 +143,7 @@ public record EditWriter(
       CommitRecord.Builder record) {
     if (!isSupported(state, edits)) {
       throw ApiException.unavailable(
-          "not every member is known to support public notes and reasons of stations; nothing was stored: start and upgrade all members");
+          "not every member is known to support public notes and reasons of stations, or flags by value; nothing was stored: start and upgrade all members");
     }
 
     long before =

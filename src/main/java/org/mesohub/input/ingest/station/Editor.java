@@ -33,6 +33,7 @@ import org.mesohub.proto.internal.v1.CommitRows;
 import org.mesohub.proto.internal.v1.Done;
 import org.mesohub.proto.internal.v1.RecordedPut;
 import org.mesohub.storage.catalog.CatalogueState;
+import org.mesohub.storage.catalog.Snapshots;
 import org.mesohub.storage.scan.StoredVersions;
 
 /** One attempt to commit the edits of a request, without those that change nothing. Blocks. */
@@ -43,6 +44,8 @@ final class Editor {
   private final CatalogueState state;
   private final Request request;
   private final EarlierRenames unmarked;
+  private final boolean hasWithdrawal;
+  private final boolean canStoreByValue;
   private final List<Edit> added = new ArrayList<>();
   private final Set<Edit> withdrawn = new LinkedHashSet<>();
 
@@ -66,6 +69,9 @@ final class Editor {
     this.state = stored.at();
     this.unmarked = unmarked;
     this.request = request;
+    this.hasWithdrawal =
+        request.edits().stream().anyMatch(edit -> edit.change() instanceof Change.Withdraw);
+    this.canStoreByValue = writer.isSupported(state, Snapshots.WITH_FLAGS_BY_VALUE);
   }
 
   /** Runs the attempt; returns null on a write conflict. */
@@ -128,7 +134,8 @@ final class Editor {
 
   private Edit content(Edit edit) {
     StationKey station = state.edits().ledger().renames().current(edit.station());
-    return new Edit(station, edit.period(), edit.change(), "");
+    Change change = edit.change() instanceof Change.Rule rule ? rule.byValue(false) : edit.change();
+    return new Edit(station, edit.period(), change, "");
   }
 
   /**
@@ -279,6 +286,7 @@ final class Editor {
     } else if (edit.change() instanceof Change.Rule rule) {
       changes = isNewRule(edit, rule);
       if (changes) {
+        edit = withMeaning(edit, rule);
         addedRules.computeIfAbsent(station, absent -> new ArrayList<>()).add(edit);
       }
     } else {
@@ -298,6 +306,22 @@ final class Editor {
       added.add(edit);
     }
     return changes;
+  }
+
+  /**
+   * A new flag is by value if all members can store that. One that is entered again, after its
+   * withdrawal or with the other public mark, keeps its meaning.
+   */
+  private Edit withMeaning(Edit edit, Change.Rule rule) {
+    if (hasWithdrawal) {
+      return edit;
+    }
+    for (Edit old : remarked) {
+      if (content(old).equals(content(edit))) {
+        return edit.with(old.change());
+      }
+    }
+    return edit.with(rule.byValue(canStoreByValue));
   }
 
   /** Replaces the stored notes that an edit repeats with the other mark; true if there are any. */
@@ -356,7 +380,8 @@ final class Editor {
     for (int i = 0; i < others.size(); i++) {
       Edit other = others.get(i);
       var known = (Change.Rule) other.change();
-      if (known.equals(rule) && other.period().equals(edit.period())) {
+      if (known.byValue(false).equals(rule.byValue(false))
+          && other.period().equals(edit.period())) {
         EditScope scope = state.edits().ledger().renames().scope(other);
         boolean isSame = scope == null || !scope.isPartial();
         if (isSame && i < committed && other.isPublic() != edit.isPublic()) {

@@ -25,9 +25,9 @@ import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
 
 /**
- * Decodes one kind of report under its {@link GaugeRules}. No amount includes rain of a period that
- * is flagged as bad: a report that reaches into one is dropped, and a counter starts again after
- * it. A counter is decoded as it was read, and its increments take the gain. It also starts again
+ * Decodes one kind of report under its {@link GaugeRules}. A report that is flagged as bad is
+ * dropped, and so is one that a flag {@link GaugeRules#spoils}. A counter starts again after a bad
+ * period. It is decoded as it was read, and its increments take the gain. It also starts again
  * where a joined station changes from one gauge to the other. Of two that run side by side, it
  * follows the one whose id sorts first, whatever range is read, until only the other has reported
  * for an hour. The step at that change is a gap.
@@ -355,7 +355,7 @@ public final class Gauge {
   private boolean isBadIncrement(long start, long end) {
     return end == lastTime
         ? includesBad(start, end)
-        : rules.hasBadHours(lastRow, lastRow + Micros.DAY - Micros.LAG);
+        : rules.spoilsHours(lastRow, lastRow + Micros.DAY - Micros.LAG);
   }
 
   private boolean isBadAmount(long end) {
@@ -365,7 +365,7 @@ public final class Gauge {
   /** A flag's end is exclusive, so a report of up to an hour at that very time is a good one. */
   private boolean includesBad(long start, long end) {
     return (end - start > Micros.HOUR || !rules.isBad(end - 1))
-        && rules.hasBad(Math.min(start + SLACK, end), end);
+        && rules.spoils(Math.min(start + SLACK, end), end);
   }
 
   /** Whether a flag exempts the report that ends an amount from the range check. */

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -20,6 +21,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.api.PutOutcome;
+import org.mesohub.api.StationEdits;
+import org.mesohub.input.ingest.EarlierRenames;
 import org.mesohub.input.ingest.IngestWorld;
 import org.mesohub.input.ingest.commit.StationPut;
 import org.mesohub.observation.StationKey;
@@ -41,6 +44,7 @@ import org.mesohub.storage.catalog.Edits;
 import org.mesohub.storage.catalog.Snapshots;
 import org.mesohub.storage.catalog.StationDescription;
 import org.mesohub.storage.catalog.StationPages;
+import org.mesohub.storage.scan.StoredVersions;
 
 class ListDiffTest {
   private final IngestWorld world = new IngestWorld();
@@ -290,5 +294,53 @@ class ListDiffTest {
 
     assertThat(Snapshots.levelOf(Snapshots.decode(Snapshots.encode(world.state()))))
         .isEqualTo(Snapshots.WITH_PUBLIC_EDITS);
+  }
+
+  /** Commits a request, and returns whether each flag in force is by value. */
+  private List<Boolean> flags(Edit... edits) {
+    var request = new StationEdits.Request(List.of(edits), false, "me", any -> true);
+    var stored = new StoredVersions(world.engine, world.state());
+    var none =
+        new EarlierRenames() {
+          @Override
+          public Map<Edit, String> warnings(Predicate<StationKey> stations) {
+            return Map.of();
+          }
+
+          @Override
+          public Edit amended(Edit requested) {
+            return null;
+          }
+        };
+    assertThat(new Editor(writer, stored, none, request).run()).isNotNull();
+    return world.state().edits().rules().edits().stream()
+        .map(edit -> ((Change.Rule) edit.change()).isByValue())
+        .toList();
+  }
+
+  @Test
+  void a_flag_is_by_value_only_if_all_members_knew_that_when_it_was_first_entered() {
+    var flag =
+        new Edit(
+            new StationKey("net", "A"),
+            new TimeRange(0, 100),
+            new Change.Flag("all", Change.Grade.BAD),
+            "ice");
+    level.set(Snapshots.WITH_FLAGS_BY_VALUE - 1);
+    assertThat(flags(flag)).containsExactly(false);
+
+    level.set(Snapshots.WITH_FLAGS_BY_VALUE);
+    assertThat(flags(flag)).as("repeated").containsExactly(false);
+    assertThat(flags(flag.marked(true))).as("made public").containsExactly(false);
+    String id = world.state().edits().rules().edits().get(0).id();
+    assertThat(flags(Edit.withdrawal("net", id, "ended"), flag.repeated(new TimeRange(0, 50))))
+        .as("ended")
+        .containsExactly(false);
+
+    Edit later = flag.repeated(new TimeRange(200, 300));
+    assertThat(flags(later)).containsExactly(false, true);
+    assertThat(flags(later)).as("repeated").containsExactly(false, true);
+    assertThat(Snapshots.levelOf(Snapshots.decode(Snapshots.encode(world.state()))))
+        .isEqualTo(Snapshots.WITH_FLAGS_BY_VALUE);
   }
 }
