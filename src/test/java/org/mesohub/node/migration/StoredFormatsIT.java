@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.mesohub.FreePorts;
@@ -401,6 +402,21 @@ class StoredFormatsIT {
           .containsSubsequence("00:00:00Z,0.1\n", "01:00:00Z,9.5\n", "02:00:00Z,0.1\n");
       assertThat(RecoveryRig.run(node, "get", "--rejects").out()).contains("never,1");
       assertThat(RecoveryRig.run(node, "get", "--as-of", "1000").err()).contains("was lost");
+    }
+  }
+
+  /** The fixtures have 3, 22 and 5 mm in three hours, and a flag that reaches into the third. */
+  @ParameterizedTest
+  @CsvSource({"b49ba0b8, 3.0", "2c28c77e, 8.0"})
+  void restored_flags_of_rain_keep_their_meaning(String release, String total) throws IOException {
+    unpack(release);
+    try (var node = new NodeFixture(folder.resolve("empty"))) {
+      RecoveryRig.run(node, "restore", folder.resolve("flags").toString()).succeeded();
+      node.restart();
+      assertThat(
+              RecoveryRig.run(node, "stats", "--var=precipitation", "--stat=sum", "-f", "csv")
+                  .out())
+          .contains(",mm," + total + ",");
     }
   }
 
