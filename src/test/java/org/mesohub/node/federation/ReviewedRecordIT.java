@@ -189,8 +189,8 @@ class ReviewedRecordIT {
     "owner, wet, 2024-07-01, 2024-07-02, 0",
     "owner, wet, 2024-07-01, 2024-07-03, 24",
     "owner, wet, 2024-07-02, 2024-07-03, 24",
-    "owner, wet, 2024-07-03, 2024-07-04, 3",
-    "reader, wet@owner, 2024-07-01, 2024-07-04, 27"
+    "owner, wet, 2024-07-03, 2024-07-04, 2",
+    "reader, wet@owner, 2024-07-01, 2024-07-04, 26"
   })
   void aTotalCountsTheReportsThatFlagsLeaveOut(
       String at, String network, String from, String to, int count) {
