@@ -3,6 +3,7 @@ import test from "node:test";
 import { conditionText, placeText } from "./alerts/words.js";
 import { csv } from "./common/csv.js";
 import { columnText } from "./common/notices.js";
+import { normalYears } from "./common/time.js";
 import { TRACE, counted, number, reading, span } from "./common/words.js";
 
 test("only zero reads 0", () => {
@@ -40,4 +41,11 @@ test("an alert reads as one phrase", () => {
 
 test("a CSV file quotes texts, and keeps them from running as formulas", () => {
   assert.equal(csv([["=1+1", 'a "b", c', -1.5, null]]), `\uFEFF'=1+1,"a ""b"", c",-1.5,\r\n`);
+});
+
+test("a normal names the years and months that it leaves out", () => {
+  assert.deepEqual(
+    ["", " RR_normal_without_2021+2023-06"].map((word) => normalYears(`precipitation base_2021-2024${word}`)),
+    ["2021–2024", "2021–2024 without 2021, Jun 2023"],
+  );
 });

@@ -4,16 +4,20 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.api.ApiException;
 import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PeerOutcome;
 import org.mesohub.api.PreparedRead;
+import org.mesohub.api.PreparedRead.AnswerName;
 import org.mesohub.api.StationEdits;
 import org.mesohub.api.access.NetworkDescriptions;
 import org.mesohub.api.access.NetworkView;
@@ -26,6 +30,7 @@ import org.mesohub.observation.station.Edit;
 import org.mesohub.observation.station.NetworkDescription;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
+import org.mesohub.storage.scan.AnswerSources;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.StationTimeline;
 import org.mesohub.weather.report.Report;
@@ -43,7 +48,12 @@ final class ReportQuery implements ReportAnswer {
 
   private final ReadContext context;
   private final Subject subject;
-  private final StatisticsQuery daily;
+
+  /** Gives the cache key. It is not read, but contains the {@link ReportRequest#reads}. */
+  private final StatisticsQuery record;
+
+  /** The zone of the station's days. */
+  private final ZoneId zone;
 
   private volatile List<PeerOutcome> readPeers = List.of();
 
@@ -55,10 +65,11 @@ final class ReportQuery implements ReportAnswer {
       String view,
       ReportFindings findings) {}
 
-  private ReportQuery(ReadContext context, Subject subject, StatisticsQuery daily) {
+  private ReportQuery(ReadContext context, Subject subject, StatisticsQuery record, ZoneId zone) {
     this.context = context;
     this.subject = subject;
-    this.daily = daily;
+    this.record = record;
+    this.zone = zone;
   }
 
   /**
@@ -93,7 +104,7 @@ final class ReportQuery implements ReportAnswer {
         .compose(
             subject ->
                 StatisticsQuery.of(context, new Question.Statistics(options, request.nowMicros()))
-                    .map(daily -> new ReportQuery(context, subject, daily)));
+                    .map(record -> new ReportQuery(context, subject, record, zone)));
   }
 
   /** The one listed station that has rows; throws as {@link ReportRequest#only} does. */
@@ -106,7 +117,7 @@ final class ReportQuery implements ReportAnswer {
   private static ReportStation site(StationInfo info) {
     var rows = new TimeRange(info.firstMicros(), info.lastMicros() + 1);
     var timeline = StationTimeline.of(info.history(), info.description(), info.places());
-    return new ReportStation(info.key(), info.description(), rows, timeline);
+    return new ReportStation(info.key(), info.description(), rows, timeline, info.variables());
   }
 
   private static <T> T found(Supplier<T> step) {
@@ -120,7 +131,7 @@ final class ReportQuery implements ReportAnswer {
   @Override
   public Future<PreparedRead> prepare() {
     String variant = DependentRead.hash(Stream.of(subject));
-    return daily.prepare().map(read -> new DependentRead(read, variant, null));
+    return record.prepare().map(read -> new DependentRead(read, variant, null));
   }
 
   @Override
@@ -135,14 +146,18 @@ final class ReportQuery implements ReportAnswer {
 
   final class Result implements ReportAnswer.Result {
     private final Vertx vertx;
-    private final StatisticsResult statistics;
+    private final Supplier<Workspace> workspaces;
+    private final @Nullable AnswerName name;
     private final long commit;
     private final Workspace memory;
+    private final CompletableFuture<Void> closed = new CompletableFuture<>();
     private final List<StatisticsRow> rows = new ArrayList<>();
+    private final List<StatisticsResult> finished = new ArrayList<>();
 
     private Result(Vertx vertx, PreparedRead read, Supplier<Workspace> workspaces) {
       this.vertx = vertx;
-      this.statistics = daily.open(vertx, read, workspaces);
+      this.workspaces = workspaces;
+      this.name = read.name();
       this.commit = read.commit();
       this.memory = workspaces.get();
     }
@@ -162,14 +177,43 @@ final class ReportQuery implements ReportAnswer {
     <T> Future<T> withoutNotices(UnaryOperator<String> shownAs, Function<Report, T> encoder) {
       StationKey key = subject.site.key();
       var shown = new StationKey(shownAs.apply(key.network()), key.station());
-      return drain()
-          .compose(drained -> rules())
+      Future<Void> read = Future.succeededFuture();
+      for (StatisticsOptions options : subject.request.reads(subject.site, zone)) {
+        read = read.compose(previous -> read(options));
+      }
+      return read.compose(drained -> rules())
           .compose(
               rules -> vertx.executeBlocking(() -> encoder.apply(report(rules, shown)), false));
     }
 
-    private Future<Void> drain() {
-      return statistics.next(this::add).compose(more -> more ? drain() : Future.succeededFuture());
+    private Future<Void> read(StatisticsOptions options) {
+      return StatisticsQuery.of(
+              context, new Question.Statistics(options, subject.request.nowMicros()))
+          .compose(
+              query ->
+                  query
+                      .prepare()
+                      .compose(
+                          read -> {
+                            closed.thenRun(read::close);
+                            StatisticsResult statistics = query.open(vertx, read, workspaces);
+                            closed.thenRun(statistics::close);
+                            return drain(statistics);
+                          }));
+    }
+
+    private Future<Void> drain(StatisticsResult statistics) {
+      return statistics
+          .next(this::add)
+          .compose(
+              more -> {
+                if (more) {
+                  return drain(statistics);
+                }
+                finished.add(statistics);
+                statistics.close();
+                return Future.succeededFuture();
+              });
     }
 
     private boolean add(List<StatisticsRow> page) {
@@ -186,12 +230,23 @@ final class ReportQuery implements ReportAnswer {
     }
 
     private Report report(List<Edit> rules, StationKey shown) {
-      readPeers = statistics.peers();
+      var sources = new AnswerSources();
+      var peers = new LinkedHashMap<String, PeerOutcome>();
+      for (StatisticsResult one : finished) {
+        sources.include(one.sources());
+        one.peers().forEach(peer -> peers.merge(peer.cluster(), peer, PeerOutcome::merge));
+      }
+      readPeers = List.copyOf(peers.values());
+      if (name != null && name.validator() != null) {
+        name.validator().observe(peers());
+      }
+
       Notices notices = context.notices();
       // That notice is about the whole record, and the report names the doubtful days of its
       // period.
       notices.addAll(
-          statistics.notices().stream()
+          finished.stream()
+              .flatMap(one -> one.notices().stream())
               .filter(one -> !ReadCode.DOUBTFUL_RAIN.equals(one.code()))
               .toList());
       notices.addAll(subject.findings.notices());
@@ -200,8 +255,8 @@ final class ReportQuery implements ReportAnswer {
               subject.site,
               subject.network,
               rules,
-              statistics.sources().list(),
-              statistics.removedValues(),
+              sources.list(),
+              finished.stream().mapToLong(StatisticsResult::removedValues).sum(),
               notices.failures().stream().map(PeerOutcome::cluster).toList(),
               List.of(),
               subject.findings.events());
@@ -215,7 +270,7 @@ final class ReportQuery implements ReportAnswer {
 
     @Override
     public void close() {
-      statistics.close();
+      closed.complete(null);
       memory.close();
     }
   }

@@ -1,5 +1,6 @@
 package org.mesohub.weather.report;
 
+import java.time.Month;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -15,6 +16,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
@@ -56,7 +58,10 @@ final class ClimateFigures {
   private final List<StatisticsRow> statistics;
   private final Map<String, BitSet> incompleteByBasis = new HashMap<>();
 
-  /** The days of the record that have a value, by date. */
+  /**
+   * By date, the days with a value that fall on the report's dates in any year, and the first and
+   * the last of each figure.
+   */
   private final NavigableMap<String, Period> record = new TreeMap<>();
 
   /** A day, month or year. An unknown figure is NaN. */
@@ -94,6 +99,11 @@ final class ClimateFigures {
 
     double departure(Figure figure) {
       return row.values()[3 * position(figure) + 2];
+    }
+
+    /** The years and months of the base period that its normal leaves out. */
+    List<String> leftOut(Figure figure) {
+      return daily.leftOut(position(figure), row.basis());
     }
 
     /** The published figures; only for {@link #whole} and {@link #parts}. */
@@ -188,10 +198,11 @@ final class ClimateFigures {
   /**
    * Throws {@link NoDataException}.
    *
-   * @param statistics the result of {@link ReportRequest#statistics}
+   * @param statistics the result of {@link ReportRequest#reads}
    */
-  ClimateFigures(ReportRequest request, StationKey station, List<StatisticsRow> statistics) {
+  ClimateFigures(ReportRequest request, ReportStation site, List<StatisticsRow> statistics) {
     this.request = request;
+    StationKey station = site.key();
     if (statistics.isEmpty()) {
       throw new NoDataException(
           "station",
@@ -209,20 +220,22 @@ final class ClimateFigures {
     requireOverlap(station, period, statistics);
 
     this.indices = new StationIndices(daily, statistics);
-    compute(daily).stream().filter(Period::hasValue).forEach(day -> record.put(day.label, day));
+    Month first = request.firstDay(zone).getMonth();
+    Predicate<Month> months = month -> request.isYear() || month == first;
+    periods(indices.daysAndEnds(months)).stream()
+        .filter(Period::hasValue)
+        .forEach(day -> record.put(day.label, day));
     this.whole = toDate(period, request.basePeriod());
-    this.recorded =
-        figures.stream()
-            .filter(
-                one ->
-                    Stream.concat(Stream.of(whole), record.values().stream())
-                        .anyMatch(some -> !Double.isNaN(some.value(one))))
-            .toList();
+    this.recorded = figures.stream().filter(one -> isRecorded(one, site)).toList();
     this.parts = parts(period);
-    this.years =
-        compute(request.ofRecord(request.unitOfTime())).stream()
-            .filter(other -> other.label.endsWith(period.substring(4)))
-            .toList();
+    this.years = periods(indices.rows(request.ofRecord(request.unitOfTime()), months));
+  }
+
+  /** The days of an unranked figure may have been read only for the period. */
+  private boolean isRecorded(Figure figure, ReportStation site) {
+    return site.variables().contains(Figure.UNRANKED.getOrDefault(figure, ""))
+        || Stream.concat(Stream.of(whole), record.values().stream())
+            .anyMatch(some -> !Double.isNaN(some.value(figure)));
   }
 
   /** A gap within the record has a report; a period outside it is more likely a mistake. */
@@ -242,13 +255,13 @@ final class ClimateFigures {
     return positions.computeIfAbsent(figure, figures::indexOf);
   }
 
-  private List<Period> compute(IndexRequest periods) {
-    return indices.rows(periods).stream().map(row -> new Period(row.period(), row)).toList();
+  private List<Period> periods(List<StatisticsRow> rows) {
+    return rows.stream().map(row -> new Period(row.period(), row)).toList();
   }
 
   /** A month or year up to its last finished day. Throws {@link NoDataException} without one. */
   Period toDate(String period, String base) {
-    List<Period> all = compute(request.withNormals("all", period, base));
+    List<Period> all = periods(indices.rows(request.withNormals("all", period, base)));
     if (all.isEmpty()) {
       throw new NoDataException(
           request.unitOfTime(),
@@ -260,7 +273,7 @@ final class ClimateFigures {
   private List<Period> parts(String period) {
     long end = whole.range().toMicros();
     String every = request.isYear() ? "month" : "day";
-    return compute(request.withNormals(every, period, request.basePeriod())).stream()
+    return periods(indices.rows(request.withNormals(every, period, request.basePeriod()))).stream()
         .filter(part -> part.range().fromMicros() < end)
         .map(
             part -> part.range().toMicros() > end ? toDate(part.label, request.basePeriod()) : part)
@@ -311,7 +324,7 @@ final class ClimateFigures {
     return figures.stream().anyMatch(one -> whole.completeDays(one) > 0);
   }
 
-  /** Whether the period or any day of the record has a value. */
+  /** Whether the station has values of a figure at any time. */
   boolean has(Figure figure) {
     return recorded.contains(figure);
   }

@@ -24,14 +24,26 @@ record Figure(String name, String index, Kind kind) {
   static final Figure MEAN = new Figure("Mean temperature", "TM", Kind.MEAN);
   static final Figure HOTTEST = new Figure("Highest maximum", "TXx", Kind.HIGHEST);
   static final Figure COLDEST = new Figure("Lowest minimum", "TNn", Kind.LOWEST);
-  static final Figure HEATING = new Figure("Heating", "HDD", Kind.TOTAL);
-  static final Figure COOLING = new Figure("Cooling", "CDDcold", Kind.TOTAL);
+  static final Figure HEATING = new Figure("Heating degree days", "HDD", Kind.TOTAL);
+  static final Figure COOLING = new Figure("Cooling degree days", "CDDcold", Kind.TOTAL);
   static final Figure PRECIPITATION = new Figure("Precipitation", "RR", Kind.TOTAL);
   static final Figure WETTEST = new Figure("Wettest day", "Rx1day", Kind.HIGHEST);
   static final Figure SNOW = new Figure("Snowfall", "thickness_of_snowfall_amount", Kind.TOTAL);
-  static final Figure WIND = new Figure("Mean", "wind_speed", Kind.MEAN);
+  static final Figure WIND = new Figure("Mean wind", "wind_speed", Kind.MEAN);
   static final Figure GUST = new Figure("Gust", "max(wind_speed_of_gust.max)", Kind.HIGHEST);
-  static final Figure PEAK = new Figure("Peak", "max(peak_wind_speed.max)", Kind.HIGHEST);
+  static final Figure PEAK = new Figure("Peak wind", "max(peak_wind_speed.max)", Kind.HIGHEST);
+
+  /** The figures that have no records and no ranks, with the variable that each is made of. */
+  static final Map<Figure, String> UNRANKED =
+      Map.of(
+          SNOW,
+          "thickness_of_snowfall_amount",
+          WIND,
+          "wind_speed",
+          GUST,
+          "wind_speed_of_gust",
+          PEAK,
+          "peak_wind_speed");
 
   static final List<Figure> METRIC =
       withCounts(

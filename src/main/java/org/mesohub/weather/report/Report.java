@@ -124,7 +124,7 @@ public record Report(
       List<StatisticsRow> statistics,
       Provenance provenance,
       StationKey shown) {
-    var climate = new ClimateFigures(request, provenance.site.key(), statistics);
+    var climate = new ClimateFigures(request, provenance.site, statistics);
     var text = new ReportText(climate, provenance);
     var tables = new ReportTables(climate);
     return new Report(

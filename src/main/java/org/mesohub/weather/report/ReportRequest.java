@@ -7,6 +7,7 @@ import java.time.LocalDate;
 import java.time.YearMonth;
 import java.time.ZoneId;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.observation.DisplayUnits;
@@ -21,6 +22,8 @@ import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.StationTimeline;
 import org.mesohub.weather.statistics.StationZones;
 import org.mesohub.weather.statistics.StatisticsOptions;
+import org.mesohub.weather.statistics.Subject;
+import org.mesohub.weather.statistics.index.BasePeriod;
 import org.mesohub.weather.statistics.index.IndexRequest;
 
 /** The options of a report as users write them. Empty texts choose the defaults. */
@@ -37,6 +40,9 @@ public record ReportRequest(
 
   private static final String YEAR = "(1[89]|2[01])[0-9]{2}";
   private static final String LAST = "last";
+
+  /** An amount of several days may be dated beside the period that it counts for. */
+  private static final int MARGIN_DAYS = 3;
 
   /** Days end on a quarter of an hour in every zone. */
   private static final long CLOCK_STEP_MICROS = 900_000_000;
@@ -153,8 +159,7 @@ public record ReportRequest(
   }
 
   /**
-   * The daily statistics of a station's whole record. All figures are computed from this one read,
-   * and so from one snapshot.
+   * The daily statistics of all figures and of the whole record, which contain the {@link #reads}.
    */
   public StatisticsOptions statistics(ReportStation site) {
 
@@ -166,6 +171,40 @@ public record ReportRequest(
     daily.selection = site.selection();
     daily.statistics = Stream.concat(daily.statistics.stream(), Stream.of("trace")).toList();
     return daily;
+  }
+
+  /**
+   * The daily statistics that the report is made of. Records and ranks need the whole record of
+   * temperature and precipitation. Wind and snow need other years only for their normals, or if a
+   * station has nothing else to show from when to when it has reported.
+   *
+   * @param local the zone of the station's days
+   */
+  public List<StatisticsOptions> reads(ReportStation site, ZoneId local) {
+    StatisticsOptions record = statistics(site);
+    boolean hasRanked =
+        site.variables().stream()
+            .anyMatch(id -> id.startsWith("air_temperature") || Subject.isPrecipitation(id));
+    if (!hasRanked
+        || site.variables().stream().noneMatch(Figure.UNRANKED::containsValue)
+        || BasePeriod.parse(basePeriod).allowsNormals(site.rows())) {
+      return List.of(record);
+    }
+
+    // A part of the record may have another zone than the whole, unless the reads name one.
+    if (record.zone.equals(zone)
+        && located(site).selected().stream()
+            .anyMatch(period -> !zone(site, period).normalized().equals(local.normalized()))) {
+      return List.of(record);
+    }
+
+    Predicate<String> isUnranked = name -> Figure.UNRANKED.containsValue(name.split("\\.", 2)[0]);
+    StatisticsOptions own = statistics(site);
+    own.variables = record.variables.stream().filter(isUnranked).toList();
+    own.from = firstDay(local).minusDays(MARGIN_DAYS).toString();
+    own.to = firstDay(local).plusMonths(months()).plusDays(MARGIN_DAYS).toString();
+    record.variables = record.variables.stream().filter(isUnranked.negate()).toList();
+    return List.of(record, own);
   }
 
   /**
@@ -192,11 +231,17 @@ public record ReportRequest(
 
   /** The month or year. */
   public TimeRange range(ZoneId local) {
-    var start =
-        YearMonth.parse(period(local) + (isYear() ? "-01" : "")).atDay(1).atStartOfDay(local);
+    var start = firstDay(local).atStartOfDay(local);
     return new TimeRange(
-        start.toEpochSecond() * 1_000_000,
-        start.plusMonths(isYear() ? 12 : 1).toEpochSecond() * 1_000_000);
+        start.toEpochSecond() * 1_000_000, start.plusMonths(months()).toEpochSecond() * 1_000_000);
+  }
+
+  LocalDate firstDay(ZoneId local) {
+    return YearMonth.parse(period(local) + (isYear() ? "-01" : "")).atDay(1);
+  }
+
+  private int months() {
+    return isYear() ? 12 : 1;
   }
 
   /** The position of {@code trace} in the values of the {@link #statistics}. */

@@ -1,5 +1,6 @@
 package org.mesohub.weather.report;
 
+import java.util.List;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Description;
@@ -11,9 +12,14 @@ import org.mesohub.storage.scan.StationTimeline;
  * The station of a report.
  *
  * @param rows the span of its rows
+ * @param variables those that it has values of at any time
  */
 public record ReportStation(
-    StationKey key, Description description, TimeRange rows, StationTimeline timeline)
+    StationKey key,
+    Description description,
+    TimeRange rows,
+    StationTimeline timeline,
+    List<String> variables)
     implements Located {
   /** Selects the station by all its ids, since only a peer may know of a rename. */
   public Selection selection() {

@@ -134,8 +134,8 @@ final class ReportTables {
     addValue(columns, temperature, "Mean", MEAN);
     addDeparture(columns, temperature, MEAN);
     String degreeDays = "Degree days, " + climate.degreeDayBase();
-    addValue(columns, degreeDays, HEATING.name(), HEATING);
-    addValue(columns, degreeDays, COOLING.name(), COOLING);
+    addValue(columns, degreeDays, "Heating", HEATING);
+    addValue(columns, degreeDays, "Cooling", COOLING);
     String precipitation = withUnit("Precipitation", PRECIPITATION);
     addValue(columns, precipitation, "Total", PRECIPITATION);
     if (isYear) {
@@ -144,15 +144,21 @@ final class ReportTables {
     if (whole.days(SNOW).stream().anyMatch(day -> day.value(SNOW) > 0 || day.hasTrace(SNOW))) {
       addValue(columns, precipitation, "Snow", SNOW);
     }
-    Stream.of(WIND, GUST, PEAK)
-        .filter(one -> !whole.days(one).isEmpty())
-        .forEach(one -> addValue(columns, withUnit("Wind", one), one.name(), one));
+    addWind(columns, "Mean", WIND);
+    addWind(columns, "Gust", GUST);
+    addWind(columns, "Peak", PEAK);
     return columns;
   }
 
   private void addValue(List<Column<Period>> to, String group, String name, Figure figure) {
     if (climate.has(figure)) {
       to.add(new Column<>(new Heading(group, name), part -> marked(part, figure), figure));
+    }
+  }
+
+  private void addWind(List<Column<Period>> to, String name, Figure figure) {
+    if (!whole.days(figure).isEmpty()) {
+      addValue(to, withUnit("Wind", figure), name, figure);
     }
   }
 

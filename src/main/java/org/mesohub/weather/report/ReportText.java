@@ -11,6 +11,7 @@ import java.time.Month;
 import java.time.format.DateTimeFormatter;
 import java.time.format.TextStyle;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -38,6 +39,7 @@ import org.mesohub.weather.report.ClimateFigures.Period;
 import org.mesohub.weather.report.Report.Note;
 import org.mesohub.weather.report.Report.Provenance;
 import org.mesohub.weather.statistics.StationZones;
+import org.mesohub.weather.statistics.index.BasePeriod;
 
 /** The heading, the warnings and the notes of a report. */
 final class ReportText {
@@ -45,7 +47,7 @@ final class ReportText {
   private static final int RULES_MAX = 100;
   private static final Set<String> EXPLAINING =
       Set.of("Symbols", "Days", "Normals", "Records", "Quality");
-  private static final String BASE = "base_";
+
   private static final DateTimeFormatter DATE =
       DateTimeFormatter.ofPattern("d MMMM uuuu", Locale.US);
 
@@ -257,15 +259,13 @@ final class ReportText {
   }
 
   private String normals() {
-    String base =
-        whole.basis().stream()
-            .filter(word -> word.startsWith(BASE))
-            .findFirst()
-            .orElseThrow()
-            .substring(BASE.length());
+    BasePeriod base = BasePeriod.parse(climate.request.basePeriod());
     if (climate.hasNormals(whole)) {
-      return "Unsmoothed means of %s at this station, by WMO's rules; each needs 80 %% of these years."
-          .formatted(base);
+      return joined(
+          " ",
+          "Unsmoothed means of %s at this station; each needs %s complete years."
+              .formatted(base, base.yearsOfNormal()),
+          leftOut());
     }
     List<String> years =
         climate.years.stream()
@@ -276,12 +276,33 @@ final class ReportText {
             .map(Period::year)
             .toList();
     String own = years.size() < 2 ? "" : years.get(0) + "-" + years.get(years.size() - 1);
-    return "None, as they need data in 80 %% of the years %s.%s"
+    return "None, as they need data in %s %% of the years %s.%s"
         .formatted(
+            100 * base.yearsOfNormal() / base.years(),
             base,
             !own.isEmpty() && climate.hasNormals(climate.toDate(whole.label, own))
                 ? " The station's own record has enough for the base period " + own + "."
                 : "");
+  }
+
+  /** Names the years and months that the normals of the period leave out, with their figures. */
+  private String leftOut() {
+    var figures = new LinkedHashMap<String, List<String>>();
+    for (Figure figure : climate.request.figures()) {
+      String times =
+          whole.leftOut(figure).stream()
+              .map(
+                  label -> label.contains("-") ? month(label) + " " + label.substring(0, 4) : label)
+              .collect(Collectors.joining(", "));
+      if (!times.isEmpty()) {
+        figures.computeIfAbsent(times, absent -> new ArrayList<>()).add(figure.name());
+      }
+    }
+    return figures.isEmpty()
+        ? ""
+        : figures.entrySet().stream()
+            .map(one -> "%s (%s)".formatted(one.getKey(), String.join(", ", one.getValue())))
+            .collect(Collectors.joining("; ", "Left out for gaps: ", "."));
   }
 
   private String records() {

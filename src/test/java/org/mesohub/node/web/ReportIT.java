@@ -366,6 +366,56 @@ class ReportIT {
   }
 
   @Test
+  void twoFlaggedHoursTakeOnlyTheirMonthOutOfANormalAndTheReportNamesIt() {
+    // It rains at noon: 1 mm a day in 2020, 2 mm in 2021, and so on.
+    var csv = new StringBuilder("network,station,time," + RAIN + "/3600s\n");
+    for (int hour = 1; hour <= 1_461 * 24; hour++) {
+      int amount =
+          hour % 24 == 12 ? LocalDate.of(2020, 1, 1).plusDays(hour / 24).getYear() - 2019 : 0;
+      csv.append(
+          "uni,FOUR,%s,%d\n"
+              .formatted(Instant.parse("2020-01-01T00:00:00Z").plusSeconds(3_600L * hour), amount));
+    }
+    cli.ok("put -", csv.toString());
+    cli.ok(
+        "flag uni/FOUR --var precipitation --as bad --from 2021-06-14T02:30Z --to 2021-06-14T04:30Z --reason test");
+
+    String june = html("station=FOUR&month=2023-06&base-period=2020-2023");
+    String year = html("station=FOUR&year=2023&base-period=2020-2023");
+
+    // 30 days of 1, 3 and 4 mm have the mean 80.
+    assertThat(rows(june).get("Precipitation (mm)")).startsWith("120.0", "", "80.0", "+40.0");
+    assertThat(june).contains("means of 2020-2023", "Left out for gaps: 2021 (Precipitation");
+    assertThat(rows(year).get("Precipitation (mm)").get(2))
+        .isEqualTo(tenths((366 + 365 * 9) * 2.5 - 750 + 800));
+    assertThat(year).contains("Left out for gaps: June 2021 (Precipitation");
+  }
+
+  @Test
+  void theWindOfOtherYearsIsReadOnlyForItsNormal() {
+    var csv = new StringBuilder("network,station,time,wind_speed[m/s]," + RAIN + "\n");
+    for (int year = 2020; year <= 2023; year++) {
+      for (int day = 1; day <= 31; day++) {
+        csv.append("uni,WINDY,%d-05-%02d,%d,1\n".formatted(year, day, year - 2019));
+      }
+    }
+    cli.ok("put -", csv.toString());
+    cli.ok("flag uni/WINDY --var wind_speed --as bad --from 2020-05 --to 2020-06 --reason test");
+    String may = "station=WINDY&month=2023-05";
+
+    assertThat(wind(may).getMap()).containsEntry("value", 4.0).containsEntry("normal", null);
+    assertThat(html(may)).doesNotContain("left out by checks and flags");
+    assertThat(wind(may + "&base-period=2020-2023").getMap()).containsEntry("normal", 3.0);
+    assertThat(html(may + "&base-period=2020-2023")).contains("left out by checks and flags");
+    assertThat(wind("station=WINDY&month=2022-10").getMap()).containsEntry("value", null);
+  }
+
+  private static JsonObject wind(String query) {
+    var report = new JsonObject(http.get("/report.json?" + query, OPS).expect(200).text());
+    return report.getJsonObject("period").getJsonObject("figures").getJsonObject("wind_speed");
+  }
+
+  @Test
   void aLimitedTokenGetsItsNetworksAndWhatVisitorsGet() {
     var guest = new Client(node.port(), "guest-token", List.of());
     assertThat(guest.ok("report -s G --month 2024-04 --network other")).contains("Station other/G");

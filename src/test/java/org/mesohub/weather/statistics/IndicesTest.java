@@ -331,8 +331,11 @@ class IndicesTest {
 
     assertThat(lines("index=TN,FD,RR&normals&every=month" + base))
         .hasSize(12)
-        .startsWith("01 [-6.25, 31.0, NaN]", "02 [NaN, NaN, NaN]", "03 [-5.5, 31.0, 62.0]");
-    assertThat(lines("index=TN&normals" + base)).containsExactly("year [NaN]");
+        .startsWith(
+            "01 [-6.25, 31.0, 62.0]", "02 [-7.0, 28.285714, 56.571429]", "03 [-5.5, 31.0, 62.0]");
+    assertThat(data.run("index=TN,RR&normals&every=month" + base).get(0).basis())
+        .endsWith("base_2001-2010 TN_normal_without_2002+2003 RR_normal_without_2001+2002+2003");
+    assertThat(lines("index=TN&normals" + base)).containsExactly("year [-5.6875]");
     assertThat(lines("index=RR,TN,TNn&departure&every=season&from=2011-07&to=2011-08" + base))
         .containsExactly("2011-JJA [184.0, 184.0, 0.0, -11.0, -5.5, -5.5, -11.0, -5.5, -5.5]");
     assertThat(
@@ -346,6 +349,38 @@ class IndicesTest {
         .endsWith("2010-09 [730.0]", "2010-10 [62.0]");
     assertThat(lines("index=FD&normals&every=season&base-period=2005-2008"))
         .containsExactly("DJF [90.25]", "MAM [92.0]", "JJA [92.0]", "SON [91.0]");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "30, 6, true",
+    "30, 7, false",
+    "4, 1, true",
+    "4, 2, true",
+    "4, 3, false",
+    "2, 1, false"
+  })
+  void aNormalIsTheMeanOfTheCompleteYearsIfTheyAreEnough(int years, int lost, boolean isKnown) {
+    // The nth year has n mm a day, and the first years lack 14 June.
+    add(
+        "1991-01-01",
+        (1991 + years) + "-01-01",
+        RR,
+        date ->
+            date.getYear() < 1991 + lost && date.getMonthValue() == 6 && date.getDayOfMonth() == 14
+                ? null
+                : date.getYear() - 1990);
+    double june = isKnown ? 30 * (lost + 1 + years) / 2.0 : Double.NaN;
+    double july = 31 * (1 + years) / 2.0;
+
+    StatisticsRow both =
+        data.run(
+                "index=RR&departure&every=all&from=1992-06&to=1992-08&base-period=1991-"
+                    + (1990 + years))
+            .get(0);
+
+    assertThat(Double.valueOf(both.values()[1])).isEqualTo(Double.valueOf(june + july));
+    assertThat(both.basis().contains("RR_normal_without_1991-06")).isEqualTo(isKnown);
   }
 
   private static double typeEight(List<Double> values, double share) {
@@ -475,6 +510,28 @@ class IndicesTest {
         .containsExactly(new double[] {3.88, 3.88, 4.607, 0.589}, within(0.002));
     assertThat(row.basis()).contains("FAO-56", "ASCE_short", "ASCE_tall", "wind_at_10m_assumed");
     assertThat(value("index=ET0&every=day&wind-height=2")).isGreaterThan(3.95);
+  }
+
+  @Test
+  void et0TakesTheWindThatWasMeasuredAtTwoMetresOnTheDaysThatHaveIt() {
+    // In FAO's example 18, 10 km/h at 10 m are 2.078 m/s at 2 m.
+    addHours("2001-07-06", 24, "wind_speed[m/s]@2", hour -> 2.078);
+    addHours("2001-07-06", 48, "wind_speed[m/s]", hour -> 9);
+    add("2001-07-06", "2001-07-08", TX, date -> 21.5);
+    add("2001-07-06", "2001-07-08", TN, date -> 12.3);
+    add("2001-07-06", "2001-07-08", "relative_humidity_maximum[%]/86400s", date -> 84);
+    add("2001-07-06", "2001-07-08", "relative_humidity_minimum[%]/86400s", date -> 63);
+    add("2001-07-06", "2001-07-08", "duration_of_sunshine[s]/86400s", date -> 33_300);
+    place("50.8", "4.35", "100");
+
+    List<StatisticsRow> days = data.run("index=ET0&every=day");
+
+    assertThat(days.get(0).values()[0]).isCloseTo(3.88, within(0.002));
+    assertThat(days.get(0).basis()).contains("wind_at_2m").doesNotContain("assumed");
+    assertThat(days.get(1).basis()).contains("wind_at_10m_assumed");
+    assertThat(data.run("index=ET0&every=day&wind-height=6").get(0).basis())
+        .contains("wind_at_6m")
+        .doesNotContain("_2m");
   }
 
   @Test

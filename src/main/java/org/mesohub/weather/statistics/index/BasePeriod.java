@@ -16,11 +16,14 @@ public record BasePeriod(int first, int last) {
   /** With fewer years, a day would mostly be compared with itself. */
   private static final int OWN_YEARS_MIN = 3;
 
+  /** WMO lets a standard normal lack six of its thirty years. */
+  private static final int LACKING_YEARS = 6;
+
   private static final int YEARS_MAX = 200;
   private static final Pattern FORM = Pattern.compile("([12][0-9]{3})[-/:]([12][0-9]{3})");
 
   /** Throws {@link InvalidQueryException}. */
-  static BasePeriod parse(String text) {
+  public static BasePeriod parse(String text) {
     if (text.isEmpty()) {
       return STANDARD;
     }
@@ -66,12 +69,28 @@ public record BasePeriod(int first, int last) {
     return Micros.local(micros, ZoneOffset.UTC).getYear();
   }
 
-  int years() {
+  public int years() {
     return last - first + 1;
   }
 
   Span days() {
     return Span.ofYears(first, last);
+  }
+
+  /**
+   * The complete years that a normal needs: WMO's 80 % of thirty years or more. A shorter period
+   * may lack as many years as thirty may, but no more than half, and one year is no normal.
+   */
+  public int yearsOfNormal() {
+    int lacking = Math.min(Math.max(LACKING_YEARS, years() / 5), years() / 2);
+    return Math.max(2, years() - lacking);
+  }
+
+  /** Whether a record reaches into enough of these years for a normal, in any zone. */
+  public boolean allowsNormals(TimeRange rows) {
+    int from = Math.max(first, year(rows.fromMicros() - 2 * Micros.DAY));
+    int to = Math.min(last, year(rows.toMicros() + 2 * Micros.DAY));
+    return to - from + 1 >= yearsOfNormal();
   }
 
   /** WMO asks for 80 % of the years. */

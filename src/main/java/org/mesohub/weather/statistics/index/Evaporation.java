@@ -1,6 +1,7 @@
 package org.mesohub.weather.statistics.index;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -24,6 +25,8 @@ final class Evaporation {
   private static final String VAPOUR = "water_vapor_partial_pressure_in_air.mean";
   private static final String HUMIDITY = "relative_humidity";
   private static final String WIND = "wind_speed";
+  private static final double USUAL_WIND_HEIGHT =
+      Double.parseDouble(VariableDictionary.usualLevel(WIND));
   private static final String INTEGRAL = "integral_wrt_time_of_" + PlainNames.RADIATION;
   private static final String SUNSHINE = "duration_of_sunshine";
   private static final Predicate<InputSeries> ALOFT = track -> !(track.level < WIND_HEIGHT_MIN);
@@ -209,27 +212,64 @@ final class Evaporation {
   }
 
   /**
-   * The height is the request's, else the column's, else the sensor's record, else the usual one.
+   * The wind at 2 m. Each step takes the anemometer nearest to that height that has a value, since
+   * the profile that converts the others is only an estimate. A height that the request states is
+   * that of the station's usual wind, and no other is then used.
    */
   private Daily wind() {
-    Daily speeds = days.read(days.request.input(Element.WIND), "m/s", ALOFT, Measure.MEAN);
-    InputSeries series = days.primary(days.request.input(Element.WIND), "m/s", ALOFT);
-    double stated = days.request.windHeight;
-    stated = Double.isNaN(stated) && series != null ? series.level : stated;
-    double usual = Double.parseDouble(VariableDictionary.usualLevel(WIND));
-    // A record without a date starts today, and is the best guess for earlier days.
-    double assumed =
-        days.timeline.history().periods().stream()
-            .mapToDouble(period -> height(period, usual))
-            .filter(metres -> !Double.isNaN(metres))
-            .findFirst()
-            .orElse(usual);
-    var result = new Daily(speeds.span);
+    var result = new Daily(days.span());
+    List<Double> levels = windLevels();
+    if (Double.isNaN(days.request.windHeight)) {
+      double assumed = assumedHeight();
+      Comparator<Double> byDistance =
+          Comparator.comparingDouble(level -> Math.abs((level.isNaN() ? assumed : level) - 2));
+      levels.stream()
+          .sorted(byDistance.thenComparing(level -> level.isNaN()))
+          .forEachOrdered(level -> addWind(result, level, level));
+    } else if (!levels.isEmpty()) {
+      addWind(result, levels.get(0), days.request.windHeight);
+    }
+    return result;
+  }
+
+  /** The levels of the wind's columns, that of the usual wind first; NaN for an unstated one. */
+  private List<Double> windLevels() {
+    var levels = new ArrayList<Double>();
+    Predicate<InputSeries> isNew = ALOFT.and(track -> !levels.contains(track.level));
+    for (InputSeries next;
+        (next = days.primary(days.request.input(Element.WIND), "m/s", isNew)) != null; ) {
+      levels.add(next.level);
+    }
+    return levels;
+  }
+
+  /** A record without a date starts today, and is the best guess for earlier days. */
+  private double assumedHeight() {
+    return days.timeline.history().periods().stream()
+        .mapToDouble(Evaporation::height)
+        .filter(metres -> !Double.isNaN(metres))
+        .findFirst()
+        .orElse(USUAL_WIND_HEIGHT);
+  }
+
+  /**
+   * Fills the unknown steps from the wind of one level.
+   *
+   * @param stated its height; NaN for that of the sensor's record, or else the assumed one
+   */
+  private void addWind(Daily result, double level, double stated) {
+    Daily speeds =
+        days.read(
+            days.request.input(Element.WIND),
+            "m/s",
+            track -> Double.compare(track.level, level) == 0,
+            Measure.MEAN);
+    double assumed = assumedHeight();
     double before = Double.NaN;
     long marks = 0;
     for (int step = result.span.from(); step < result.span.to(); step++) {
       double known =
-          Double.isNaN(stated) ? height(days.timeline.at(middle(days.range(step))), usual) : stated;
+          Double.isNaN(stated) ? height(days.timeline.at(middle(days.range(step)))) : stated;
       double metres = Double.isNaN(known) ? assumed : known;
       if (marks == 0 || Double.compare(known, before) != 0) {
         String word = "wind_at_" + Element.plain(metres) + "m";
@@ -239,15 +279,14 @@ final class Evaporation {
       result.offer(
           step, ReferenceEt.windAt2m(speeds.get(step), metres), speeds.marks(step) | marks);
     }
-    return result;
   }
 
-  private static double height(Period record, double usual) {
+  private static double height(Period record) {
     return record.sensors().stream()
         .filter(sensor -> sensor.variable().equals(WIND) && !sensor.height().isEmpty())
         .map(sensor -> Double.valueOf(sensor.height()))
         .filter(metres -> metres >= WIND_HEIGHT_MIN)
-        .min(Comparator.comparingDouble(metres -> Math.abs(metres - usual)))
+        .min(Comparator.comparingDouble(metres -> Math.abs(metres - USUAL_WIND_HEIGHT)))
         .orElse(Double.NaN);
   }
 

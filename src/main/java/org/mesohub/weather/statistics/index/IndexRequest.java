@@ -45,6 +45,7 @@ import org.mesohub.weather.statistics.time.Micros;
 public final class IndexRequest {
 
   private static final long YEAR = 366 * Micros.DAY;
+  private static final String LEFT_OUT = "_normal_without_";
 
   /**
    * A selected station.
@@ -406,6 +407,23 @@ public final class IndexRequest {
       }
     }
     return positions;
+  }
+
+  /** The word of a basis that names what the normal of the index at a position leaves out. */
+  String leftOutWord(int position, List<String> labels) {
+    return indices.get(position).name() + LEFT_OUT + String.join("+", labels);
+  }
+
+  /**
+   * The years and months, such as {@code 2023} or {@code 2023-06}, that the normal of the index at
+   * a position leaves out, by the basis of a result row.
+   */
+  public List<String> leftOut(int position, String basis) {
+    String start = leftOutWord(position, List.of());
+    return Stream.of(basis.split(" ", -1))
+        .filter(word -> word.startsWith(start))
+        .flatMap(word -> Stream.of(word.substring(start.length()).split("\\+", -1)))
+        .toList();
   }
 
   /** The columns of the rows of the {@link #stage}. */

@@ -1,11 +1,16 @@
 package org.mesohub.weather.statistics.index;
 
 import java.time.LocalDate;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Set;
+import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.Period;
@@ -117,6 +122,44 @@ final class IndexRows implements Iterator<StatisticsRow> {
     return values(label, request.accumulates ? new Span(startOfYear(period), period.to()) : period);
   }
 
+  /** The remaining rows whose first listed day passes a test. The others are not computed. */
+  List<StatisticsRow> startingOn(IntPredicate isWanted) {
+    var rows = new ArrayList<StatisticsRow>();
+    while (hasNext()) {
+      if (isWanted.test(next)) {
+        rows.add(next());
+      } else {
+        next++;
+      }
+    }
+    return rows;
+  }
+
+  /** Of each index, the first and the last listed day that has a value. */
+  Set<Integer> firstAndLastDays() {
+    var found = new HashSet<Integer>();
+    for (IndexSeries one : series) {
+      IntPredicate hasValue = day -> !Double.isNaN(value(one, new Span(day, day + 1)));
+      int first = listed.from();
+      while (first < listed.to() && !hasValue.test(first)) {
+        first++;
+      }
+      if (first < listed.to()) {
+        found.add(first);
+        found.add(
+            IntStream.iterate(listed.to() - 1, day -> day - 1)
+                .filter(hasValue)
+                .findFirst()
+                .orElseThrow());
+      }
+    }
+    return found;
+  }
+
+  private double value(IndexSeries one, Span period) {
+    return one.days(period).to() > today ? Double.NaN : one.value(period);
+  }
+
   /** The last anniversary of the range's start, or else the new year, up to the end of a period. */
   private int startOfYear(Span period) {
     LocalDate origin =
@@ -130,27 +173,47 @@ final class IndexRows implements Iterator<StatisticsRow> {
     int width = request.hasDepartures ? 3 : 1;
     var values = new double[width * series.size()];
     long marks = 0;
+    var leftOut = new StringBuilder();
     for (int i = 0; i < series.size(); i++) {
       IndexSeries one = series.get(i);
-      double value = one.days(period).to() > today ? Double.NaN : one.value(period);
+      double value = value(one, period);
       values[width * i] = value;
       marks |= Double.isNaN(value) ? 0 : one.incompleteMarks(period);
       if (request.hasDepartures) {
-        double normal = one.normal(period);
+        double normal = normal(i, period, leftOut);
         values[width * i + 1] = normal;
         values[width * i + 2] =
             Double.isFinite(value - normal) ? Digits.round(value - normal) : Double.NaN;
       }
     }
-    return row(label, marks, period, values, List.of(period));
+    return row(label, marks, leftOut, period, values, List.of(period));
+  }
+
+  /**
+   * The normal of the index at a position.
+   *
+   * @param basis gets the word that names the years that it leaves out, if there are any
+   */
+  private double normal(int position, Span period, StringBuilder basis) {
+    IndexSeries one = series.get(position);
+    double normal = one.normal(period);
+    List<String> leftOut = Double.isNaN(normal) ? List.of() : one.leftOut(period);
+    if (!leftOut.isEmpty()) {
+      basis.append(' ').append(request.leftOutWord(position, leftOut));
+    }
+    return normal;
   }
 
   private StatisticsRow normals(String label, Span period) {
+    var leftOut = new StringBuilder();
+    var values = new double[series.size()];
+    Arrays.setAll(values, i -> normal(i, period, leftOut));
     return row(
         label,
         0,
+        leftOut,
         request.base.days(),
-        series.stream().mapToDouble(one -> one.normal(period)).toArray(),
+        values,
         IntStream.rangeClosed(request.base.first(), request.base.last())
             .mapToObj(period::endingIn)
             .toList());
@@ -161,7 +224,12 @@ final class IndexRows implements Iterator<StatisticsRow> {
    *     the basis
    */
   private StatisticsRow row(
-      String label, long incomplete, Span bounds, double[] values, List<Span> read) {
+      String label,
+      long incomplete,
+      CharSequence leftOut,
+      Span bounds,
+      double[] values,
+      List<Span> read) {
     long marks = constantMarks | incomplete;
     double coverage = 1;
     for (IndexSeries one : elements) {
@@ -174,6 +242,7 @@ final class IndexRows implements Iterator<StatisticsRow> {
       }
       coverage = Math.min(coverage, 1 - missing / all);
     }
+    String basis = bases.computeIfAbsent(marks, days::basis);
     return new StatisticsRow(
         days.key,
         label,
@@ -184,6 +253,6 @@ final class IndexRows implements Iterator<StatisticsRow> {
         "",
         values,
         Digits.share(coverage),
-        bases.computeIfAbsent(marks, days::basis));
+        leftOut.isEmpty() ? basis : basis + leftOut);
   }
 }

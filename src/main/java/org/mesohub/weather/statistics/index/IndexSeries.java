@@ -1,10 +1,15 @@
 package org.mesohub.weather.statistics.index;
 
 import java.time.LocalDate;
+import java.time.YearMonth;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.DoubleSummaryStatistics;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
 import org.mesohub.observation.DisplayUnits;
@@ -34,7 +39,15 @@ final class IndexSeries {
   private final StationDays station;
 
   /** By their dates in {@link #ANY_YEAR}. */
-  private final Map<Span, Double> normals = new HashMap<>();
+  private final Map<Span, Normal> normals = new HashMap<>();
+
+  /**
+   * The mean of the same dates in the complete years of the base period.
+   *
+   * @param value NaN if too few years are complete
+   * @param leftOut the other years
+   */
+  private record Normal(double value, List<Integer> leftOut) {}
 
   IndexSeries(Index index, StationDays days, boolean isSouthern) {
     this.index = index;
@@ -50,8 +63,7 @@ final class IndexSeries {
     Daily hits = Criterion.hits(criterion, element, days, operation == Operation.PERCENT, false);
     this.station = days;
     // Up to two years' periods may reach into the record from outside.
-    this.mayHaveNormals =
-        BasePeriod.suffices(complete.span.length() / 365 + 3, request.base.years());
+    this.mayHaveNormals = complete.span.length() / 365 + 3 >= request.base.yearsOfNormal();
     this.input = new Operation.Input(index, complete, hits, request.isYearly, isSouthern);
     if (!takesBounds(complete)) {
       this.counted = input;
@@ -171,22 +183,61 @@ final class IndexSeries {
     if (!mayHaveNormals) {
       return Double.NaN;
     }
-    boolean isMean = operation == Operation.MEAN && index.criterion() == null;
-    if (!isMean && operation != Operation.SUM && operation != Operation.COUNT) {
+    if (!isFromMonths()) {
       return period.length() > 366 ? Double.NaN : shown(ofYears(period));
     }
+    boolean isMean = operation == Operation.MEAN;
     double sum = 0;
     double weights = 0;
     for (Span month : period.byMonth()) {
       double weight = isMean ? (double) month.length() / month.first().lengthOfMonth() : 1;
-      sum += weight * normals.computeIfAbsent(month.endingIn(ANY_YEAR), this::ofMonth);
+      sum += weight * normalOf(month).value;
       weights += weight;
     }
     return shown(isMean ? sum / weights : sum);
   }
 
-  private double ofMonth(Span month) {
-    return average(inBaseYears(month, this::forNormal));
+  private boolean isFromMonths() {
+    return operation == Operation.SUM
+        || operation == Operation.COUNT
+        || (operation == Operation.MEAN && index.criterion() == null);
+  }
+
+  /**
+   * What the known normal of a period leaves out of the base period, in time order: a year such as
+   * {@code 2023}, or a month such as {@code 2023-06} if other months of that year count.
+   */
+  List<String> leftOut(Span period) {
+    List<Span> parts = isFromMonths() ? period.byMonth() : List.of(period);
+    var byYear = new TreeMap<Integer, List<Span>>();
+    for (Span part : parts) {
+      for (int year : normalOf(part).leftOut) {
+        byYear.computeIfAbsent(year, absent -> new ArrayList<>()).add(part);
+      }
+    }
+    var labels = new TreeSet<String>();
+    byYear.forEach(
+        (year, lost) -> {
+          if (lost.size() == parts.size()) {
+            labels.add(year.toString());
+          } else {
+            lost.forEach(
+                month -> labels.add(YearMonth.of(year, month.first().getMonth()).toString()));
+          }
+        });
+    return List.copyOf(labels);
+  }
+
+  /**
+   * @param dates within one month, if the normal {@link #isFromMonths}
+   */
+  private Normal normalOf(Span dates) {
+    return normals.computeIfAbsent(
+        dates.endingIn(ANY_YEAR),
+        same ->
+            operation.result == Operation.Result.DATE
+                ? meanDate(same)
+                : average(inBaseYears(same, isFromMonths() ? this::forNormal : this::metric)));
   }
 
   /** A total needs all days; a count is scaled to them. */
@@ -204,23 +255,27 @@ final class IndexSeries {
   }
 
   private double ofYears(Span period) {
-    Span same = period.endingIn(ANY_YEAR);
+    double normal = normalOf(period).value;
     return operation.result == Operation.Result.DATE
-        ? moved(normals.computeIfAbsent(same, this::meanDate), same, period)
-        : normals.computeIfAbsent(same, span -> average(inBaseYears(span, this::metric)));
+        ? moved(normal, period.endingIn(ANY_YEAR), period)
+        : normal;
   }
 
-  private double meanDate(Span period) {
+  private Normal meanDate(Span period) {
     double[] dates = inBaseYears(period, other -> moved(metric(other), other, period));
-    if (Double.isNaN(average(dates))) {
-      return Double.NaN;
+    Normal all = average(dates);
+    if (Double.isNaN(all.value)) {
+      return all;
     }
+
     // The mean date is that of the years that have one, if these are the majority.
     double[] events = Arrays.stream(dates).filter(Double::isFinite).toArray();
     long none = Arrays.stream(dates).filter(Double::isInfinite).count();
-    return events.length > none
-        ? Math.rint(Arrays.stream(events).average().orElseThrow())
-        : IndexColumn.NEVER;
+    return new Normal(
+        events.length > none
+            ? Math.rint(Arrays.stream(events).average().orElseThrow())
+            : IndexColumn.NEVER,
+        all.leftOut);
   }
 
   /** A date of one period in the year of another. */
@@ -239,9 +294,18 @@ final class IndexSeries {
         .toArray();
   }
 
-  /** NaN unless enough years have a value. */
-  private static double average(double[] ofYears) {
-    var known = Arrays.stream(ofYears).filter(value -> !Double.isNaN(value)).summaryStatistics();
-    return BasePeriod.suffices(known.getCount(), ofYears.length) ? known.getAverage() : Double.NaN;
+  private Normal average(double[] ofYears) {
+    var known = new DoubleSummaryStatistics();
+    var leftOut = new ArrayList<Integer>();
+    for (int i = 0; i < ofYears.length; i++) {
+      if (Double.isNaN(ofYears[i])) {
+        leftOut.add(request.base.first() + i);
+      } else {
+        known.accept(ofYears[i]);
+      }
+    }
+    return known.getCount() >= request.base.yearsOfNormal()
+        ? new Normal(known.getAverage(), leftOut)
+        : new Normal(Double.NaN, List.of());
   }
 }

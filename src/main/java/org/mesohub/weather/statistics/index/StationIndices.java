@@ -1,8 +1,11 @@
 package org.mesohub.weather.statistics.index;
 
+import java.time.LocalDate;
+import java.time.Month;
 import java.time.ZoneId;
-import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.function.Predicate;
 import org.mesohub.storage.scan.StationTimeline;
 import org.mesohub.weather.statistics.StatisticsRow;
 
@@ -31,8 +34,27 @@ public final class StationIndices {
    * @param request differs from the first only in its range, periods and normals
    */
   public List<StatisticsRow> rows(IndexRequest request) {
-    var rows = new ArrayList<StatisticsRow>();
-    new IndexRows(days.under(request)).forEachRemaining(rows::add);
-    return rows;
+    return rows(request, any -> true);
+  }
+
+  /**
+   * As {@link #rows(IndexRequest)}, for the days or months that lie in some months of each year.
+   */
+  public List<StatisticsRow> rows(IndexRequest request, Predicate<Month> months) {
+    return new IndexRows(days.under(request)).startingOn(day -> months.test(month(day)));
+  }
+
+  /**
+   * The days in some months of each year, and the first and the last day on which each index has a
+   * value. They are those of the first request, whose periods must be days.
+   */
+  public List<StatisticsRow> daysAndEnds(Predicate<Month> months) {
+    var rows = new IndexRows(days);
+    Set<Integer> ends = rows.firstAndLastDays();
+    return rows.startingOn(day -> months.test(month(day)) || ends.contains(day));
+  }
+
+  private static Month month(int day) {
+    return LocalDate.ofEpochDay(day).getMonth();
   }
 }

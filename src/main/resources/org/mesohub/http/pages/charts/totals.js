@@ -8,7 +8,7 @@ import { now } from "../common/clock.js";
 import { sentence } from "../common/notices.js";
 import { wholeDays } from "../common/range.js";
 import { ANY_MISSING, records, request, withoutNormal } from "../common/statistics.js";
-import { DAY, addDays, localDate, parseTime, startOfDay } from "../common/time.js";
+import { DAY, addDays, localDate, normalYears, parseTime, startOfDay } from "../common/time.js";
 import { isEnglish } from "../common/units.js";
 import { emptyState, note, quantity } from "../common/widgets.js";
 
@@ -19,7 +19,6 @@ import { emptyState, note, quantity } from "../common/widgets.js";
  * @typedef {object} Season
  * @property {Period[]} days with the running `total`, `normal` and `departure`; a day's coverage is 1 if it is complete, else 0
  * @property {string} column the name of the index, with its base
- * @property {string} years those of the normal; empty if there are too few
  * @property {string} [need] what the station lacks for this total
  */
 
@@ -91,7 +90,7 @@ async function season(station, params, context) {
     end: startOfDay(addDays(row.period, 1), zone),
     stat: { total: row[column], normal: row[`${column}_normal`], departure: row[`${column}_departure`] },
   }));
-  return { days, column, years: years.replace("-", "–") };
+  return { days, column };
 }
 
 /** @type {(season: Season) => Period | undefined} */
@@ -103,7 +102,7 @@ const isRefusal = (failure, ...codes) => failure instanceof Refused && codes.inc
 /** @type {(failure: unknown) => Season} A station that lacks an input must not hide the others. Throws any other failure. */
 function withoutInput(failure) {
   if (!isRefusal(failure, "index_lacks_variable", "index_lacks_site")) throw failure;
-  return { days: [], column: "", years: "", need: sentence(failure) };
+  return { days: [], column: "", need: sentence(failure) };
 }
 
 /** @type {(days: Period[]) => string} The runs of incomplete days. */
@@ -133,7 +132,7 @@ function keyFigures(one, station, unit, last) {
       [missing && "incomplete", day.period < last && `to ${day.period}`].filter(Boolean).join(", "),
     ],
     [`${missing} of ${one.days.length}`],
-    [quantity(normal, unit), normal == null ? withoutNormal(station) : one.years],
+    [quantity(normal, unit), normal == null ? withoutNormal(station) : normalYears(day.basis)],
     [(departure > 0 ? "+" : "") + quantity(departure, unit), missing && departure != null ? "incomplete" : ""],
   ];
 }

@@ -132,3 +132,20 @@ export function namedZone(name) {
     return null; // unknown to this browser
   }
 }
+
+/** More would not fit beside a normal. */
+const NAMED_GAPS_MAX = 4;
+
+/**
+ * The years of the normal in a row of one index, such as `2021–2024 without Jun 2023`.
+ * @type {(basis?: string) => string}
+ */
+export function normalYears(basis = "") {
+  const years = /(?:^| )base_(\d+)-(\d+)/.exec(basis)?.slice(1).join("–") ?? "";
+  const leftOut = /_normal_without_(\S+)/.exec(basis)?.[1].split("+") ?? [];
+  const names = leftOut.map((label) =>
+    label.includes("-") ? `${MONTHS[Number(label.slice(5)) - 1]} ${label.slice(0, 4)}` : label,
+  );
+  if (names.length > NAMED_GAPS_MAX) return `${years} without ${names.length} periods with gaps`;
+  return names.length ? `${years} without ${names.join(", ")}` : years;
+}

@@ -113,7 +113,7 @@ export async function climate(station, context) {
     ),
     note(
       hasNormals
-        ? `Normals (green) are unsmoothed means of ${years} at this station, not official normals.`
+        ? `Normals (green) are unsmoothed means of ${years} at this station, without incomplete days. They are not official.`
         : `No normals: ${withoutNormal(station)}.`,
       Boolean(years) && "Records (grey) are of all years.",
       days.some(({ basis }) => /_(min|max)imum/.test(basis ?? ""))

@@ -3,7 +3,7 @@
 import { now } from "../common/clock.js";
 import { latestReport } from "../common/range.js";
 import { ANY_MISSING, isPrecipitation, records } from "../common/statistics.js";
-import { addDays, localDate, parseTime, DAY } from "../common/time.js";
+import { addDays, localDate, normalYears, parseTime, DAY } from "../common/time.js";
 import { isEnglish } from "../common/units.js";
 import { quantity } from "../common/widgets.js";
 import { counted } from "../common/words.js";
@@ -49,7 +49,7 @@ export async function seasonTiles(station, zone, units, get) {
   const details = [
     `to ${last}`,
     missing > 0 && `${counted(missing, "day")} missing`,
-    row.RR_normal == null ? "no normal" : `normal ${quantity(row.RR_normal, unit)} (${years?.replace("-", "–")})`,
+    row.RR_normal == null ? "no normal" : `normal ${quantity(row.RR_normal, unit)} (${normalYears(row.basis)})`,
   ];
   return [[label, quantity(row.RR, unit), details.filter(Boolean).join(", "), "season"]];
 }
