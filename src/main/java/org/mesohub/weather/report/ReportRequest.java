@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.mesohub.observation.DisplayUnits;
+import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.Notice;
@@ -22,7 +23,6 @@ import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.StationTimeline;
 import org.mesohub.weather.statistics.StationZones;
 import org.mesohub.weather.statistics.StatisticsOptions;
-import org.mesohub.weather.statistics.Subject;
 import org.mesohub.weather.statistics.index.BasePeriod;
 import org.mesohub.weather.statistics.index.IndexRequest;
 
@@ -184,7 +184,8 @@ public record ReportRequest(
     StatisticsOptions record = statistics(site);
     boolean hasRanked =
         site.variables().stream()
-            .anyMatch(id -> id.startsWith("air_temperature") || Subject.isPrecipitation(id));
+            .anyMatch(
+                id -> id.startsWith("air_temperature") || id.equals(PlainNames.PRECIPITATION));
     if (!hasRanked
         || site.variables().stream().noneMatch(Figure.UNRANKED::containsValue)
         || BasePeriod.parse(basePeriod).allowsNormals(site.rows())) {
