@@ -3,8 +3,6 @@ package org.mesohub.storage.segment;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.Column;
 import org.mesohub.storage.segment.diff.StatedCell;
 
 /**
@@ -31,7 +29,7 @@ record RepeatRule(RowHistory history, UnaryOperator<String> names) {
    * @param rereads whether the sender wants its reading to replace a curator's
    */
   Verdict judge(StatedCell cell, boolean rereads) {
-    StatedCell shown = shown(cell.column());
+    StatedCell shown = history.shown(cell.column());
     if (shown != null && cell.hasValueOf(shown)) {
       return Verdict.SHOWN;
     }
@@ -43,7 +41,7 @@ record RepeatRule(RowHistory history, UnaryOperator<String> names) {
     if (!cell.repeats(last) && !cell.mayRepeat(last)) {
       return Verdict.NEW;
     }
-    shown = shown == null ? shown(last.column()) : shown;
+    shown = shown == null ? history.shown(last.column()) : shown;
     if (shown == null) {
       return last.isDeleted() ? Verdict.DELETED : Verdict.NEW;
     }
@@ -62,7 +60,7 @@ record RepeatRule(RowHistory history, UnaryOperator<String> names) {
    * Whether a stored cell is hidden only by other sources' repetitions of what it had corrected.
    */
   boolean isUndone(StatedCell cell) {
-    StatedCell shown = shown(cell.column());
+    StatedCell shown = history.shown(cell.column());
     return shown != null
         && !cell.hasValueOf(shown)
         && history.outranks(shown, cell)
@@ -72,13 +70,6 @@ record RepeatRule(RowHistory history, UnaryOperator<String> names) {
                 one ->
                     !name(one).equals(name(cell))
                         && history.outranks(since(cell, earlier(cell)), since(one, earlier(one))));
-  }
-
-  private @Nullable StatedCell shown(Column column) {
-    return history.stored(column).stream()
-        .filter(one -> !one.isDeleted())
-        .reduce((lower, higher) -> higher)
-        .orElse(null);
   }
 
   private boolean wasCorrected(StatedCell cell, StatedCell shown) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
@@ -96,6 +97,14 @@ public final class RowHistory {
   /** The stored cells of a quantity in any unit, by rising rank. */
   List<StatedCell> stored(Column column) {
     return cells(versions, column);
+  }
+
+  /** The cell of a quantity that readers see; null for none. */
+  @Nullable StatedCell shown(Column column) {
+    return stored(column).stream()
+        .filter(one -> !one.isDeleted())
+        .reduce((lower, higher) -> higher)
+        .orElse(null);
   }
 
   private List<StatedCell> cells(List<Version> of, Column column) {

@@ -162,7 +162,8 @@ public final class SourceRemoval {
       // In a row of the input, a missing mark may be what an earlier attempt has withdrawn.
       if (version == NONE
           || (row.group >= 0 && !cells.isPresent(version))
-          || isInInput(row.group, cells.column())) {
+          || isInInput(row.group, cells.column())
+          || followsInput(row, cells.column())) {
         continue;
       }
       var cell = new Cell(cells, version, row.replaced.origin(version));
@@ -208,6 +209,17 @@ public final class SourceRemoval {
     return rows != null
         && group >= 0
         && (column.kind() == ValueKind.TEXT ? rows.has(group, column) : rows.covers(group, column));
+  }
+
+  /** Whether a cell is one of {@link SummaryCells}, and the input still has its midnight value. */
+  private boolean followsInput(Row row, Column column) {
+    Revision rows = window;
+    RowKey midnight = SummaryCells.minuteAfter(row.all.key(row.key));
+    return rows != null
+        && row.other != NONE
+        && SummaryCells.isDaily(column)
+        && SummaryCells.isMidnight(midnight.timeMicros())
+        && isInInput(rows.group(midnight), column);
   }
 
   /** The values of other sources that stale cells hide; texts last, as values hide their flags. */

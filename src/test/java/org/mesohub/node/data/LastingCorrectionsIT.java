@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A correction outlasts a source that repeats itself, and converts each value once. */
 class LastingCorrectionsIT extends CommandsOnNode {
   private static final String TIPS = "--column tips=rain~mm*0.2 --column Wind=wind_speed[m/s]";
+  private static final String DAILY_RAIN = "lwe_thickness_of_precipitation_amount[mm]/86400s";
   private static final String RAIN = "lwe_thickness_of_precipitation_amount[mm]=";
 
   /** Hourly temperatures from midnight; an underscore leaves out a row. */
@@ -65,6 +66,78 @@ class LastingCorrectionsIT extends CommandsOnNode {
     assertThat(numbers("repeat")).isEqualTo("10 44 12 13");
     send("repeat", "logger.csv", "10 45 12 13");
     assertThat(numbers("repeat")).isEqualTo("10 45 12 13");
+  }
+
+  /** Puts the rain of 2 June at the midnight that ends it. */
+  private Run atMidnight(String network, String zone, String source, String rain) {
+    return put(
+        network,
+        "--source " + source,
+        "time,%s\n2025-06-03T00:00%s,%s\n".formatted(DAILY_RAIN, zone, rain));
+  }
+
+  private void dated(String network, String zone, String rain) {
+    put(network, "--source dated.csv --zone " + zone, "date,precip_mm\n2025-06-02," + rain + "\n");
+  }
+
+  /** The summary's value, and then that of the midnight row. */
+  private String dailyRain(String network) {
+    return values("--raw -n " + network).stream()
+        .filter(one -> !one.contains("table_date"))
+        .map(one -> one.replaceFirst(".*=", ""))
+        .collect(Collectors.joining(" "));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"-06:00", "+00:00"})
+  void a_correction_at_midnight_also_corrects_the_summary_of_its_day(String zone) {
+    String network = "day" + zone.substring(1, 3);
+    dated(network, zone, "41");
+    atMidnight(network, zone, "logger.csv", "34");
+    assertThat(dailyRain(network)).as("a first value corrects nothing").isEqualTo("41 34");
+
+    Run exact = atMidnight(network, zone, "exact.csv", "38");
+    assertThat(exact.out()).contains("0 stored, 0 unchanged, 1 corrected");
+    atMidnight(network, zone, "logger.csv", "34");
+    dated(network, zone, "41");
+    assertThat(dailyRain(network)).isEqualTo("38 38");
+    assertThat(ok("get --from 2025 --to 2026 --count -n " + network)).isEqualTo("2\n");
+
+    ok("revert --yes --source exact.csv");
+    assertThat(dailyRain(network)).isEqualTo("41 34");
+
+    atMidnight(network, zone, network + ".csv", "39");
+    atMidnight(network, zone, network + ".csv --replace", "39.0");
+    assertThat(dailyRain(network)).isEqualTo("39 39");
+
+    dated(network, zone, "42");
+    atMidnight(network, zone, network + ".csv", "39");
+    assertThat(dailyRain(network)).isEqualTo("42 39");
+
+    atMidnight(network, zone, "blank.csv", "-9999");
+    assertThat(dailyRain(network)).isEmpty();
+  }
+
+  @Test
+  void a_file_with_both_rows_of_a_day_is_stored_as_it_is() {
+    String both = "time," + DAILY_RAIN + "\n2025-06-02T23:59Z,41\n2025-06-03T00:00Z,";
+    put("both", "", both + "34\n");
+    put("both", "", both + "38\n");
+
+    assertThat(dailyRain("both")).isEqualTo("41 38");
+  }
+
+  @Test
+  void a_correction_in_another_unit_reaches_the_summary_under_a_former_id() {
+    atMidnight("former", "Z", "logger.csv", "34");
+    dated("former", "UTC", "41");
+    ok("station rename former/X Y");
+
+    ok(
+        "put - --network former --station Y --source inches.csv",
+        "time," + DAILY_RAIN.replace("mm", "[in_i]") + "\n2025-06-03T00:00Z,2\n");
+
+    assertThat(dailyRain("former")).isEqualTo("2 2");
   }
 
   @Test

@@ -334,10 +334,30 @@ public final class CommitPreparer {
     private @Nullable ComparedPut compared;
     private CommitRecord shares = CommitRecord.getDefaultInstance();
     private @Nullable List<StationKey> stations;
+    private final CorrectedSummaries summaries;
+
+    /** Whether an earlier pass over the same rows has found the {@link #summaries}. */
+    private final boolean writesSummaries;
 
     Preparation(
         CatalogueState basis, List<PutSource> sources, boolean dryRun, Withdrawals withdrawals) {
+      this(
+          basis,
+          sources,
+          dryRun,
+          withdrawals,
+          new CorrectedSummaries(new StoredVersions(engine, basis), sources.size() > 1));
+    }
+
+    private Preparation(
+        CatalogueState basis,
+        List<PutSource> sources,
+        boolean dryRun,
+        Withdrawals withdrawals,
+        CorrectedSummaries summaries) {
       int puts = sources.size();
+      this.summaries = summaries;
+      this.writesSummaries = !summaries.isEmpty();
       this.sources = sources;
       this.origins = new RowOrigins(sources);
       this.repeated = new RepeatedValues(new StoredVersions(engine, basis));
@@ -355,7 +375,12 @@ public final class CommitPreparer {
     PreparedCommit run(Consumer<Preparation> addRows) {
       try {
         addRows.accept(this);
-        return finish();
+        if (writesSummaries || summaries.isEmpty() || upload == null) {
+          return finish();
+        }
+        // A summary may sort before rows that are already encoded, so the run is made again.
+        upload.release();
+        return new Preparation(basis, sources, false, withdrawals, summaries).run(addRows);
       } catch (RuntimeException | Error e) {
         if (upload != null) {
           upload.release();
@@ -437,10 +462,13 @@ public final class CommitPreparer {
       PutChanges plain = found.diff(engine, basis, incoming);
       VersionBatch revised = revised(incoming, plain);
       applyDiff(incoming.rows(), finalDiff(incoming, revised, putOf, plain), putOf);
-      // Keep no read set for revised rows or whole reports: validation compares only the put's own
-      // cells, and would miss cells that a concurrent report added.
+      // Keep no read set for revised rows, whole reports or summaries: validation compares only the
+      // put's own cells, and would miss others that a concurrent put changed.
       compared =
-          revised == null && withdrawals.reports() == null && !repeated.isDisputed()
+          revised == null
+                  && withdrawals.reports() == null
+                  && !repeated.isDisputed()
+                  && !writesSummaries
               ? found.with(incoming)
               : null;
     }
@@ -593,14 +621,29 @@ public final class CommitPreparer {
           rows,
           diff,
           (text, row) -> tallies[putOf[row]] = tallies[putOf[row]].warned(text));
-      VersionBatch changed = diff.changed();
+      PutChanges written = withSummaries(rows, diff, putOf);
+      VersionBatch changed = written.changed();
       if (changed != null) {
-        days.changed(changed.rows(), diff.created());
+        days.changed(changed.rows(), written.created());
         if (upload != null) {
           upload.add(RowOrigins.licensed(changed, licences.get()));
         }
       }
       return changed == null ? null : changed.rows();
+    }
+
+    /** Finds the summaries that a diff corrects or, in the second pass, adds them to it. */
+    private PutChanges withSummaries(ObservationBatch rows, PutChanges diff, int[] putOf) {
+      if (!writesSummaries) {
+        summaries.find(rows, putOf, diff);
+        return diff;
+      }
+      PutChanges all = summaries.addTo(diff, rows);
+      VersionBatch changed = all.changed();
+      if (changed != null) {
+        keys.add(changed.rows());
+      }
+      return all;
     }
 
     /** Counts each put's rows that are dated in the future. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.mesohub.api.ApiException;
@@ -26,6 +27,7 @@ import org.mesohub.storage.catalog.DayEntry;
 import org.mesohub.storage.catalog.Journal;
 import org.mesohub.storage.scan.StoredVersions;
 import org.mesohub.storage.segment.Origin;
+import org.mesohub.storage.segment.SummaryCells;
 import org.mesohub.storage.segment.VersionBatch;
 import org.mesohub.storage.segment.VersionCursor;
 import org.mesohub.storage.segment.WithdrawnCells;
@@ -42,17 +44,23 @@ import org.mesohub.storage.segment.WithdrawnCells;
  */
 public final class OwnPuts {
   private static final int NAMES_MAX = 10;
+  private static final long MINUTE = TimeUnit.MINUTES.toMicros(1);
 
   /** How the remaining values of a commit relate to the file. */
   private static final class Extent {
     long first = Long.MAX_VALUE;
     long last = Long.MIN_VALUE;
+
+    /** The midnight after the first daily summary, through which a put may have corrected it. */
+    long midnight = Long.MAX_VALUE;
+
     boolean sharesStation;
     boolean hasOtherStation;
     boolean sharesVariable;
 
     boolean liesWithin(long from, long to) {
-      return !hasOtherStation && from <= first && last <= to;
+      boolean beginsWithSummary = from == midnight && from - first <= MINUTE && from <= last;
+      return !hasOtherStation && (from <= first || beginsWithSummary) && last <= to;
     }
   }
 
@@ -131,6 +139,12 @@ public final class OwnPuts {
           Extent extent = extents.computeIfAbsent(commit, added -> new Extent());
           extent.first = Math.min(extent.first, rows.timeMicros()[row]);
           extent.last = Math.max(extent.last, rows.timeMicros()[row]);
+          long next = rows.timeMicros()[row] + MINUTE;
+          if (next < extent.midnight
+              && SummaryCells.isMidnight(next)
+              && !SummaryCells.dailyCells(rows, row).isEmpty()) {
+            extent.midnight = next;
+          }
           boolean isShared = stations.contains(rows.stationAt(row));
           extent.sharesStation |= isShared;
           extent.hasOtherStation |= !isShared;

@@ -146,6 +146,7 @@ public final class PutGroupCommit {
   /** Whether only some puts of a group may have caused a failure, by the stored rows they need. */
   private static boolean isPutSpecific(RuntimeException failure) {
     return failure instanceof CellLimitException
+        || failure instanceof CorrectedSummaries.SharedCommitException
         || (failure instanceof StoreException store
             && (store.reason() == StoreException.Reason.NOT_FOUND
                 || store.reason() == StoreException.Reason.CORRUPT));

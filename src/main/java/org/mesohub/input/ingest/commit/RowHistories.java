@@ -1,6 +1,7 @@
 package org.mesohub.input.ingest.commit;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -97,9 +98,18 @@ final class RowHistories {
   }
 
   private void read(SortedMap<RowKey, Integer> wanted, ObjIntConsumer<RowHistory> action) {
+    Map<RowKey, RowHistory> histories = of(wanted.keySet());
+    wanted.forEach((key, row) -> action.accept(histories.get(key), row));
+  }
+
+  /** The histories of some distinct keys, disputed or not. */
+  Map<RowKey, RowHistory> of(Collection<RowKey> keys) {
     Map<RowKey, RowHistory> histories = new HashMap<>();
+    if (keys.isEmpty()) {
+      return histories;
+    }
     Map<RowKey, List<RowHistory>> byStoredKey = new HashMap<>();
-    for (RowKey key : wanted.keySet()) {
+    for (RowKey key : keys) {
       var history = new RowHistory(store.rank(), key.station().network());
       histories.put(key, history);
       for (RowKey id : ids(key)) {
@@ -129,7 +139,7 @@ final class RowHistories {
         }
       }
     }
-    wanted.forEach((key, row) -> action.accept(histories.get(key), row));
+    return histories;
   }
 
   private Set<RowKey> ids(RowKey key) {
