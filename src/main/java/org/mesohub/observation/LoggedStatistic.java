@@ -33,6 +33,8 @@ public record LoggedStatistic(String stem, Kind kind, String variable, @Nullable
               + "|(std(?:d?ev)?|standard_deviation|sd[0-9u]*_wvt)|((?<=_)(?:smm|u_wvt)))"
               + "[cfk]?(_[0-9]{1,3}m?_?|)");
 
+  private static final Pattern TIME = Pattern.compile("(?i)(.{1,64})_TM([xn])");
+
   /** A name with at most a unit and a height. */
   private static final Pattern UNQUALIFIED =
       Pattern.compile(
@@ -95,6 +97,31 @@ public record LoggedStatistic(String stem, Kind kind, String variable, @Nullable
         .map(unit -> asExtreme(Column.decimal(name, 60, unit)).variable())
         .filter(id -> !id.equals(name))
         .findFirst();
+  }
+
+  /**
+   * The dictionary's extreme whose clock time a logger writes into a text such as {@code
+   * AirTC_TMx}; null for any other column. Its unit means nothing.
+   */
+  public static @Nullable Column timedBy(Column text) {
+    Matcher parts =
+        text.kind() == ValueKind.TEXT && text.intervalSeconds() > 0
+            ? TIME.matcher(text.variable())
+            : null;
+    if (parts == null || !parts.matches()) {
+      return null;
+    }
+    String name = parts.group(1) + (parts.group(2).equalsIgnoreCase("x") ? "_Max" : "_Min");
+    return Stream.of("Cel", "%", "m/s", "hPa")
+        .map(unit -> asExtreme(Column.decimal(name, text.intervalSeconds(), unit)))
+        .filter(column -> !column.variable().equals(name))
+        .map(
+            column ->
+                column.variable().equals("wind_speed_maximum")
+                    ? column.withVariable("wind_speed_of_gust")
+                    : column)
+        .findFirst()
+        .orElse(null);
   }
 
   private static boolean isInUnitOf(Column column, String variable) {

@@ -127,10 +127,6 @@ public enum ReadCode implements Code {
       NOTE,
       "{date} is not included, because the end of a range is excluded",
       Remedy.everywhere("to include it, end the range at {next}")),
-  REPORTED_EXTREMES(
-      NOTE,
-      "where {station} has samples, these figures ignore the highs and lows that it also reports",
-      Remedy.of("the variable daily_temperature includes those", "")),
 
   // Values that a result leaves out.
   UNADJUSTABLE(

@@ -38,8 +38,7 @@ public record StoredSummaries(
                   "wind_speed_of_gust.max",
                   "peak_wind_speed.max",
                   "thickness_of_snowfall_amount"),
-              DayRecipes.of(List.of(), "air_temperature", "daily_temperature"),
-              DayRecipes.of(List.of("mean"), "air_temperature"))
+              DayRecipes.of(List.of(), "air_temperature", "daily_temperature"))
           .flatMap(List::stream)
           .toList();
 
@@ -65,14 +64,15 @@ public record StoredSummaries(
   }
 
   @Override
-  public Recorder recorder(CatalogueState at, Recipe recipe, TimeRange range, List<Column> header) {
-    StatisticsRequest ofRange = DayRecipes.request(recipe, range);
+  public Recorder recorder(
+      CatalogueState at, Recipe recipe, TimeRange period, List<Column> header) {
+    StatisticsRequest ofRange = DayRecipes.request(recipe, period);
     List<StationFacts> stations =
         directory.list(at, Selection.ALL).stream()
             .filter(station -> station.rows() > 0)
             .map(station -> facts(ofRange, station))
             .toList();
-    return new DayRecorder(DayRecipes.request(recipe, TimeRange.ALL), header, stations);
+    return new DayRecorder(DayRecipes.request(recipe, TimeRange.ALL), period, header, stations);
   }
 
   private static StationFacts facts(StatisticsRequest request, NodeApi.StationInfo station) {

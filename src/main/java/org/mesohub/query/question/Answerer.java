@@ -124,9 +124,7 @@ public record Answerer(
             selected -> {
               Question.Statistics question = asked.selecting(selected.selection());
               Supplier<Future<StatisticsAnswer>> fromRows =
-                  () ->
-                      StatisticsQuery.of(context, question)
-                          .map(query -> query.asked(selected.stations()));
+                  () -> StatisticsQuery.of(context, question).map(StatisticsQuery::asked);
               return Gathering.forClient(
                   this,
                   question,

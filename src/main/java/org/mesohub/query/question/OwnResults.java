@@ -7,7 +7,6 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
-import org.mesohub.api.NodeApi.StationInfo;
 import org.mesohub.api.PreparedRead;
 import org.mesohub.api.ResultDrain;
 import org.mesohub.query.context.Notices;
@@ -15,7 +14,6 @@ import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Reduction;
-import org.mesohub.storage.scan.Selection;
 import org.mesohub.weather.overview.OverviewRequest;
 import org.mesohub.weather.report.ReportRequest;
 import org.mesohub.weather.statistics.Workspace;
@@ -75,14 +73,8 @@ final class OwnResults {
   }
 
   private Future<StationResults> statistics(Question.Statistics question) {
-    Selection keys = question.selection();
-    Future<List<StationInfo>> named =
-        keys.stations().isEmpty()
-            ? Future.succeededFuture(List.of())
-            : rows.ownStations(
-                Selection.ALL.withStations(keys.stations()).withNetworks(keys.networks()));
-    return named
-        .compose(stations -> StatisticsQuery.of(rows, question).map(query -> query.asked(stations)))
+    return StatisticsQuery.of(rows, question)
+        .map(StatisticsQuery::asked)
         .compose(query -> collect(query, new StationResults()));
   }
 

@@ -144,19 +144,16 @@ public final class StatisticsQuery implements StatisticsAnswer {
   /**
    * Makes this the question of its request: its assumptions and the notices of its result become
    * the request's.
-   *
-   * @param named the stations that the request names
    */
-  StatisticsQuery asked(List<NodeApi.StationInfo> named) {
+  StatisticsQuery asked() {
     isAsked = true;
     StatisticsOptions options = question.options();
-    var stations =
-        Stream.concat(plan.described().stream(), named.stream().map(StatisticsReads::described));
+
     plan.context()
         .notices()
         .addAll(
             options.indices.isEmpty()
-                ? Assumptions.of(options, request(), stations.toList())
+                ? Assumptions.of(request())
                 : new IndexRequest(options, question.nowMicros()).assumptions());
     return this;
   }

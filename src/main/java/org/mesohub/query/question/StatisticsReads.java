@@ -20,7 +20,6 @@ import org.mesohub.observation.station.RecordHistory;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
-import org.mesohub.weather.statistics.Assumptions;
 import org.mesohub.weather.statistics.StationFacts;
 import org.mesohub.weather.statistics.StationZones;
 import org.mesohub.weather.statistics.StatisticsOptions;
@@ -30,14 +29,9 @@ import org.mesohub.weather.statistics.precipitation.EarlierReadings;
 /**
  * A request with the stations that it needs. Statistics aggregate the rows of one ordinary read, so
  * they see one snapshot, and each row once however many clusters store it.
- *
- * @param described the stations that were looked up on the way
  */
 record StatisticsReads(
-    ReadContext context,
-    StatisticsRequest request,
-    List<StationFacts> stations,
-    List<Assumptions.Station> described) {
+    ReadContext context, StatisticsRequest request, List<StationFacts> stations) {
   /**
    * Resolves the names of the variables, which changes {@code options}. The result is independent
    * of the clock, and so stays cached, unless a period in progress has rows.
@@ -87,7 +81,7 @@ record StatisticsReads(
             listed -> {
               List<StationFacts> facts = facts(request, listed).toList();
               request.checkSize(facts);
-              return new StatisticsReads(context, request, facts, described(listed));
+              return new StatisticsReads(context, request, facts);
             });
   }
 
@@ -113,10 +107,7 @@ record StatisticsReads(
                 .map(
                     all ->
                         new StatisticsReads(
-                            context,
-                            request,
-                            facts(request, all).filter(isScheduled).toList(),
-                            described(all)));
+                            context, request, facts(request, all).filter(isScheduled).toList()));
     Function<Map<StationKey, RecordHistory>, Future<StatisticsReads>> own =
         histories ->
             histories.values().stream()
@@ -125,8 +116,7 @@ record StatisticsReads(
                             hasSchedule(one, readsCounters)
                                 || (readsRain && !GaugeRecord.of(one).isEmpty()))
                 ? list.apply(context.local())
-                : Future.succeededFuture(
-                    new StatisticsReads(context, request, List.of(), List.of()));
+                : Future.succeededFuture(new StatisticsReads(context, request, List.of()));
     return (commit == 0 ? context.asksPeers(rows.withRange(range)) : Future.succeededFuture(false))
         .compose(
             asks ->
@@ -153,17 +143,6 @@ record StatisticsReads(
                 StoredNames.isInvalid(e)
                     ? Future.succeededFuture(Map.of())
                     : Future.failedFuture(e));
-  }
-
-  private static List<Assumptions.Station> described(List<SelectedStations.Entry> listed) {
-    return listed.stream()
-        .map(SelectedStations.Entry::info)
-        .map(StatisticsReads::described)
-        .toList();
-  }
-
-  static Assumptions.Station described(NodeApi.StationInfo station) {
-    return new Assumptions.Station(station.key(), station.variables());
   }
 
   private static Stream<StationFacts> facts(

@@ -13,8 +13,10 @@ import org.mesohub.storage.catalog.CatalogueState;
  * period, and knows for which days it is valid. Thread-safe.
  */
 public interface DaySummaries {
-  /** A block stands in for the rows of a day if those of so many days around it are unchanged. */
-  int MARGIN_DAYS = 6;
+  /** A stored day is valid while the rows of so many days before and after it are unchanged. */
+  int DAYS_BEFORE = 8;
+
+  int DAYS_AFTER = 4;
 
   /** A variable and the options that its summary depends on, which the engine only compares. */
   record Recipe(List<String> words) {}
@@ -31,8 +33,8 @@ public interface DaySummaries {
   /** The rows of all stations and times that a recipe reads. */
   Query query(Recipe recipe);
 
-  /** Starts a build from the rows of the {@link #query} in a range. */
-  Recorder recorder(CatalogueState at, Recipe recipe, TimeRange range, List<Column> header);
+  /** Starts a build from the rows of the {@link #query} in a period and its margins. */
+  Recorder recorder(CatalogueState at, Recipe recipe, TimeRange period, List<Column> header);
 
   /** Summarizes rows, each station's in time order. May throw {@link InvalidQueryException}. */
   interface Recorder {
@@ -45,28 +47,25 @@ public interface DaySummaries {
     Map<String, DayBlock> blocks(StationKey station);
   }
 
-  /**
-   * The rows of a station that blocks replace.
-   *
-   * @param days whole UTC days
-   * @param gaugeRules the cell of {@link GaugeRules#COLUMN} that each of them would have
-   */
-  record Skipped(StationKey station, TimeRange days, String gaugeRules) {}
-
   /** A consumer of rows that can take summaries instead. Called between its batches. */
   interface Reader {
     /** Those that together replace the rows of a query; empty if it needs the rows. */
     List<Recipe> recipes(Query query);
 
-    /** The times whose rows may be replaced. */
+    /** The times whose days it can take from blocks. */
     TimeRange replaceable();
 
+    /** The rows from which it computes the days of some times. */
+    TimeRange rowsFor(TimeRange days);
+
     /**
-     * Offers the blocks of each recipe in place of some rows.
+     * Offers the blocks of each recipe for the local days whose middle lies in some UTC days. The
+     * station's earlier days are complete by then. If rows follow, they begin with the margin that
+     * {@link #rowsFor} asks for, and may repeat earlier ones.
      *
      * @return false to get the rows
      */
-    boolean skip(Skipped rows, List<Map<String, DayBlock>> blocks);
+    boolean skip(StationKey station, TimeRange days, List<Map<String, DayBlock>> blocks);
   }
 
   /** Changes with the zones that settings give to stations. */

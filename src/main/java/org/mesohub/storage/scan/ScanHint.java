@@ -5,8 +5,6 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.mesohub.Internal;
 import org.mesohub.observation.Column;
-import org.mesohub.observation.IntervalExtremes;
-import org.mesohub.observation.LoggedStatistic;
 import org.mesohub.observation.ValueKind;
 import org.mesohub.storage.scan.aggregate.TimeKey;
 
@@ -56,19 +54,7 @@ public sealed interface ScanHint {
   /** The order of a result that has all rows. */
   enum Order implements ScanHint {
     KEYS,
-    STATIONS,
-
-    /** As {@link #STATIONS}, and {@link IntervalExtremes} over less than a day are not needed. */
-    STATIONS_WITHOUT_SHORT_EXTREMES
-  }
-
-  /** Whether the consumer uses a column of the variables that it names. */
-  @Internal
-  default boolean needs(Column column) {
-    return !equals(Order.STATIONS_WITHOUT_SHORT_EXTREMES)
-        || column.intervalSeconds() == 0
-        || IntervalExtremes.coversDay(column)
-        || !IntervalExtremes.includes(LoggedStatistic.asExtreme(column).variable());
+    STATIONS
   }
 
   /**

@@ -4,8 +4,9 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.DayBlock;
-import org.mesohub.storage.scan.DaySummaries.Skipped;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.weather.statistics.time.Periods;
 
@@ -53,12 +54,16 @@ final class AdjustedRows {
 
   /** Passes on those of some skipped rows that the blocks of a recipe mark as adjusted. */
   static void replay(
-      Map<String, DayBlock> recipe, Skipped rows, Periods periods, AdjustedPeriods out) {
+      Map<String, DayBlock> recipe,
+      StationKey station,
+      TimeRange rows,
+      Periods periods,
+      AdjustedPeriods out) {
     DayBlock block = recipe.get(NAME);
     if (block == null) {
       return;
     }
-    long[][] columns = block.unpack().integers();
+    long[][] columns = block.columns();
     for (int cell = 0; cell < block.texts().size(); cell++) {
       long[] firsts = columns[COLUMNS * cell + FIRST];
       for (int run = 0; run < firsts.length; run++) {
@@ -66,7 +71,7 @@ final class AdjustedRows {
         long step = columns[COLUMNS * cell + STEP][run];
         int size = (int) columns[COLUMNS * cell + SIZE][run];
         var times = new AdjustedPeriods.Times(row -> first + row * step, 0, size);
-        out.add(rows.station(), block.texts().get(cell), times.within(rows.days()), null, periods);
+        out.add(station, block.texts().get(cell), times.within(rows), null, periods);
       }
     }
   }

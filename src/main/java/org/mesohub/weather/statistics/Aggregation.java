@@ -17,7 +17,6 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.storage.scan.DayBlock;
 import org.mesohub.storage.scan.DaySummaries;
-import org.mesohub.storage.scan.DaySummaries.Skipped;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Unadjustable;
 import org.mesohub.storage.scan.aggregate.RunBounds;
@@ -169,20 +168,27 @@ public final class Aggregation {
 
       @Override
       public List<DaySummaries.Recipe> recipes(Query query) {
-        return partition(0).stored.isPossible() ? DayRecipes.replacing(request, query) : List.of();
+        return partition(0).stored.isPossible()
+            ? DayRecipes.replacing(request, partition(0).stored.subjects(), query)
+            : List.of();
       }
 
       @Override
       public TimeRange replaceable() {
-        return DayRecipes.replaceable(request);
+        return request.timing().uncutDays();
       }
 
       @Override
-      public boolean skip(Skipped rows, List<Map<String, DayBlock>> blocks) {
+      public TimeRange rowsFor(TimeRange days) {
+        return DayRecipes.rowsFor(request, days);
+      }
+
+      @Override
+      public boolean skip(StationKey station, TimeRange days, List<Map<String, DayBlock>> blocks) {
         // A series must have had all that precedes these days.
-        if (!rows.days().equals(queued) || roundBytes > roundBytesMax) {
+        if (!days.equals(queued) || roundBytes > roundBytesMax) {
           runRound();
-          queued = rows.days();
+          queued = days;
         }
         finishRound();
         long bytes =
@@ -192,7 +198,7 @@ public final class Aggregation {
                 .sum();
         roundBytes += bytes;
         workspace.hold(bytes);
-        return partition(rows.station()).skip(rows, blocks);
+        return partition(station).skip(station, days, blocks);
       }
     };
   }

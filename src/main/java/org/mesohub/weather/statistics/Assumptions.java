@@ -3,13 +3,10 @@ package org.mesohub.weather.statistics;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
-import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.observation.notice.ReadCode;
@@ -20,15 +17,6 @@ import org.mesohub.weather.statistics.time.Periods;
 
 /** States the defaults of a request for statistics that are likely to surprise. */
 public final class Assumptions {
-  private static final Set<String> REPORTED_EXTREMES =
-      Set.of("air_temperature_maximum", "air_temperature_minimum");
-
-  /**
-   * What is known of a selected station.
-   *
-   * @param variables empty if they are not known
-   */
-  public record Station(StationKey key, List<String> variables) {}
 
   private Assumptions() {}
 
@@ -36,33 +24,8 @@ public final class Assumptions {
    * The notes on a request for statistics, but not for indices, whose defaults follow their
    * standard.
    */
-  public static List<Notice> of(
-      StatisticsOptions options, StatisticsRequest request, List<Station> stations) {
-    Timing timing = request.timing();
-    var notes = new ArrayList<Notice>();
-
-    notes.addAll(cuts(timing, ReadCode.CUT_AT_START, ReadCode.CUT_AT_END));
-    if (options.variables.contains("air_temperature")
-        && dependsOnDays(timing)
-        && request.has(one -> one == Measure.MAX || one == Measure.MIN || one == Measure.DAYS)) {
-      stations.stream()
-          .filter(one -> !Collections.disjoint(one.variables, REPORTED_EXTREMES))
-          .findFirst()
-          .ifPresent(one -> notes.add(ReadCode.REPORTED_EXTREMES.of(one.key)));
-    }
-
-    return notes;
-  }
-
-  private static boolean dependsOnDays(Timing timing) {
-    return switch (timing.every().unit()) {
-      case SECONDS -> false;
-      case DAYS, MONTHS, SEASON -> true;
-      case ALL ->
-          timing.isDailyCycle()
-              || timing.from().kind() == Bound.Kind.DATE
-              || timing.to().kind() == Bound.Kind.DATE;
-    };
+  public static List<Notice> of(StatisticsRequest request) {
+    return cuts(request.timing(), ReadCode.CUT_AT_START, ReadCode.CUT_AT_END);
   }
 
   /** The notes on the range of indices, whose periods are computed whole. */

@@ -2,11 +2,12 @@ package org.mesohub.weather.statistics;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashSet;
 import java.util.Iterator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.storage.scan.DaySummaries;
 import org.mesohub.storage.scan.DaySummaries.Recipe;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
@@ -16,7 +17,9 @@ import org.mesohub.weather.statistics.time.Micros;
 
 /** Translates between requests and the recipes of stored daily summaries. */
 public final class DayRecipes {
-  private static final long EDGE = StatisticsRequest.DAY_MARGIN + 25 * Micros.HOUR;
+
+  /** Includes {@link StatisticsRequest#DAY_MARGIN}, and half a day for the zone. */
+  private static final int SUMMARY_DAYS = 3;
 
   private DayRecipes() {}
 
@@ -30,44 +33,49 @@ public final class DayRecipes {
   }
 
   private static List<Recipe> of(StatisticsRequest request) {
-    var recipes = new ArrayList<Recipe>();
-    Query rows = request.query();
-    for (Subject subject : request.subjects()) {
-      boolean isAmount = subject.kind() == Subject.Kind.AMOUNT;
-      String ofValues = request.extremes(subject).isEmpty() ? "mean" : "max";
-      // The blocks of amounts serve every calendar.
-      var words = new ArrayList<>(isAmount ? List.of("UTC", "", "") : request.calendarOptions);
-      words.set(0, words.get(0).isEmpty() ? StationZones.OWN : words.get(0));
-      Collections.addAll(
-          words,
-          rows.quality().name(),
-          rows.rules().general().name(),
-          subject.name(),
-          isAmount ? "sum" : ofValues);
-      recipes.add(new Recipe(List.copyOf(words)));
-    }
-    return recipes;
+    return request.subjects().stream().map(subject -> of(request, subject)).toList();
   }
 
-  /** Empty unless they read the same cells as the query, which may have fewer stations. */
-  static List<Recipe> replacing(StatisticsRequest request, Query query) {
+  private static Recipe of(StatisticsRequest request, Subject subject) {
+    boolean isAmount = subject.kind() == Subject.Kind.AMOUNT;
+    Query rows = request.query();
+    var words = new ArrayList<>(request.calendarOptions);
+    words.set(0, words.get(0).isEmpty() ? StationZones.OWN : words.get(0));
+    words.set(2, isAmount ? "" : words.get(2));
+    // Each name of a variable has the same recipe.
+    String name = subject.intervalSeconds() == 0 ? subject.label() : subject.name();
+    Collections.addAll(
+        words,
+        rows.quality().name(),
+        rows.rules().general().name(),
+        subject.kind() == Subject.Kind.UNKNOWN ? subject.name() : name,
+        isAmount ? "sum" : "mean");
+    return new Recipe(List.copyOf(words));
+  }
+
+  /**
+   * Empty unless they read the same cells as the query, which may have fewer stations.
+   *
+   * @param subjects those of the series that the result's columns can have
+   */
+  static List<Recipe> replacing(StatisticsRequest request, List<Subject> subjects, Query query) {
     Query own = request.query();
-    List<Recipe> recipes = of(request);
-    var variables = new HashSet<String>();
-    for (int i = 0; i < recipes.size(); i++) {
-      Subject subject = request.subjects().get(i);
-      StatisticsRequest daily = request(recipes.get(i), TimeRange.ALL);
-      if (!daily.subjects().equals(List.of(subject))
-          || subject.namesake().isPresent()
-          || !(request.extremes(subject).isEmpty() || daily.query().hint().equals(own.hint()))) {
+    var recipes = new LinkedHashSet<Recipe>();
+    for (Subject subject : subjects) {
+      Recipe recipe = of(request, subject);
+      Subject built = request(recipe, TimeRange.ALL).subjects().get(0);
+      if (!built.label().equals(subject.label())
+          || built.kind() != subject.kind()
+          || !built.variables().equals(subject.variables())
+          || built.intervalSeconds() != subject.intervalSeconds()) {
         return List.of();
       }
-      variables.addAll(daily.query().variables());
+      recipes.add(recipe);
     }
-
-    return variables.equals(Set.copyOf(query.variables()))
+    return Set.copyOf(own.variables()).containsAll(query.variables())
             && request.derived().isEmpty()
-            && !request.timing().isDailyCycle()
+            && request.selection().where().isEmpty()
+            && request.selection().bbox() == null
             && own.selection().range().equals(query.selection().range())
             && own.toBuilder()
                 .selection(query.selection())
@@ -75,15 +83,19 @@ public final class DayRecipes {
                 .hint(own.hint())
                 .build()
                 .equals(query)
-        ? recipes
+            && own.asOfCommit() == 0
+        ? List.copyOf(recipes)
         : List.of();
   }
 
-  /** The rows of these times affect only whole, past days that are requested in every zone. */
-  static TimeRange replaceable(StatisticsRequest request) {
-    TimeRange range = request.widestRange();
+  /** The rows from which the days of some times are computed, in every zone. */
+  static TimeRange rowsFor(StatisticsRequest request, TimeRange days) {
+    boolean hasAmounts =
+        request.subjects().stream().anyMatch(one -> one.kind() == Subject.Kind.AMOUNT);
+    long before = hasAmounts ? DaySummaries.DAYS_BEFORE : SUMMARY_DAYS;
+    long after = hasAmounts ? DaySummaries.DAYS_AFTER : SUMMARY_DAYS;
     return new TimeRange(
-        range.fromMicros() + EDGE, Math.min(range.toMicros(), request.timing().now()) - EDGE);
+        days.fromMicros() - before * Micros.DAY, days.toMicros() + after * Micros.DAY);
   }
 
   /** The request from which a recipe is built. */

@@ -12,6 +12,7 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.DayBlock;
 import org.mesohub.storage.scan.DaySummaries;
 import org.mesohub.storage.scan.Quality;
@@ -33,11 +34,15 @@ public final class DayRecorder implements DaySummaries.Recorder {
   private long removedCount;
   private long adjustedRuns;
 
-  public DayRecorder(StatisticsRequest request, List<Column> header, List<StationFacts> stations) {
+  public DayRecorder(
+      StatisticsRequest request,
+      TimeRange period,
+      List<Column> header,
+      List<StationFacts> stations) {
     var facts = new HashMap<StationKey, StationFacts>();
     stations.forEach(one -> facts.put(one.key(), one));
     partition = new Partition(request, header, facts, new SharedWorkspace(new HeapWorkspace(), 1));
-    partition.stored.startRecording();
+    partition.stored.startRecording(period);
   }
 
   @Override

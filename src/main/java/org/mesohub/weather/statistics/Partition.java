@@ -21,17 +21,19 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.station.GaugeRecord;
 import org.mesohub.storage.scan.DayBlock;
-import org.mesohub.storage.scan.DaySummaries.Skipped;
 import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Unadjustable;
+import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.weather.statistics.series.DailyCycle;
 import org.mesohub.weather.statistics.series.PeriodResult;
 import org.mesohub.weather.statistics.series.PeriodStore;
 import org.mesohub.weather.statistics.series.Series;
 import org.mesohub.weather.statistics.series.SeriesInput;
 import org.mesohub.weather.statistics.series.SharedWorkspace;
+import org.mesohub.weather.statistics.series.Supplement;
 import org.mesohub.weather.statistics.time.Periods;
 import org.mesohub.weather.statistics.time.ZoneChoice;
 
@@ -52,11 +54,20 @@ final class Partition {
   private final StatisticsRequest request;
   private final SharedWorkspace workspace;
   private final PeriodStore store;
+
+  /** Those with rows of their own, and then one for each of the {@link #supplements}. */
   private final List<SeriesInput> inputs;
+
+  private final int visible;
+  private final List<Supplement> supplements;
 
   private final AdjustedPeriods adjusted;
   private final Map<StationKey, StationFacts> facts;
   private final Map<StationKey, @Nullable Series[]> stations = new LinkedHashMap<>();
+
+  /** By station, a time before which all its marks are counted, and after which none is. */
+  private final Map<StationKey, Long> markedUntil = new HashMap<>();
+
   private final Map<Calendar, Periods> calendars = new HashMap<>();
   private final List<Run> assigned = new ArrayList<>();
   private final List<Runnable> skips = new ArrayList<>();
@@ -91,16 +102,22 @@ final class Partition {
           .flatMap(one -> SeriesInput.of(request, one, columns).stream())
           .forEach(input -> byName.putIfAbsent(input.identity(), input));
     }
-    this.inputs = List.copyOf(byName.values());
+    this.visible = byName.size();
+    this.supplements =
+        byName.values().stream().flatMap(one -> Supplement.of(one).stream()).toList();
+    this.inputs =
+        Stream.concat(byName.values().stream(), supplements.stream().map(Supplement::input))
+            .toList();
     this.removed =
         new RemovedValues(
             columns,
             column ->
                 request.subjects().stream().anyMatch(one -> one.reads(column))
-                    || inputs.stream().anyMatch(one -> one.readsExtreme(column)),
+                    || inputs.stream()
+                        .anyMatch(one -> one.readsExtreme(column) || one.subject().reads(column)),
             !request.removesValues());
     this.adjusted = new AdjustedPeriods(columns, inputs);
-    this.stored = new StationBlocks(inputs, store);
+    this.stored = new StationBlocks(inputs, visible, store);
   }
 
   /** Queues the rows {@code from} to {@code to - 1}, which are one station's. */
@@ -123,16 +140,28 @@ final class Partition {
       }
       StationKey station = batch.stationAt(run.from);
       add(station, run.from, run.to);
-      if (removed.isPossible()) {
-        removed.add(run.from, run.to, periods(station).range());
-      }
-      if (adjusted.isPossible()) {
-        adjusted.add(batch, run.from, run.to, periods(station));
-        unadjustable.add(batch, run.from, run.to, periods(station).range());
-      }
+      addMarks(station, run);
     }
     assigned.clear();
     declareMemory();
+  }
+
+  private void addMarks(StationKey station, Run run) {
+    if (!removed.isPossible() && !adjusted.isPossible()) {
+      return;
+    }
+    // Rows that follow stored days begin with a margin within those.
+    long[] times = run.batch.timeMicros();
+    Long marked = markedUntil.get(station);
+    int from = marked == null ? run.from : RunBounds.after(times, run.from, run.to, marked - 1);
+    markedUntil.merge(station, times[run.to - 1] + 1, Math::max);
+    if (removed.isPossible()) {
+      removed.add(from, run.to, periods(station).range());
+    }
+    if (adjusted.isPossible()) {
+      adjusted.add(run.batch, from, run.to, periods(station));
+      unadjustable.add(run.batch, from, run.to, periods(station).range());
+    }
   }
 
   private void declareMemory() {
@@ -151,10 +180,7 @@ final class Partition {
       inputs.get(i).select(from, to);
       Series series = all[i];
       if (series == null) {
-        series =
-            request.timing().isDailyCycle()
-                ? DailyCycle.open(inputs.get(i), from, to, () -> periods(station), store)
-                : inputs.get(i).open(from, to, () -> periods(station), store);
+        series = open(i, station, from, to);
         all[i] = series;
       } else {
         stateBytes -= series.bytes();
@@ -169,9 +195,18 @@ final class Partition {
     }
   }
 
+  private @Nullable Series open(int input, StationKey station, int from, int to) {
+    Supplier<Periods> periods = () -> periods(station);
+    if (stored.isRecording()) {
+      return stored.record(input, from, to, periods);
+    }
+    return request.timing().isDailyCycle()
+        ? DailyCycle.open(inputs.get(input), from, to, periods, store)
+        : inputs.get(input).open(from, to, periods, store);
+  }
+
   /** As {@link DaySummaries.Reader#skip}; the blocks are queued before the next rows. */
-  boolean skip(Skipped rows, List<Map<String, DayBlock>> blocks) {
-    StationKey station = rows.station();
+  boolean skip(StationKey station, TimeRange days, List<Map<String, DayBlock>> blocks) {
     Periods periods;
     try {
       periods = periods(station);
@@ -179,13 +214,23 @@ final class Partition {
       return false; // an error only if its rows have values
     }
     @Nullable Series[] all = stations.computeIfAbsent(station, absent -> new Series[inputs.size()]);
-    Runnable feed = stored.skip(all, periods, calendar(station), rows, blocks);
+    long marked = Math.max(days.fromMicros(), markedUntil.getOrDefault(station, Long.MIN_VALUE));
+    var rows = new TimeRange(marked, Math.max(marked, days.toMicros()));
+    Runnable feed =
+        stored.skip(
+            all,
+            periods,
+            calendar(station),
+            periods.daysOf(days),
+            rows.intersect(periods.range()),
+            blocks);
     if (feed != null) {
+      markedUntil.put(station, rows.toMicros());
       skips.add(
           () -> {
             stateBytes -= bytesOf(all);
             feed.run();
-            blocks.forEach(recipe -> AdjustedRows.replay(recipe, rows, periods, adjusted));
+            blocks.forEach(recipe -> AdjustedRows.replay(recipe, station, rows, periods, adjusted));
             stateBytes += bytesOf(all);
           });
     }
@@ -337,16 +382,16 @@ final class Partition {
   private void enqueue(StationKey station) {
     @Nullable Series[] all = stations.remove(station);
     var found = new HashSet<String>();
-    for (int i = 0; all != null && i < all.length; i++) {
+    for (int i = 0; all != null && i < visible; i++) {
       Series series = all[i];
       SeriesInput input = inputs.get(i);
       if (series != null
           && !series.isEmpty()
-          && !(series.hasOnlyExtremes() && hasValues(all, input.subject()))) {
+          && !(series.hasOnlyExtremes() && withValues(all, input.subject()) > 0)) {
         found.add(input.subject().key());
         int index = i;
         pending.add(
-            () -> rows(station, input.name(), series.unit(), results(station, index, series)));
+            () -> rows(station, input.name(), series.unit(), results(station, index, series, all)));
       }
     }
     for (Subject subject : request.subjects()) {
@@ -356,8 +401,21 @@ final class Partition {
     }
   }
 
-  private Supplier<@Nullable PeriodResult> results(StationKey station, int input, Series series) {
-    Supplier<@Nullable PeriodResult> results = series.finish();
+  private Supplier<@Nullable PeriodResult> results(
+      StationKey station, int input, Series series, @Nullable Series[] all) {
+    Supplier<@Nullable PeriodResult> completed = series.finish();
+    IntStream.Builder feeding = IntStream.builder().add(input);
+    for (int i = 0; i < supplements.size(); i++) {
+      Supplement one = supplements.get(i);
+      if (one.plain().equals(inputs.get(input))) {
+        boolean isOnly = withValues(all, one.plain().subject()) == 1;
+        completed =
+            one.complete(all[visible + i], completed, series.unit(), periods(station), isOnly);
+        feeding.add(visible + i);
+      }
+    }
+    Supplier<@Nullable PeriodResult> results = completed;
+    int[] fed = feeding.build().toArray();
     StationFacts known = facts.get(station);
     boolean assumesZone = known != null && known.zoneChanged();
     if (!assumesZone && !adjusted.isPossible()) {
@@ -370,21 +428,18 @@ final class Partition {
       }
       String basis = assumesZone ? (one.basis() + " " + StationZones.ASSUMED).strip() : one.basis();
 
-      return new PeriodResult(
-          one.period(),
-          one.values(),
-          one.coverage(),
-          adjusted.has(station, input, one.period()) ? BasisWords.adjusted(basis) : basis,
-          one.label());
+      boolean isAdjusted = IntStream.of(fed).anyMatch(i -> adjusted.has(station, i, one.period()));
+      return one.withBasis(isAdjusted ? BasisWords.adjusted(basis) : basis);
     };
   }
 
-  /** Whether some series of a station has values of the subject itself. */
-  private boolean hasValues(@Nullable Series[] all, Subject subject) {
-    return IntStream.range(0, all.length)
+  /** How many series of a station have values of a subject itself. */
+  private long withValues(@Nullable Series[] all, Subject subject) {
+    return IntStream.range(0, visible)
         .filter(i -> inputs.get(i).subject().key().equals(subject.key()))
         .mapToObj(i -> all[i])
-        .anyMatch(series -> series != null && !series.hasOnlyExtremes());
+        .filter(series -> series != null && !series.hasOnlyExtremes())
+        .count();
   }
 
   private Iterator<StatisticsRow> rows(

@@ -65,12 +65,19 @@ final class PeriodRows implements Iterator<StatisticsRow> {
     }
     PeriodResult result = ahead;
     if (result == null || (listsEmpty && time < result.period().fromMicros())) {
-      return row(periods.at(time), "", nothing, 0, "");
+      TimeRange empty = periods.at(time);
+      return row(empty, empty, "", nothing, 0, "");
     }
     advance();
     double[] values =
         result.coverage() < minCoverage ? countOnly(result.values()) : result.values();
-    return row(result.period(), result.label(), values, result.coverage(), result.basis());
+    return row(
+        result.period(),
+        result.bounds(),
+        result.label(),
+        values,
+        result.coverage(),
+        result.basis());
   }
 
   private double[] countOnly(double[] values) {
@@ -80,13 +87,18 @@ final class PeriodRows implements Iterator<StatisticsRow> {
   }
 
   private StatisticsRow row(
-      TimeRange period, String label, double[] values, double coverage, String basis) {
+      TimeRange period,
+      TimeRange bounds,
+      String label,
+      double[] values,
+      double coverage,
+      String basis) {
     time = period.toMicros();
     return new StatisticsRow(
         station,
         label.isEmpty() ? periods.label(period) : label,
         periods.zone().getId(),
-        period,
+        bounds,
         variable,
         unit,
         values,

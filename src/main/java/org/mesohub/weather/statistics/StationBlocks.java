@@ -7,13 +7,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.DayBlock;
-import org.mesohub.storage.scan.DaySummaries.Skipped;
-import org.mesohub.weather.statistics.series.AmountInput;
 import org.mesohub.weather.statistics.series.PeriodStore;
 import org.mesohub.weather.statistics.series.Series;
 import org.mesohub.weather.statistics.series.SeriesInput;
@@ -22,18 +21,22 @@ import org.mesohub.weather.statistics.time.Periods;
 
 /** Turns the series of a station into stored blocks, and feeds series from those. */
 final class StationBlocks {
-  /**
-   * The block with the calendar if it matters, then the label and the times of each kind of removed
-   * value.
-   */
+  /** The block with the calendar, then the label and the times of each kind of removed value. */
   private static final String FACTS = "";
 
   private final List<StorableInput> inputs = new ArrayList<>();
   private final List<String> names;
   private final PeriodStore store;
+  private final boolean isPossible;
   private long removed;
 
-  StationBlocks(List<SeriesInput> all, PeriodStore store) {
+  /** The period whose days are recorded; null unless they are. */
+  private @Nullable TimeRange recorded;
+
+  /**
+   * @param all the inputs with rows of their own, and then their supplements
+   */
+  StationBlocks(List<SeriesInput> all, int visible, PeriodStore store) {
     this.store = store;
     this.names = all.stream().map(SeriesInput::name).toList();
     for (SeriesInput input : all) {
@@ -41,15 +44,31 @@ final class StationBlocks {
         inputs.add(storable);
       }
     }
+    this.isPossible =
+        inputs.size() == names.size() && Set.copyOf(names.subList(0, visible)).size() == visible;
   }
 
   boolean isPossible() {
-    return inputs.size() == names.size() && Set.copyOf(names).size() == names.size();
+    return isPossible;
   }
 
-  void startRecording() {
+  /** Those whose blocks its series take. */
+  List<Subject> subjects() {
+    return inputs.stream().map(SeriesInput::subject).distinct().toList();
+  }
+
+  void startRecording(TimeRange period) {
     StatisticsRequest.refuse(!isPossible(), "var: these columns have no stored summary; read rows");
-    inputs.forEach(StorableInput::startRecording);
+    recorded = period;
+  }
+
+  boolean isRecording() {
+    return recorded != null;
+  }
+
+  /** As {@link StorableInput#record}, for the input at a position. */
+  @Nullable Series record(int input, int from, int to, Supplier<Periods> periods) {
+    return inputs.get(input).record(from, to, periods, Objects.requireNonNull(recorded), store);
   }
 
   /** Empty if some series cannot be stored. */
@@ -59,8 +78,7 @@ final class StationBlocks {
     for (int i = 0; i < all.length; i++) {
       Series series = all[i];
       if (series != null) {
-        series.end();
-        DayBlock block = inputs.get(i).block(series);
+        DayBlock block = StorableInput.block(series);
         if (block == null) {
           return Map.of();
         }
@@ -70,43 +88,46 @@ final class StationBlocks {
     blocks.put(
         FACTS,
         DayBlock.of(
-            Stream.concat(
-                    Stream.of(
-                        inputs.stream().allMatch(AmountInput.class::isInstance) ? "" : calendar),
-                    removedTimes.keySet().stream())
-                .toList(),
+            Stream.concat(Stream.of(calendar), removedTimes.keySet().stream()).toList(),
             removedTimes.values().stream()
                 .map(one -> one.build().toArray())
                 .toArray(long[][]::new)));
     return blocks;
   }
 
-  /** Returns the work that feeds the series; null if one of them needs the rows. */
+  /**
+   * Returns the work that feeds the series; null if one of them needs the rows.
+   *
+   * @param days whole local days
+   * @param rows the times whose removed values are counted
+   */
   @Nullable Runnable skip(
       @Nullable Series[] all,
       Periods periods,
       String calendar,
-      Skipped rows,
+      TimeRange days,
+      TimeRange rows,
       List<Map<String, DayBlock>> recipes) {
-    TimeRange days = rows.days();
     var blocks = new HashMap<String, DayBlock>();
     // Several recipes may read one column.
     var removedByLabel = new HashMap<String, Long>();
     for (Map<String, DayBlock> recipe : recipes) {
       DayBlock facts = Objects.requireNonNull(recipe.get(FACTS));
-      if (!facts.texts().get(0).isEmpty() && !facts.texts().get(0).equals(calendar)) {
+      if (!facts.texts().get(0).equals(calendar)) {
         return null;
       }
-      long[][] times = facts.unpack().integers();
+      long[][] times = facts.columns();
       for (int i = 0; i < times.length; i++) {
-        long count = Arrays.stream(times[i]).filter(days::contains).count();
+        long count = Arrays.stream(times[i]).filter(rows::contains).count();
         removedByLabel.put(facts.texts().get(i + 1), count);
       }
       recipe.forEach(blocks::putIfAbsent);
     }
     for (int i = 0; i < all.length; i++) {
       DayBlock block = blocks.get(names.get(i));
-      if (block != null && !inputs.get(i).accepts(all[i], block, days, periods)) {
+      if (block == null
+          ? inputs.get(i).needsRows(blocks.keySet())
+          : !inputs.get(i).accepts(all[i], block, days, periods)) {
         return null;
       }
     }
@@ -114,7 +135,7 @@ final class StationBlocks {
     return () -> {
       for (int i = 0; i < all.length; i++) {
         DayBlock block = blocks.get(names.get(i));
-        all[i] = block == null ? all[i] : inputs.get(i).skip(all[i], block, rows, periods, store);
+        all[i] = block == null ? all[i] : inputs.get(i).skip(all[i], block, days, periods, store);
       }
     };
   }

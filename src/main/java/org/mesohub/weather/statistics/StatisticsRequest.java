@@ -5,13 +5,13 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.Internal;
 import org.mesohub.observation.Day;
-import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.Conditions;
 import org.mesohub.storage.scan.InvalidQueryException;
@@ -37,7 +37,7 @@ public final class StatisticsRequest {
   public static final long DAY_MARGIN = 50 * Micros.HOUR;
 
   /** Increase it whenever a release computes other statistics from the same rows. */
-  public static final int REVISION = 14;
+  public static final int REVISION = 15;
 
   private static final int SECTORS = 16;
   private static final long PERIODS_MAX = 200_000_000;
@@ -276,11 +276,8 @@ public final class StatisticsRequest {
     TimeRange range = timing.widest();
     boolean amounts = has(Subject.Kind.AMOUNT);
     long period = Math.min(Micros.length(range), timing.every().seconds() * Micros.SECOND);
-    long margin = period >= 23 * Micros.HOUR ? 25 * Micros.HOUR : 0;
-    if (amounts) {
-      margin = Reports.MARGIN;
-    }
-    margin = Math.max(margin, readsDays() ? DAY_MARGIN : 0);
+    long margin =
+        amounts ? Reports.MARGIN : period >= 23 * Micros.HOUR || readsDays() ? DAY_MARGIN : 0;
     long after = Math.max(Math.min(margin, Reports.MARGIN_AFTER), Micros.DAY / 2);
     var read = new TimeRange(range.fromMicros() - margin, range.toMicros() + after);
     var variables = new LinkedHashSet<String>();
@@ -307,22 +304,28 @@ public final class StatisticsRequest {
         .variables(List.copyOf(variables))
         .quality(quality)
         .rules(rules)
-        .hint(hint())
+        .hint(ScanHint.BY_STATION)
         .build();
   }
 
   /**
-   * Reported extremes serve only summaries of a day or more, unless they are requested or tested.
+   * The element of the daily summary that has the reported extremes of a subject's samples; empty
+   * if none is needed. Conditions select samples, so no reported extreme counts with them.
+   *
+   * @param sign 1 for the maxima, -1 for the minima
    */
-  private ScanHint hint() {
-    boolean namesExtremes =
-        subjects.stream().map(Subject::variable).anyMatch(IntervalExtremes::includes);
-    return namesExtremes
-            || readsDays()
-            || !selection.where().isEmpty()
-            || !computes(Measure::needsExtremes)
-        ? ScanHint.BY_STATION
-        : ScanHint.Order.STATIONS_WITHOUT_SHORT_EXTREMES;
+  @Internal
+  public Optional<Subject> reportedExtremes(Subject subject, int sign) {
+    Measure.Trait side = sign > 0 ? Measure.Trait.OF_MAXIMA : Measure.Trait.OF_MINIMA;
+    return selection.where().isEmpty() && computes(one -> one.is(side) && !one.isDegreeDays())
+        ? subject.reported(sign > 0 ? "max" : "min")
+        : Optional.empty();
+  }
+
+  /** Whether the reported extremes of its periods are those of the daily summary. */
+  @Internal
+  public boolean hasSummaryExtremes() {
+    return isByDays() && Micros.length(timing.widest()) >= 23 * Micros.HOUR;
   }
 
   /** The variables that give the extremes of a subject's summaries; empty if none is needed. */
@@ -449,10 +452,32 @@ public final class StatisticsRequest {
     return dayCoverage;
   }
 
-  /** Whether no period ends within a day. */
+  /** Whether its periods consist of days, of which only the range may cut one. */
   @Internal
-  public boolean hasWholeDays() {
-    return timing.every().unit() != Every.Unit.SECONDS;
+  public boolean isByDays() {
+    return timing.every().unit() != Every.Unit.SECONDS && !timing.isDailyCycle();
+  }
+
+  /** The approximate length of a period. */
+  @Internal
+  public long periodSeconds() {
+    return timing.every().seconds();
+  }
+
+  /** Whether it names the hour at which its days start. */
+  @Internal
+  public boolean choosesDays() {
+    return !calendarOptions.get(1).isEmpty();
+  }
+
+  /**
+   * Whether a gauge that is read once a day has its own days: the request does not choose others.
+   */
+  @Internal
+  public boolean hasOwnDays(Periods periods) {
+    return isByDays()
+        && !choosesDays()
+        && (timing.zone().dependsOnStation() || periods.isZoneStated());
   }
 
   private boolean readsDays() {

@@ -99,6 +99,22 @@ public record Subject(String name, Kind kind, String variable, int intervalSecon
     return new Subject(DAILY_TEMPERATURE, Kind.DAILY_EXTREMES, variable, intervalSeconds);
   }
 
+  /**
+   * The element of the daily summary that has the reported extremes of this variable's samples.
+   *
+   * @param element min or max
+   */
+  Optional<Subject> reported(String element) {
+    boolean isReported =
+        kind != Kind.DAILY_EXTREMES
+            && extremes(variable).stream()
+                .anyMatch(one -> one.startsWith(variable + "_" + element));
+    return isReported
+        ? Optional.of(
+            new Subject(variable + "." + element, Kind.DAILY_EXTREMES, variable, intervalSeconds))
+        : Optional.empty();
+  }
+
   /** Whether a day of this summary has a low and a high beside its {@link #element}. */
   @Internal
   public boolean hasBothExtremes() {

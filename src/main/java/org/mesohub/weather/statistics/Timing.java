@@ -3,7 +3,9 @@ package org.mesohub.weather.statistics;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
+import java.util.Objects;
 import org.mesohub.Internal;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.weather.statistics.time.Bound;
 import org.mesohub.weather.statistics.time.Every;
@@ -81,6 +83,40 @@ public record Timing(
     return fixed == null || zone.dependsOnStation()
         ? new TimeRange(from.earliest(dayStart), to.latest(dayStart)).intersect(within)
         : range(fixed);
+  }
+
+  /** The times whose days neither the clock nor a bound of the range cuts, at any station. */
+  TimeRange uncutDays() {
+    TimeRange range = widest();
+    // A bound is up to 26 hours from its extremes over all zones, and its day reaches further.
+    long edge = 3 * Micros.DAY;
+    long first = range.fromMicros();
+    long end = range.toMicros();
+    long past =
+        now == Long.MAX_VALUE
+            ? now
+            : Day.of(Math.max(now - edge, TimeRange.TIME_MIN_MICROS)).endMicros();
+    boolean cutsStart =
+        cuts(
+            from,
+            first,
+            first == TimeRange.TIME_MIN_MICROS,
+            within.fromMicros() > from.earliest(dayStart));
+    boolean cutsEnd =
+        cuts(to, end, end == TimeRange.TIME_END_MICROS, within.toMicros() < to.latest(dayStart));
+    return new TimeRange(
+        cutsStart ? Day.of(first + edge).startMicros() : TimeRange.TIME_MIN_MICROS,
+        Math.min(cutsEnd ? Day.of(end - edge).endMicros() : TimeRange.TIME_END_MICROS, past));
+  }
+
+  private boolean cuts(Bound bound, long time, boolean isOpen, boolean isNarrowed) {
+    ZoneId fixed = zone.fixed();
+    if (isOpen || (fixed != null && !zone.dependsOnStation())) {
+      return !isOpen && !in(Objects.requireNonNull(fixed)).beginsDay(time);
+    }
+    return isNarrowed
+        || bound.kind() == Bound.Kind.INSTANT
+        || bound.kind() == Bound.Kind.CLOCK_TIME;
   }
 
   /** Contains, in every zone, the periods from the range's first day to its last whole day. */

@@ -20,11 +20,12 @@ import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.VariableNames;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.weather.statistics.precipitation.Amount;
+import org.mesohub.weather.statistics.precipitation.Amounts;
 import org.mesohub.weather.statistics.precipitation.Doubt;
 import org.mesohub.weather.statistics.series.AmountInput;
-import org.mesohub.weather.statistics.series.AmountSeries;
 import org.mesohub.weather.statistics.series.PeriodStore;
 import org.mesohub.weather.statistics.series.SharedWorkspace;
+import org.mesohub.weather.statistics.series.StationAmounts;
 import org.mesohub.weather.statistics.time.Micros;
 
 /**
@@ -45,7 +46,8 @@ public final class WindowTotals {
    * @param reports those that are recent enough to end a window
    * @param counts the number of all reports, by kind
    */
-  private record Station(AmountSeries series, List<Amount> reports, Map<Integer, Integer> counts) {}
+  private record Station(
+      StationAmounts series, List<Amount> reports, Map<Integer, Integer> counts) {}
 
   private static final double COVERAGE_MIN = StatisticsRequest.coverageForNormals("", true);
 
@@ -124,7 +126,7 @@ public final class WindowTotals {
             reports.add(report);
           }
         };
-    return new Station(new AmountSeries(input, periods, store, reported), reports, counts);
+    return new Station(new StationAmounts(input, periods, store, reported), reports, counts);
   }
 
   /**
@@ -219,16 +221,13 @@ public final class WindowTotals {
     for (Amount one = last;
         one != null && one.end() - jitter(one) > start;
         one = rest.hasNext() ? rest.next() : null) {
-      TimeRange spread = one.isWet() ? one.spread() : null;
-      boolean estimated =
-          spread != null
-              && (spread.fromMicros() + jitter(one) < start || spread.toMicros() > last.end());
-      double certain = estimated ? one.agreement() : 1;
-      double measured =
-          (spread == null ? one.start() : spread.fromMicros()) < from ? 0 : one.measured();
-      least += one.start() + jitter(one) >= start ? certain * measured : 0;
-      most += measured;
-      covered += (long) (certain * (double) (one.end() - Math.max(start, one.start())));
+      TimeRange spread = one.isEstimate() ? one.spread() : null;
+      double depth = one.depthIn(new TimeRange(start, last.end()));
+      boolean isRead = (spread == null ? one.start() : spread.fromMicros()) >= from;
+      double certain = isRead && depth > Amounts.TRACE ? depth : 0;
+      least += one.start() + jitter(one) >= start ? certain : 0;
+      most += isRead && Double.isNaN(depth) ? one.measured() : certain;
+      covered += Double.isNaN(depth) ? 0 : one.end() - Math.max(start, one.start());
     }
     return new Total(
         last.end(), last.length(), least, most, (double) covered / (double) window >= COVERAGE_MIN);

@@ -174,8 +174,14 @@ class SummaryPatchTest {
             }
 
             @Override
-            public boolean skip(DaySummaries.Skipped rows, List<Map<String, DayBlock>> blocks) {
-              counts.put(rows.station(), blocks.get(0).get("rows").first(1)[0][0]);
+            public TimeRange rowsFor(TimeRange days) {
+              return days;
+            }
+
+            @Override
+            public boolean skip(
+                StationKey station, TimeRange days, List<Map<String, DayBlock>> blocks) {
+              counts.put(station, blocks.get(0).get("rows").columns()[0][0]);
               return true;
             }
           });

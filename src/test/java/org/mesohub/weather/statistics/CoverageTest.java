@@ -151,7 +151,8 @@ class CoverageTest {
   void theRoundingOfAnAmountStaysOutOfDryTimes() {
     dryReports("72999", hour -> hour % 6 == 0 && hour != 66);
     data.add(RAIN + "/21600s", "3T18:00=8").add(RAIN + "/86400s", "4T12:00=8.4");
-    assertThat(data.run(TOTALS)).map(row -> row.values()[0]).containsExactly(8.4, 0.0);
+    assertThat(data.run(TOTALS)).map(row -> row.values()[0]).containsExactly(8.0, 0.0);
+    assertThat(data.run(TOTALS + "&every=all").get(0).values()[0]).isEqualTo(8.4);
   }
 
   @Test

@@ -131,7 +131,8 @@ class DailySummaryTest {
         .add(HIGH + "43200s", "1T18:00=30 2T18:00=25.6");
     assertThat(data.lines("index=TX,TN,FD,SU" + SECOND))
         .containsExactly("2020-03-02 [25.6, -0.9, 1.0, 1.0] 1.0");
-    assertThat(row("var=air_temperature&stat=max,gdd" + SECOND).values()).containsExactly(10, 2.35);
+    assertThat(row("var=air_temperature&stat=max,gdd" + SECOND).values())
+        .containsExactly(25.6, 2.35);
   }
 
   @Test
@@ -144,16 +145,18 @@ class DailySummaryTest {
 
   @ParameterizedTest
   @CsvSource({
-    "3T06:53,&zone=UTC",
-    "3T06:53,&zone=America/Denver",
-    "3T07:00,''",
-    "2T23:59,&zone=Asia/Tokyo"
+    "3T06:53,&zone=UTC,false",
+    "3T06:53,&zone=America/Denver,true",
+    "3T07:00,'',false",
+    "2T23:59,&zone=Asia/Tokyo,false"
   })
-  void theSummaryOfACalendarDayKeepsItsDateAndValues(String time, String zone) {
-    hours(SAMPLE, hour -> 30);
+  void aSummaryKeepsItsDateButDisplacesSamplesOnlyOnItsOwnDay(
+      String time, String zone, boolean fits) {
+    String query = "var=daily_temperature&stat=min,max" + zone + SECOND;
     data.add(LOW + "86400s", time + "=1").add(HIGH + "86400s", time + "=9");
-    assertThat(row("var=daily_temperature&stat=min,max" + zone + SECOND).values())
-        .containsExactly(1, 9);
+    assertThat(row(query).values()).containsExactly(1, 9);
+    hours(SAMPLE, hour -> 30);
+    assertThat(row(query).values()).containsExactly(fits ? 1 : 30, fits ? 9 : 30);
   }
 
   @Test
@@ -205,7 +208,7 @@ class DailySummaryTest {
         data.add(
             Observations.STATION,
             time,
-            LOW + List.of(43_200, 54_000, 86_400).get(random.nextInt(3)) + "s",
+            LOW + List.of(43_200, 54_000, 64_800).get(random.nextInt(3)) + "s",
             "" + low);
         lows.merge(date, low, Math::min);
       }

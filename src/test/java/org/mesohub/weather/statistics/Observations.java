@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.TreeMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.stream.IntStream;
@@ -18,12 +19,16 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Timestamps;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.notice.Notice;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.Condition;
+import org.mesohub.storage.scan.DayBlock;
+import org.mesohub.storage.scan.DaySummaries;
+import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.weather.statistics.index.IndexRequest;
@@ -41,6 +46,13 @@ final class Observations {
   final List<IndexRequest.Site> sites = new ArrayList<>();
   int batchRows = 50;
   int pageRows = 7;
+
+  /** Chooses the days that come from stored tables; null for none. */
+  Random tables;
+
+  /** How often a station has taken days from a table. */
+  int storedSpans;
+
   long bufferBytes = 1 << 20;
   int threads = 1;
   boolean byStation;
@@ -51,6 +63,7 @@ final class Observations {
   long heldMax;
   int spills;
   long nowMicros;
+
   long removedValues;
   List<String> notices = List.of();
 
@@ -123,9 +136,10 @@ final class Observations {
     var workers = new Workers(ForkJoinPool.commonPool(), threads);
     var aggregation = new Aggregation(request, columns, stations, new Heap(), workers);
     search.before().forEach(one -> aggregation.add(one.alignedWith(columns).rows()));
-    for (int from = 0; from < sorted.size(); from += batchRows) {
-      aggregation.add(
-          batch(columns, sorted.subList(from, Math.min(sorted.size(), from + batchRows))));
+    if (tables == null) {
+      add(aggregation, columns, sorted);
+    } else {
+      addWithTables(aggregation, request.query(), columns, sorted);
     }
     search.after().forEach(one -> aggregation.add(one.alignedWith(columns).rows()));
     var result = new ArrayList<StatisticsRow>();
@@ -135,6 +149,100 @@ final class Observations {
     removedValues = aggregation.removedValues();
     notices = Notice.texts(aggregation.notices());
     return result;
+  }
+
+  private void add(Aggregation aggregation, List<Column> columns, List<Row> sorted) {
+    for (int from = 0; from < sorted.size(); from += batchRows) {
+      aggregation.add(
+          batch(columns, sorted.subList(from, Math.min(sorted.size(), from + batchRows))));
+    }
+  }
+
+  /** Divides the range into spans of whole UTC days, and offers a table for most of them. */
+  private void addWithTables(
+      Aggregation aggregation, Query query, List<Column> columns, List<Row> sorted) {
+    DaySummaries.Reader reader = aggregation.summaries();
+    List<DaySummaries.Recipe> recipes = reader.recipes(query);
+    TimeRange range = query.selection().range();
+    for (StationKey station : sorted.stream().map(Row::station).distinct().toList()) {
+      List<Row> own = sorted.stream().filter(row -> row.station.equals(station)).toList();
+      long first = Math.max(range.fromMicros(), own.get(0).time - 20 * Day.MICROS);
+      long last = Math.min(range.toMicros(), own.get(own.size() - 1).time + 4 * Day.MICROS);
+      long delivered = Long.MIN_VALUE;
+      for (long from = first, to; from < last; from = to) {
+        long days = 1 + tables.nextLong(Math.max(15, (last - first) / Day.MICROS / 4));
+        to = Math.min(last, Day.of(from).startMicros() + days * Day.MICROS);
+        var span = new TimeRange(from, to);
+        boolean isOffered =
+            !recipes.isEmpty()
+                && reader.replaceable().intersect(span).equals(span)
+                && tables.nextInt(4) > 0;
+        var blocks = new ArrayList<Map<String, DayBlock>>();
+        for (DaySummaries.Recipe recipe : isOffered ? recipes : List.<DaySummaries.Recipe>of()) {
+          blocks.add(blocks(recipe, station, span));
+        }
+        if (isOffered
+            && blocks.stream().noneMatch(Map::isEmpty)
+            && reader.skip(station, span, blocks)) {
+          storedSpans++;
+          delivered = Long.MIN_VALUE;
+        } else {
+          TimeRange needed =
+              reader.rowsFor(span).intersect(new TimeRange(delivered, Long.MAX_VALUE));
+          add(aggregation, columns, own.stream().filter(row -> needed.contains(row.time)).toList());
+          delivered = needed.toMicros();
+        }
+      }
+    }
+  }
+
+  /** Empty if the station needs its rows. */
+  private Map<String, DayBlock> blocks(
+      DaySummaries.Recipe recipe, StationKey station, TimeRange span) {
+    var period =
+        new TimeRange(
+            Day.of(span.fromMicros()).startMicros(), Day.of(span.toMicros() - 1).endMicros());
+    var read =
+        new TimeRange(
+            period.fromMicros() - DaySummaries.DAYS_BEFORE * Day.MICROS,
+            period.toMicros() + DaySummaries.DAYS_AFTER * Day.MICROS);
+    List<Row> own =
+        sorted(Selection.ALL.withRange(read)).stream()
+            .filter(row -> row.station.equals(station))
+            .toList();
+    List<Column> columns =
+        own.stream().flatMap(row -> row.cells.keySet().stream()).distinct().toList();
+    if (own.isEmpty()) {
+      return Map.of();
+    }
+    try {
+      var recorder =
+          new DayRecorder(DayRecipes.request(recipe, TimeRange.ALL), period, columns, stations);
+      for (int from = 0; from < own.size(); from += 200) {
+        recorder.add(batch(columns, own.subList(from, Math.min(own.size(), from + 200))));
+      }
+      return recorder.blocks(station);
+    } catch (InvalidQueryException unfit) {
+      return Map.of();
+    }
+  }
+
+  /** All that rows say. */
+  static List<String> texts(List<StatisticsRow> rows) {
+    return rows.stream()
+        .map(
+            row ->
+                List.of(
+                        row.station(),
+                        row.period(),
+                        row.range(),
+                        row.variable(),
+                        row.unit(),
+                        Arrays.toString(row.values()),
+                        row.coverage(),
+                        row.basis())
+                    .toString())
+        .toList();
   }
 
   private AnswerBatch readGauge(Query query, boolean isLatest) {

@@ -108,11 +108,13 @@ class SummariesTest {
   }
 
   @Test
-  void aStationWithSamplesIsUnaffectedByItsReportedExtremes() {
+  void theMaximumOfSamplesIncludesTheReportedOne() {
     data.add("air_temperature[Cel]", "1T00:00=4 1T12:00=6 1T23:59=5");
-    List<String> before = lines("var=air_temperature");
+
     data.add(MAXIMUM, "1T23:59=12").add("air_temperature_maximum[Cel]", "1T00:00=20");
-    assertThat(lines("var=air_temperature")).hasSize(1).isEqualTo(before);
+    assertThat(lines("var=air_temperature"))
+        .containsExactly("[4.0, 12.0, 5.0, 3.0] 0.125 reported_extremes");
+    assertThat(lines("var=air_temperature&stat=p100")).containsExactly("[6.0] 0.125");
   }
 
   @Test

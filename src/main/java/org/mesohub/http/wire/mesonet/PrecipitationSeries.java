@@ -22,6 +22,7 @@ import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.weather.statistics.AmountNotices;
 import org.mesohub.weather.statistics.precipitation.Amount;
 import org.mesohub.weather.statistics.precipitation.Amounts;
+import org.mesohub.weather.statistics.precipitation.BadAmounts;
 import org.mesohub.weather.statistics.precipitation.Doubt;
 import org.mesohub.weather.statistics.precipitation.Gauge;
 import org.mesohub.weather.statistics.precipitation.Reconciliation;
@@ -107,20 +108,36 @@ record PrecipitationSeries(TimeRange range) implements Product {
     var total = new TimeRange(range.fromMicros(), range.toMicros() - 1);
     var whole =
         new Periods(Every.parse("all"), Times.counterZone(site), LocalTime.MIDNIGHT, total, false);
-    Supplier<@Nullable Amount> merged = Reconciliation.of(columns, layers, whole);
+    Supplier<@Nullable Amount> merged =
+        Reconciliation.of(columns, layers, removed(series, kinds, columns), whole);
     var amounts = new double[series.rows];
     Arrays.fill(amounts, Double.NaN);
     int last = RunBounds.after(series.time, 0, series.rows, total.toMicros()) - 1;
     for (Amount amount; (amount = merged.get()) != null; ) {
       int row = rowFrom(series, amount.end());
       row = Math.min(last, ownRows.isEmpty() ? row : ownRows.getOrDefault(amount, row));
-      if (total.contains(amount.instant(columns)) && row >= 0 && range.contains(series.time[row])) {
+      double depth = total.contains(amount.instant(columns)) ? amount.depthIn(total) : Double.NaN;
+      if (!Double.isNaN(depth) && row >= 0 && range.contains(series.time[row])) {
         double before = Double.isNaN(amounts[row]) ? 0 : amounts[row];
-        amounts[row] =
-            amount.isWet() ? before + amount.millimetres() : Math.max(before, amount.millimetres());
+        amounts[row] = depth > Amounts.TRACE ? before + depth : Math.max(before, depth);
       }
     }
     return amounts;
+  }
+
+  /** The reports that the rows have, and their reviewed kinds lack. */
+  private static BadAmounts removed(
+      StationColumns series, List<ColumnVector> kinds, List<Column> columns) {
+    var bad = new BadAmounts(columns);
+    for (int kind = 0; kind < kinds.size(); kind++) {
+      ColumnVector stored = series.inputs().vector(kind, 0);
+      for (int row = 0; !Reports.isCounter(columns.get(kind)) && row < series.rows; row++) {
+        if (stored.isPresent(row) && !kinds.get(kind).isPresent(row)) {
+          bad.add(kind, series.time[row], stored.doubleAt(row));
+        }
+      }
+    }
+    return bad;
   }
 
   /** The first row from a time on, or else the last. */

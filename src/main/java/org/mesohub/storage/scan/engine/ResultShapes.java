@@ -25,7 +25,6 @@ import org.mesohub.storage.scan.plan.QueryPlan;
 import org.mesohub.storage.scan.plan.RenamedIds;
 import org.mesohub.storage.scan.plan.ResultColumns;
 import org.mesohub.storage.scan.plan.StationMatcher;
-import org.mesohub.storage.scan.result.ColumnList;
 import org.mesohub.storage.scan.result.Projection;
 import org.mesohub.storage.scan.series.SeriesPlanner;
 
@@ -55,12 +54,9 @@ record ResultShapes(Scans scans, CatalogueState at) {
     if (versions == null) {
       scans.caches().planner().demandKnown(at, query.quality().stored(query.variables()), plan);
     }
-    List<Column> needed =
-        plan.columns().stream().allMatch(query.hint()::needs)
-            ? plan.columns()
-            : ColumnList.of(plan.columns().stream().filter(query.hint()::needs).toList());
+
     Projection projection =
-        ResultColumns.projection(query, scans.review(at, query, plan), needed, empty);
+        ResultColumns.projection(query, scans.review(at, query, plan), plan.columns(), empty);
     if (versions == null) {
       return new Shape(predicate, projection, null);
     }

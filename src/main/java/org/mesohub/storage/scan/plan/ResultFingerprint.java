@@ -26,6 +26,7 @@ import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.ValueMark;
 import org.mesohub.storage.scan.result.Review;
 import org.mesohub.storage.segment.Tombstone;
 import org.mesohub.support.hash.Sha256;
@@ -201,6 +202,9 @@ public final class ResultFingerprint {
     // Its own revision, since exports store the fingerprints of reads that mark.
     if (query.quality() == Quality.REMOVE) {
       add(REMOVAL_REVISION);
+    }
+    if (ValueMark.hasValues(query)) {
+      add(ValueMark.VALUE);
     }
     add(String.valueOf(query.versions()));
     if (!query.hint().equals(ScanHint.NONE)) {

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.IntervalExtremes;
 import org.mesohub.observation.LoggedStatistic;
@@ -106,6 +107,10 @@ public record Projection(
             .filter(c -> LoggedStatistic.asExtreme(c).variable().equals(variable))
             .forEach(columns::add);
       }
+      if (variables.contains(Day.TABLE_DATE.variable())) {
+        // A read that dates its rows also gets the times of their extremes.
+        stored.stream().filter(c -> isTimeOf(c, variable)).forEach(columns::add);
+      }
       if (named == null || named.column().intervalSeconds() == 0) {
         stored.stream()
             .filter(c -> PlainNames.selects(variable, c.variable()))
@@ -113,6 +118,11 @@ public record Projection(
       }
     }
     return columns;
+  }
+
+  private static boolean isTimeOf(Column column, String variable) {
+    Column extreme = LoggedStatistic.timedBy(column);
+    return extreme != null && extreme.variable().equals(variable);
   }
 
   /** With one more column before all others, which the scan supplies. */

@@ -1,6 +1,7 @@
 package org.mesohub.storage.scan.series;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
@@ -78,7 +79,7 @@ final class SourceDays {
     var candidates = new LinkedHashMap<Source, List<long[]>>();
     var certain = new HashSet<Source>();
     for (DayBlock block : blocks) {
-      long[][] days = block.unpack().integers();
+      long[][] days = block.columns();
       Iterator<String> texts = block.texts().iterator();
       for (int i = 0; i < days.length; i += 2) {
         var source = new Source(texts.next(), texts.next(), texts.next());
@@ -91,8 +92,9 @@ final class SourceDays {
       }
     }
     // Every row credits something, so the only candidate of a day is certain.
-    for (long time = range.fromMicros();
-        time < range.toMicros() && certain.size() < candidates.size();
+    TimeRange known = range.intersect(span(candidates.values()));
+    for (long time = known.fromMicros();
+        time < known.toMicros() && certain.size() < candidates.size();
         time += Day.MICROS) {
       TimeRange day = Day.of(time).range();
       var ofDay = new ArrayList<Source>();
@@ -105,5 +107,17 @@ final class SourceDays {
       certain.addAll(ofDay.size() == 1 ? ofDay : List.of());
     }
     return certain.size() == candidates.size() ? List.copyOf(candidates.keySet()) : null;
+  }
+
+  private static TimeRange span(Collection<List<long[]>> daySets) {
+    long from = Long.MAX_VALUE;
+    long to = Long.MIN_VALUE;
+    for (List<long[]> sets : daySets) {
+      for (long[] days : sets) {
+        from = Math.min(from, days[0]);
+        to = Math.max(to, days[days.length - 1]);
+      }
+    }
+    return new TimeRange(from, to);
   }
 }

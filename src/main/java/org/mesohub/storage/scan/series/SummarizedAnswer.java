@@ -3,25 +3,26 @@ package org.mesohub.storage.scan.series;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
-import org.mesohub.observation.Day;
 import org.mesohub.observation.EmptyVectors;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.rules.Rules;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.scan.Answer;
 import org.mesohub.storage.scan.AnswerBatch;
@@ -30,12 +31,10 @@ import org.mesohub.storage.scan.AnswerSources;
 import org.mesohub.storage.scan.AnswerSources.Source;
 import org.mesohub.storage.scan.DayBlock;
 import org.mesohub.storage.scan.DaySummaries;
-import org.mesohub.storage.scan.GaugeRules;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.QueryEdits;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.plan.KeyScope;
-import org.mesohub.storage.scan.result.Review;
 import org.mesohub.storage.scan.series.SummaryKeeper.Span;
 import org.mesohub.storage.scan.tile.SummaryFile;
 
@@ -59,10 +58,14 @@ public final class SummarizedAnswer implements Answer {
   /** Each may begin a {@link #part}. */
   private final Deque<Runnable> steps = new ArrayDeque<>();
 
-  private Predicate<StationKey> needsRows = station -> true;
+  /** By station, the time from which the rows of the current part are returned. */
+  private ToLongFunction<StationKey> rowsFrom = station -> Long.MIN_VALUE;
 
-  /** Those that {@link GaugeRules#COLUMN} lists. */
-  private Rules gaugeRules = Rules.NONE;
+  /** The stations whose latest days came from blocks, so that their next rows need a margin. */
+  private Set<StationKey> skipped = Set.of();
+
+  /** The end of the rows that all other stations have had. */
+  private long delivered = Long.MIN_VALUE;
 
   private boolean isDivided;
   private volatile @Nullable Answer part;
@@ -90,46 +93,93 @@ public final class SummarizedAnswer implements Answer {
   @Override
   public void offerSummaries(DaySummaries.Reader reader) {
     TimeRange range = query.selection().range();
-    TimeRange inner = SummarySet.widened(reader.replaceable().intersect(range), 1 - Day.MICROS);
-    List<DaySummaries.Recipe> recipes = inner.isEmpty() ? List.of() : reader.recipes(query);
+    TimeRange days = reader.replaceable().intersect(range);
+    List<DaySummaries.Recipe> recipes = days.isEmpty() ? List.of() : reader.recipes(query);
     // A move changes coordinates without changing any stamp.
     if (recipes.isEmpty() || QueryEdits.heedsMoves(query)) {
       return;
     }
-    var days = new TimeRange(inner.firstDay().startMicros(), inner.lastDay().endMicros());
+
     if (query.selection().stations().isEmpty()) {
       keeper.request(at, recipes, days);
     }
-    List<Column> columns = header().columns();
-    if (columns.contains(GaugeRules.COLUMN)) {
-      gaugeRules = Review.of(at, query).rules().covering(GaugeRules.reviewed(query, columns));
-    }
     long time = range.fromMicros();
-    for (Span span : keeper.spans(at, recipes, days)) {
-      addRows(new TimeRange(time, span.days().fromMicros()));
+    for (Span stored : keeper.spans(at, recipes, days)) {
+      Span span = extended(stored, range);
+      addRows(new TimeRange(time, span.days().fromMicros()), reader);
       steps.add(() -> summarize(span, reader));
       time = span.days().toMicros();
       isDivided = true;
     }
     if (isDivided) {
-      addRows(new TimeRange(time, range.toMicros()));
+      addRows(new TimeRange(time, range.toMicros()), reader);
       whole.close();
     }
   }
 
-  private void addRows(TimeRange range) {
-    if (!range.isEmpty() && !at.daysBetween(range.firstDay(), range.lastDay()).isEmpty()) {
-      steps.add(() -> begin(query.selection().withRange(range), station -> true));
+  /**
+   * Extends a span to each end of a range that has no further rows. Its blocks also have the local
+   * days that reach out of its first and last UTC day.
+   */
+  private Span extended(Span span, TimeRange range) {
+    long from = span.days().fromMicros();
+    long to = span.days().toMicros();
+    boolean isFirst =
+        span.sets().stream().allMatch(set -> set.period().fromMicros() == from)
+            && !hasRows(new TimeRange(range.fromMicros(), from));
+    boolean isLast =
+        span.sets().stream().allMatch(set -> set.period().toMicros() == to)
+            && !hasRows(new TimeRange(to, range.toMicros()));
+    var days = new TimeRange(isFirst ? range.fromMicros() : from, isLast ? range.toMicros() : to);
+    return new Span(days, span.sets(), span.edits());
+  }
+
+  private boolean hasRows(TimeRange range) {
+    return !range.isEmpty() && !at.daysBetween(range.firstDay(), range.lastDay()).isEmpty();
+  }
+
+  private void addRows(TimeRange days, DaySummaries.Reader reader) {
+    if (!days.isEmpty()) {
+      steps.add(() -> read(reader.rowsFor(days), Set.of(), null));
     }
   }
 
-  private void begin(Selection rows, Predicate<StationKey> wanted) {
-    needsRows = wanted;
+  /**
+   * Begins the part with the rows that the stations have not had, and with their margin after
+   * blocks.
+   *
+   * @param stored the stations that need no rows
+   * @param others all that need rows; null if they are not known
+   */
+  private void read(TimeRange needed, Set<StationKey> stored, @Nullable Set<StationKey> others) {
+    Set<StationKey> resumed = skipped;
+    long continued = delivered;
+    boolean resumes = others == null ? !resumed.isEmpty() : !Collections.disjoint(others, resumed);
+    long from = resumes ? needed.fromMicros() : Math.max(needed.fromMicros(), continued);
+    TimeRange range = new TimeRange(from, needed.toMicros()).intersect(query.selection().range());
+    skipped = stored;
+    delivered = needed.toMicros();
+    rowsFrom =
+        station ->
+            stored.contains(station) || (others != null && !others.contains(station))
+                ? Long.MAX_VALUE
+                : resumed.contains(station) ? Long.MIN_VALUE : continued;
+    if (!hasRows(range) || (others != null && others.isEmpty())) {
+      return;
+    }
+    Selection rows = query.selection().withRange(range);
+    if (others != null && others.size() <= NAMED_MAX) {
+      rows =
+          rows.withStations(
+              others.stream()
+                  .map(one -> new StationSelector(one.network(), one.station()))
+                  .toList());
+    }
     part = reads.apply(rows);
   }
 
   private void summarize(Span span, DaySummaries.Reader reader) {
-    var skipped = new HashSet<StationKey>();
+    var stored = new HashSet<StationKey>();
     var declined = new HashSet<StationKey>();
     boolean isListed;
     try {
@@ -141,21 +191,16 @@ public final class SummarizedAnswer implements Answer {
         checkOpen();
         for (StationKey station : files.get(0).file.stations(page)) {
           if (scope.has(station)) {
-            (skip(station, span, files, reader) ? skipped : declined).add(station);
+            (skip(station, span, files, reader) ? stored : declined).add(station);
           }
         }
       }
     } catch (IOException discarded) {
       isListed = false;
     }
-    summarizedDays.accept(skipped.isEmpty() ? 0 : TilePeriod.days(span.days()));
-    Selection rows = query.selection().withRange(span.days());
-    if (!isListed || declined.size() > NAMED_MAX) {
-      begin(rows, station -> !skipped.contains(station));
-    } else if (!declined.isEmpty()) {
-      var named = declined.stream().map(one -> new StationSelector(one.network(), one.station()));
-      begin(rows.withStations(named.toList()), declined::contains);
-    }
+    TimeRange summarized = span.days().intersect(span.sets().get(0).period());
+    summarizedDays.accept(stored.isEmpty() ? 0 : TilePeriod.days(summarized));
+    read(reader.rowsFor(span.days()), stored, isListed ? declined : null);
   }
 
   /** Those that have columns; each lists every station with rows. None if rows must be read. */
@@ -199,11 +244,10 @@ public final class SummarizedAnswer implements Answer {
       blocks.add(entry.blocks());
     }
     List<Source> credited = SourceDays.credited(sources, span.days());
-    String ofGauges = GaugeRules.cell(station, gaugeRules);
-    if (credited == null || ofGauges == null) {
+    if (credited == null) {
       return false;
     }
-    if (reader.skip(new DaySummaries.Skipped(station, span.days(), ofGauges), blocks)) {
+    if (reader.skip(station, span.days(), blocks)) {
       sources().add(station.network(), credited);
       return true;
     }
@@ -237,12 +281,12 @@ public final class SummarizedAnswer implements Answer {
 
   private @Nullable AnswerBatch needed(AnswerBatch batch) {
     ObservationBatch rows = batch.rows();
-    List<Boolean> needed = rows.stations().stream().map(needsRows::test).toList();
-    if (!needed.contains(false)) {
+    long[] from = rows.stations().stream().mapToLong(rowsFrom).toArray();
+    IntPredicate isNeeded = row -> rows.timeMicros()[row] >= from[rows.station()[row]];
+    if (IntStream.range(0, rows.rows()).allMatch(isNeeded)) {
       return batch;
     }
-    int[] picks =
-        IntStream.range(0, rows.rows()).filter(row -> needed.get(rows.station()[row])).toArray();
+    int[] picks = IntStream.range(0, rows.rows()).filter(isNeeded).toArray();
     return picks.length == 0 ? null : batch.gather(picks);
   }
 

@@ -57,7 +57,7 @@ record SummaryBuild(
       String prefix,
       Runnable checkpoint)
       throws IOException {
-    TimeRange range = SummarySet.widened(period, SummarySet.MARGIN);
+    TimeRange range = SummarySet.withMargins(period);
     SortedMap<StationKey, SummaryFile.Entry> found = null;
     String records = EditStamps.ofRecords(at) + summaries.zones();
     if (outdated != null && outdated.period().equals(period)) {
@@ -146,7 +146,8 @@ record SummaryBuild(
         return entries;
       }
       DaySummaries.Recorder recorder =
-          summaries.recorder(at, recipe, range, answer.header().columns());
+          summaries.recorder(
+              at, recipe, SummarySet.withoutMargins(range), answer.header().columns());
       var sources = new HashMap<StationKey, SourceDays>();
       long sourceBytes = 0;
       for (AnswerBatch batch; (batch = answer.next()) != null; checkpoint.run()) {

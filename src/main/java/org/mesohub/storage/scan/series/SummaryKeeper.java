@@ -73,7 +73,7 @@ public final class SummaryKeeper implements TileStore.Maintainer {
    * short periods of a store with many stations are joined.
    */
   private List<TilePeriod> periods(CatalogueState at, TimeRange range) {
-    long end = Day.of(at.timeMicros()).startMicros() - Day.MICROS - SummarySet.MARGIN;
+    long end = Day.of(at.timeMicros()).startMicros() - (1 + DaySummaries.DAYS_AFTER) * Day.MICROS;
     var settled = new TimeRange(Long.MIN_VALUE, end);
     return TilePeriods.joined(tiles.periods(at, TimeRange.ALL), DAYS_MIN).stream()
         .map(one -> new TilePeriod(one.range().intersect(settled), one.networks(), one.files()))

@@ -14,14 +14,21 @@ import org.mesohub.storage.scan.tile.SummaryFile;
  * @param files its range includes the margins, and its key file is the {@link SummaryFile}
  */
 record SummarySet(TileSet files, SummaryFile.Head head) {
-  static final long MARGIN = DaySummaries.MARGIN_DAYS * Day.MICROS;
+  private static final long BEFORE = DaySummaries.DAYS_BEFORE * Day.MICROS;
+  private static final long AFTER = DaySummaries.DAYS_AFTER * Day.MICROS;
 
-  static TimeRange widened(TimeRange range, long micros) {
-    return new TimeRange(range.fromMicros() - micros, range.toMicros() + micros);
+  /** The rows on which some days depend. */
+  static TimeRange withMargins(TimeRange days) {
+    return new TimeRange(days.fromMicros() - BEFORE, days.toMicros() + AFTER);
+  }
+
+  /** The days that depend only on some rows. */
+  static TimeRange withoutMargins(TimeRange rows) {
+    return new TimeRange(rows.fromMicros() + BEFORE, rows.toMicros() - AFTER);
   }
 
   TimeRange period() {
-    return widened(files.range(), -MARGIN);
+    return withoutMargins(files.range());
   }
 
   boolean overlaps(TimeRange range) {
@@ -33,7 +40,7 @@ record SummarySet(TileSet files, SummaryFile.Head head) {
     return !head.renames().equals(edits.renames)
         ? List.of()
         : files.validRanges(at).stream()
-            .map(rows -> widened(rows, -MARGIN))
+            .map(SummarySet::withoutMargins)
             .filter(days -> !days.isEmpty())
             .toList();
   }

@@ -1,68 +1,48 @@
 package org.mesohub.storage.scan.tile;
 
-/**
- * Encodes columns of integers, then of doubles. A double is its nearest number of four decimals and
- * the two halves of the difference between their bits, which is usually zero.
- */
-public final class PackedColumns {
-  private static final double SCALE = 1e4;
-  private static final double SCALED_MAX = 1e12;
+import java.util.Arrays;
 
-  private final SequenceReader in;
+/** Encodes columns of integers, each of which can be decoded without the others. */
+public final class PackedColumns {
+  private final SequenceReader start;
+  private final int[] sizes;
+  private final int[] offsets;
 
   public PackedColumns(byte[] packed) {
-    this.in = new SequenceReader(packed, 0);
+    var in = new SequenceReader(packed, 0);
+    this.start = in.at(0);
+    this.sizes = new int[in.integer()];
+    this.offsets = new int[sizes.length];
+    for (int i = 0; i < sizes.length; i++) {
+      sizes[i] = in.integer();
+      offsets[i] = sizes[i] == 0 ? 0 : in.section(in.integer()).position();
+    }
   }
 
-  public static byte[] pack(long[][] integers, double[][] doubles) {
+  /** The columns may have any lengths. Their numbers are below 2^61 in magnitude. */
+  public static byte[] pack(long[][] columns) {
     var out = new SequenceWriter();
-    out.number(integers.length);
-    for (long[] column : integers) {
+    var own = new SequenceWriter();
+    out.number(columns.length);
+    for (long[] column : columns) {
       out.number(column.length);
-      out.sequence(column, column.length);
-    }
-    out.number(doubles.length);
-    for (double[] column : doubles) {
-      var parts = new long[3][column.length];
-      for (int i = 0; i < column.length; i++) {
-        parts[0][i] = Math.abs(column[i]) < SCALED_MAX ? Math.round(column[i] * SCALE) : 0;
-        long rest = Double.doubleToLongBits(column[i]) - bits(parts[0][i]);
-        parts[1][i] = (int) rest;
-        parts[2][i] = (rest - (int) rest) >> Integer.SIZE;
-      }
-      out.number(column.length);
-      for (long[] part : parts) {
-        out.sequence(part, part.length);
+      if (column.length > 0) {
+        own.clear();
+        own.sequence(column, column.length);
+        out.number(own.size());
+        out.append(own);
       }
     }
     return out.toBytes();
   }
 
-  private static long bits(long scaled) {
-    return Double.doubleToRawLongBits((double) scaled / SCALE);
+  public long[] column(int position) {
+    return start.at(offsets[position]).sequence(sizes[position]);
   }
 
-  public long[][] integers(int countMax) {
-    var columns = new long[Math.min(countMax, in.integer())][];
-    for (int i = 0; i < columns.length; i++) {
-      columns[i] = in.sequence(in.integer());
-    }
-    return columns;
-  }
-
-  /** After all {@link #integers}. */
-  public double[][] doubles() {
-    var columns = new double[in.integer()][];
-    for (int column = 0; column < columns.length; column++) {
-      var values = new double[in.integer()];
-      long[] scaled = in.sequence(values.length);
-      long[] low = in.sequence(values.length);
-      long[] high = in.sequence(values.length);
-      for (int i = 0; i < values.length; i++) {
-        values[i] = Double.longBitsToDouble(bits(scaled[i]) + low[i] + (high[i] << Integer.SIZE));
-      }
-      columns[column] = values;
-    }
-    return columns;
+  public long[][] columns() {
+    var all = new long[sizes.length][];
+    Arrays.setAll(all, this::column);
+    return all;
   }
 }

@@ -28,6 +28,10 @@ final class SequenceWriter {
     return size;
   }
 
+  void clear() {
+    size = 0;
+  }
+
   /** A zig-zag varint. */
   void number(long value) {
     long rest = (value << 1) ^ (value >> 63);

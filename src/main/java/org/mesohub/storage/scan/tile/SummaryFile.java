@@ -27,7 +27,7 @@ import org.mesohub.storage.scan.TileStore;
  */
 public final class SummaryFile {
   /** Part of every file name: increment it with any change to the format. */
-  public static final int FORMAT = 2;
+  public static final int FORMAT = 3;
 
   public static final Comparator<StationKey> ORDER =
       Comparator.comparing(StationKey::station).thenComparing(StationKey::network);

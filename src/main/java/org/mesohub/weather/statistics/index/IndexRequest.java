@@ -2,6 +2,7 @@ package org.mesohub.weather.statistics.index;
 
 import static org.mesohub.weather.statistics.StatisticsRequest.refuse;
 
+import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -255,8 +256,18 @@ public final class IndexRequest {
   public StatisticsOptions statistics() {
     var daily = new StatisticsOptions();
     Selection keys = options.selection;
-    daily.selection =
-        new Selection(read(), keys.stations(), keys.networks(), keys.bbox(), List.of());
+    TimeRange read = read();
+    // Dates cut no day in any zone.
+    daily.from =
+        isHourly || read.fromMicros() == TimeRange.TIME_MIN_MICROS ? "" : date(read.fromMicros());
+    daily.to =
+        isHourly || read.toMicros() == TimeRange.TIME_END_MICROS ? "" : date(read.toMicros());
+    var rows =
+        isHourly
+            ? read
+            : new TimeRange(read.fromMicros() - 2 * Micros.DAY, read.toMicros() + 2 * Micros.DAY)
+                .intersect(TimeRange.ALL);
+    daily.selection = new Selection(rows, keys.stations(), keys.networks(), keys.bbox(), List.of());
     daily.variables = variables;
     daily.statistics = measures.stream().map(one -> one.name().toLowerCase(Locale.ROOT)).toList();
     daily.every = isHourly ? "hour" : "day";
@@ -270,6 +281,10 @@ public final class IndexRequest {
     daily.asOfCommit = options.asOfCommit;
     daily.raw = options.raw;
     return daily;
+  }
+
+  private static String date(long midnight) {
+    return LocalDate.ofEpochDay(Math.floorDiv(midnight, Micros.DAY)).toString();
   }
 
   /** Whole periods and the base period, with the days beside them that some index looks at. */

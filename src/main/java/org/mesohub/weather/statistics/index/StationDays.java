@@ -92,7 +92,11 @@ final class StationDays {
       track = new InputSeries(row, request.variables);
       tracks.add(track);
     }
-    int step = step(row.range().fromMicros());
+    int step =
+        step(
+            request.isHourly
+                ? row.range().fromMicros()
+                : Micros.anchor(row.range().fromMicros(), row.range().toMicros()));
     track.add(step, row);
     first = Math.min(first, step);
     last = Math.max(last, step);

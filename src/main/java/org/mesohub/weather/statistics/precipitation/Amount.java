@@ -4,7 +4,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.weather.statistics.time.Micros;
+import org.mesohub.weather.statistics.days.Evidence;
 
 /**
  * What fell after {@code start} and up to {@code end}, in microseconds since 1970.
@@ -13,21 +13,16 @@ import org.mesohub.weather.statistics.time.Micros;
  * @param kind the position of its kind of report in {@link Reports#kinds}
  * @param spread if this is an estimated share of a longer report: the time within which the shares
  *     add up to what was measured; else null
- * @param agreement from 0 to 1: how far shorter reports confirm an estimated share
+ * @param finer what a shorter report has measured in place of such a share; NaN for nothing
  */
 public record Amount(
-    long start,
-    long end,
-    double millimetres,
-    int kind,
-    @Nullable TimeRange spread,
-    double agreement) {
+    long start, long end, double millimetres, int kind, @Nullable TimeRange spread, double finer) {
   /** A spread amount that crosses a bound by less than this is not divided. */
-  public static final long EDGE = 15 * Micros.MINUTE;
+  public static final long EDGE = Evidence.EDGE;
 
-  /** An amount that no shorter report confirms. */
+  /** An amount that replaces no shorter one. */
   public Amount(long start, long end, double millimetres, int kind, @Nullable TimeRange spread) {
-    this(start, end, millimetres, kind, spread, 0);
+    this(start, end, millimetres, kind, spread, Double.NaN);
   }
 
   public long length() {
@@ -50,7 +45,34 @@ public record Amount(
 
   /** The share of a part of its time. */
   public Amount part(long from, long to) {
-    double share = isWet() ? millimetres * (double) (to - from) / (double) length() : millimetres;
-    return new Amount(from, to, share, kind, spread, agreement);
+    return new Amount(
+        from, to, share(millimetres, to - from), kind, spread, share(finer, to - from));
+  }
+
+  private double share(double depth, long micros) {
+    return depth > Amounts.TRACE ? depth * (double) micros / (double) length() : depth;
+  }
+
+  /** Whether it counts only for a period that contains its whole {@link #spread}. */
+  public boolean isEstimate() {
+    return spread != null && (isWet() || !Double.isNaN(finer));
+  }
+
+  /** What counts of it for a period; NaN if nobody knows how much of it fell there. */
+  public double depthIn(TimeRange period) {
+    if (spread == null || !isEstimate()) {
+      return millimetres;
+    }
+    boolean liesWithin = Evidence.liesWithin(spread.fromMicros(), spread.toMicros(), period);
+    return switch (Evidence.of(liesWithin, !Double.isNaN(finer), false)) {
+      case PREVAILS -> millimetres;
+      case YIELDS -> finer;
+      case STANDS_IN -> Double.NaN;
+    };
+  }
+
+  /** Whether it is divided between periods: it has no report of its own time. */
+  public boolean isDivisible() {
+    return spread != null && Double.isNaN(finer);
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.weather.statistics.precipitation;
 
+import org.mesohub.observation.Assignment;
 import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
 
@@ -59,6 +60,13 @@ final class FixedPeriods implements ReportDecoder {
 
   @Override
   public void add(long time, double millimetres) {
+    if (held && isSameDay(time)) {
+      // A dated summary corrects the row that a logger has written for its day.
+      boolean isSummary = Assignment.isLastMinute(time);
+      heldAmount = isSummary ? millimetres : heldAmount;
+      heldTime = isSummary ? time : heldTime;
+      return;
+    }
     if (held) {
       long gap = time - heldTime;
       boolean wasRegular = heldTime > rollingUntil && previousTime >= heldTime - interval - drift;
@@ -94,6 +102,15 @@ final class FixedPeriods implements ReportDecoder {
     heldTime = run.time(last);
     heldAmount = run.millimetres()[last];
     return run.size();
+  }
+
+  /** Whether a report and the held one are a summary and another total of the same day. */
+  private boolean isSameDay(long time) {
+    return interval == Micros.DAY
+        && heldTime > rollingUntil
+        && time - heldTime <= Micros.LAG
+        && Assignment.isLastMinute(time) != Assignment.isLastMinute(heldTime)
+        && periods.part(heldTime + Micros.LAG, interval).fromMicros() >= time - Micros.LAG;
   }
 
   private boolean closesDay(long time) {

@@ -74,6 +74,9 @@ public final class Gauge {
 
   private double gain = 1;
 
+  /** Whether a running total has started again. */
+  private boolean needsDistantReadings;
+
   /** The time of the last accepted report: in its row, and as the decoder has it. */
   private long lastRow = NEVER;
 
@@ -150,6 +153,24 @@ public final class Gauge {
     this.record = periods.gauges();
     this.declarations = record.of(kind);
     this.decoder = newDecoder();
+  }
+
+  private void restart() {
+    decoder.finish();
+    needsDistantReadings |= kind.variable().equals(Reports.GAUGE);
+    decoder = newDecoder();
+  }
+
+  /**
+   * Whether the amounts of some days could change with readings outside the margins of their read.
+   * Valid after {@link #finish}.
+   */
+  public boolean needsDistantReadings(TimeRange days) {
+    boolean spansDays =
+        first < days.fromMicros() - Counter.MEMORY && lastTime > days.toMicros() + Reports.WINDOW;
+    return needsDistantReadings
+        || decoder.needsDistantReadings()
+        || (kind.variable().equals(Reports.GAUGE) && !spansDays);
   }
 
   private ReportDecoder newDecoder() {
@@ -252,8 +273,7 @@ public final class Gauge {
       first = time;
     } else if (counts
         && (hasBad(rules, rowTime) || (cell.instrument() == null && hasBad(earlier, rowTime)))) {
-      decoder.finish();
-      decoder = newDecoder();
+      restart();
       first = time;
     }
     lastReading = counts ? reading(time, millimetres) : millimetres;
@@ -273,8 +293,7 @@ public final class Gauge {
   private void declare(long time) {
     declared = Objects.requireNonNull(declarations.floorEntry(time)).getValue().orElse(null);
     declarations.headMap(time, true).clear();
-    decoder.finish();
-    decoder = newDecoder();
+    restart();
     if (counts && lastRow != NEVER) {
       replaced = lastTime;
       decoder.add(lastTime, lastReading);
@@ -287,8 +306,7 @@ public final class Gauge {
       return;
     }
     if (gauge != null && lastRow != NEVER) {
-      decoder.finish();
-      decoder = newDecoder();
+      restart();
       replaced = lastTime;
       lastRow = NEVER;
     }

@@ -9,10 +9,12 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.GaugeRules;
+import org.mesohub.weather.statistics.days.Evidence;
 import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
 
@@ -22,8 +24,7 @@ import org.mesohub.weather.statistics.time.Periods;
  * result so far: a report fills the gaps between the amounts inside it, and corrects them if it is
  * the better source. Supplies amounts in time order, then null. Not thread-safe.
  *
- * <p>If a period ends within a report that has corrected its hours, those hours are estimates, and
- * lower the period's coverage.
+ * <p>A period that ends within a report has only the shorter amounts: see {@link Evidence}.
  */
 public final class Reconciliation implements Supplier<@Nullable Amount> {
   /** Millimetres by which totals of the same precipitation may differ. */
@@ -60,6 +61,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
   private final Periods periods;
   private final Supplier<@Nullable Amount> shorter;
   private final Layer longer;
+  private final BadAmounts bad;
   private final Deque<Amount> ready = new ArrayDeque<>();
   private @Nullable Amount next;
   private @Nullable Amount report;
@@ -70,7 +72,12 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
   private long lastEnd = Long.MIN_VALUE;
 
   private Reconciliation(
-      List<Column> kinds, Periods periods, Supplier<@Nullable Amount> shorter, Layer longer) {
+      List<Column> kinds,
+      Periods periods,
+      Supplier<@Nullable Amount> shorter,
+      Layer longer,
+      BadAmounts bad) {
+    this.bad = bad;
     this.kinds = kinds;
     this.periods = periods;
     this.shorter = shorter;
@@ -93,7 +100,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
    * @param layers in the order of their kinds
    */
   public static Supplier<@Nullable Amount> of(
-      List<Column> kinds, List<Layer> layers, Periods periods) {
+      List<Column> kinds, List<Layer> layers, BadAmounts bad, Periods periods) {
     List<Layer> dry =
         layers.stream().filter(one -> Reports.isDrySynop(kinds.get(one.kind))).toList();
     var ordered = new ArrayList<>(layers);
@@ -113,7 +120,11 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
         merged =
             new DryPeriods(merged == null ? () -> null : merged, layer.amounts, kinds, hoursMax);
       } else {
-        merged = merged == null ? layer.amounts : new Reconciliation(kinds, periods, merged, layer);
+        merged =
+            merged == null && bad.isEmpty()
+                ? layer.amounts
+                : new Reconciliation(
+                    kinds, periods, merged == null ? () -> null : merged, layer, bad);
       }
     }
     return merged == null ? () -> null : WithoutBadDays.of(merged, kinds, layers);
@@ -177,6 +188,13 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
 
   /** The amounts that replace those inside a longer report. */
   private List<Amount> lay(Amount over, List<Amount> inside) {
+    Evidence evidence =
+        Evidence.of(
+            liesWithin(over), !inside.isEmpty() && isOfOtherHours(over), bad.explain(over, inside));
+    if (evidence == Evidence.YIELDS) {
+      return inside;
+    }
+    boolean prevails = evidence == Evidence.PREVAILS;
     long slack = Math.max(over.length() / 24, Math.min(EARLY, over.length() / 6));
     if (straddles(previous, over, slack)
         || straddles(next, over, slack)
@@ -199,20 +217,21 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
                 && !isImplied(next)
                 && next.start() <= over.end());
     boolean whole = start - over.start() <= slack && over.end() - end <= slack;
-    if (inside.isEmpty() && whole && (!touches || fitsDay(over))) {
+    if (inside.isEmpty() && whole && (!touches || (prevails && fitsDay(over)))) {
       return List.of(whole(over, start, end));
     }
     int order = inside.stream().mapToInt(one -> compare(over, one)).max().orElse(1);
     // A rolling total that was cut to follow the one before may repeat part of that.
     long stated = kinds.get(over.kind()).intervalSeconds() * Micros.SECOND;
     boolean cut = longer.rolls && over.length() < stated - stated / 24;
-    boolean corrects =
-        whole && !cut && over.length() <= periods.usualMicros() * 3 / 2 && order <= 0;
-    if (corrects && summary && fitsDay(over)) {
-      return List.of(whole(over, start, end));
-    }
+    boolean corrects = whole && !cut && order <= 0;
     double known = inside.stream().mapToDouble(Amount::measured).sum();
     double remainder = over.measured() - known;
+    // A day in another time, such as standard time, replaces its hours only to correct them.
+    boolean isShifted = !Evidence.liesWithin(over.start(), over.end(), dayOf(over));
+    if (corrects && summary && prevails && !(isShifted && Math.abs(remainder) <= ROUNDING)) {
+      return List.of(whole(over, start, end));
+    }
     List<TimeRange> gaps = gaps(start, end, inside);
     if (!gaps.isEmpty() && remainder >= -ROUNDING) {
       return filled(over, inside, gaps, remainder > ROUNDING ? remainder : 0);
@@ -230,10 +249,12 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     if (!corrects || Math.abs(remainder) <= ROUNDING) {
       return inside;
     }
-    if (known == 0) {
+    if (known == 0 && prevails) {
       return List.of(whole(over, start, end));
     }
-    return summary || order < 0 ? filled(over, scaled(over, inside, known), gaps, 0) : inside;
+    return summary || order < 0 || known == 0
+        ? filled(over, scaled(over, inside, known), gaps, 0)
+        : inside;
   }
 
   /** Whether an unknown part of an amount is in a report. */
@@ -274,9 +295,38 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
         && Math.abs(amount.length() - Micros.DAY) <= Micros.HOUR;
   }
 
+  private TimeRange dayOf(Amount amount) {
+    return periods.day(Micros.anchor(amount.start(), amount.end()));
+  }
+
+  /**
+   * Whether no bound of a day, of a period or of the range lies within a report. A day of the
+   * calendar may be an hour off, as on summer time.
+   */
+  private boolean liesWithin(Amount report) {
+    long instant = Micros.anchor(report.start(), report.end());
+    TimeRange part = periods.partOfDay(instant);
+    if (periods.range().contains(instant)) {
+      part = part.intersect(periods.at(instant));
+    }
+    if (isOfOtherHours(report)) {
+      return false;
+    }
+    return Evidence.liesWithin(report.start(), report.end(), part)
+        || (periods.startsAtMidnight() && part.equals(dayOf(report)) && fitsDay(report));
+  }
+
+  /** Whether it is the summary of a date, which was moved to a day that starts at another hour. */
+  private boolean isOfOtherHours(Amount report) {
+    return !periods.startsAtMidnight()
+        && isDailySummary(report)
+        && Assignment.isLastMinute(report.end())
+        && fitsDay(report);
+  }
+
   /** Whether an amount is that of a requested day, which may be on summer time. */
   private boolean fitsDay(Amount amount) {
-    TimeRange day = periods.day(Micros.anchor(amount.start(), amount.end()));
+    TimeRange day = dayOf(amount);
     return Math.abs(amount.start() - day.fromMicros()) <= Micros.LAG
         && Math.abs(amount.end() - day.toMicros()) <= Micros.LAG;
   }
@@ -346,23 +396,33 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     return all;
   }
 
-  /** The amounts, in their proportions, with the total of a report: an estimate within its time. */
-  private static List<Amount> scaled(Amount over, List<Amount> inside, double known) {
-    double agreement = Math.min(known, over.measured()) / Math.max(known, over.measured());
-    return inside.stream()
-        .map(
-            one ->
-                one.isWet()
-                    ? new Amount(
-                        one.start(),
-                        one.end(),
-                        over.isWet()
-                            ? one.millimetres() * over.millimetres() / known
-                            : over.millimetres(),
-                        over.kind(),
-                        new TimeRange(over.start(), over.end()),
-                        agreement)
-                    : one)
-        .toList();
+  /**
+   * The amounts with the total of a report, in their proportions or else by their lengths. Each
+   * keeps its own value for the periods that divide the report.
+   */
+  private List<Amount> scaled(Amount over, List<Amount> inside, double known) {
+    var spread = new TimeRange(over.start(), over.end());
+    double length = (double) inside.stream().mapToLong(Amount::length).sum();
+    var all = new ArrayList<Amount>();
+    for (Amount one : inside) {
+      double share = known == 0 ? (double) one.length() / length : one.measured() / known;
+      double depth = over.isWet() ? over.millimetres() * share : over.millimetres();
+      all.add(
+          share == 0
+              ? one
+              : new Amount(one.start(), one.end(), depth, over.kind(), spread, own(one)));
+    }
+    return all;
+  }
+
+  /** What counts of an amount where a longer report does not; NaN for nothing. */
+  private double own(Amount amount) {
+    TimeRange spread = amount.spread();
+    boolean isCertain =
+        spread == null
+            || !amount.isEstimate()
+            || liesWithin(
+                new Amount(spread.fromMicros(), spread.toMicros(), 0, amount.kind(), null));
+    return isCertain ? amount.millimetres() : amount.finer();
   }
 }

@@ -65,8 +65,8 @@ public interface ReportDecoder {
   default void finish() {}
 
   /**
-   * Whether readings from before the first or after the last could change an amount that lies over
-   * five days after the first, and over two days before the last. Valid after {@link #finish}.
+   * Whether readings from long before or after could change its amounts, or be changed by its own.
+   * Valid after {@link #finish}.
    */
   default boolean needsDistantReadings() {
     return false;

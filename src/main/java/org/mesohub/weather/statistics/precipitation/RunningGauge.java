@@ -57,11 +57,11 @@ final class RunningGauge extends Counter {
 
   private final HeldAmounts held;
 
-  /** The time of the first reading, and whether any other has differed from it. */
-  private long first;
-
+  /** Whether some reading has differed from the first. */
   private boolean hasChanged;
-  private boolean needsDistantReadings;
+
+  /** Whether some change was from or to zero, or could open or close an excursion. */
+  private boolean hasJumped;
 
   /**
    * @param kind null if none is declared
@@ -100,7 +100,6 @@ final class RunningGauge extends Counter {
   /** Judges a reading that differs from the one before. It may close an excursion, and open one. */
   private boolean change(long time, double value) {
     if (Double.isNaN(judged)) {
-      first = time;
       return judge(time, value);
     }
     boolean isFree = !out.isConfirmed(time);
@@ -118,7 +117,8 @@ final class RunningGauge extends Counter {
             && Excursion.opens(judged, value, time - last)
             && (value < judged || value > mark)
             && !(judged == 0 && isBack(value, lastPositive));
-    noteFirstChange(time, value, opens);
+    hasChanged = true;
+    hasJumped |= opens || judged == 0 || value == 0 || Excursion.mayClose(judged, value);
     excursion = opens ? new Excursion(last, time, judged, value) : null;
     if (opens) {
       held.hold();
@@ -160,31 +160,17 @@ final class RunningGauge extends Counter {
     setLevel(value);
   }
 
-  /** The first change may close an excursion that began earlier, or regain an earlier level. */
-  private void noteFirstChange(long time, double value, boolean opens) {
-    if (!hasChanged) {
-      needsDistantReadings =
-          time - first > EarlierReadings.START
-              ? judged == 0 || Excursion.mayClose(judged, value)
-              : judged == 0 && opens;
-    }
-    hasChanged = true;
-  }
-
   @Override
   public void finish() {
     super.finish();
-    needsDistantReadings |=
-        hasChanged
-            ? excursion != null && last - excursion.jumpTime() > Micros.DAY
-            : last - first > EarlierReadings.START;
+
     excursion = null;
     held.release();
   }
 
   @Override
   public boolean needsDistantReadings() {
-    return needsDistantReadings;
+    return hasJumped || !hasChanged;
   }
 
   @Override

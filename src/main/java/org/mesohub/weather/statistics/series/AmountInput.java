@@ -8,14 +8,16 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
+import org.mesohub.observation.Units;
 import org.mesohub.observation.ValueRange;
 import org.mesohub.storage.scan.DayBlock;
-import org.mesohub.storage.scan.DaySummaries.Skipped;
 import org.mesohub.storage.scan.GaugeRules;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.weather.statistics.Measure;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Subject;
+import org.mesohub.weather.statistics.days.DayTable;
+import org.mesohub.weather.statistics.precipitation.BadAmounts;
 import org.mesohub.weather.statistics.precipitation.RegularRun;
 import org.mesohub.weather.statistics.precipitation.Reports;
 import org.mesohub.weather.statistics.time.Micros;
@@ -36,7 +38,10 @@ public final class AmountInput implements StorableInput {
   private final boolean needsReportMaxima;
   private ColumnVector.@Nullable Texts rules;
   private long removed;
-  boolean isRecording;
+  private final RemovedCells removedCells;
+
+  /** The days that one of its series has just finished. */
+  final DayTable finished = new DayTable();
 
   /** Identify the kinds of reports in any header. */
   final List<String> kindKeys;
@@ -46,15 +51,10 @@ public final class AmountInput implements StorableInput {
     this.subject = subject;
     this.reports = new Reports(header, subject::matches, subject.amountUnit());
     this.dates = new TableDates(header);
+    this.removedCells = new RemovedCells(header);
     this.rulesPosition = header.indexOf(GaugeRules.COLUMN);
     this.kindNames = reports.kinds().stream().map(Reports::name).toList();
-    this.kindKeys =
-        reports.kinds().stream()
-            .map(
-                one ->
-                    List.of(one.variable(), one.intervalSeconds(), one.sensor(), one.level())
-                        .toString())
-            .toList();
+    this.kindKeys = reports.kinds().stream().map(AmountInput::key).toList();
     this.needsReportMaxima =
         !subject.isAllPrecipitation() && request.computes(AmountInput::isMaximum);
   }
@@ -78,6 +78,7 @@ public final class AmountInput implements StorableInput {
   public void read(ObservationBatch batch) {
     reports.begin(batch);
     dates.read(batch);
+    removedCells.read(batch);
     rules = rulesPosition < 0 ? null : (ColumnVector.Texts) batch.columns().get(rulesPosition);
   }
 
@@ -123,24 +124,43 @@ public final class AmountInput implements StorableInput {
   }
 
   /** The range check of an amount whose interval is known only from the reports beside it. */
-  boolean removes(Column kind, long start, long end, double millimetres, TimeRange counted) {
-    boolean impossible =
-        millimetres > POSSIBLE
-            && kind.intervalSeconds() == 0
-            && end - start >= Micros.SECOND
-            && request.removesValues()
-            && Reports.VARIABLES.contains(kind.variable())
-            && millimetres > ValueRange.precipitationMax((end - start) / Micros.SECOND);
-    removed += impossible && counted.contains(Micros.anchor(start, end)) ? 1 : 0;
-    return impossible;
+  boolean isImpossible(Column kind, long start, long end, double millimetres) {
+    return millimetres > POSSIBLE
+        && kind.intervalSeconds() == 0
+        && end - start >= Micros.SECOND
+        && request.removesValues()
+        && Reports.VARIABLES.contains(kind.variable())
+        && millimetres > ValueRange.precipitationMax((end - start) / Micros.SECOND);
   }
 
-  /** Counts a report that a flag leaves out. */
-  void countRemoved() {
-    removed++;
+  /** Counts reports that are left out although the rows have them. */
+  void countRemoved(long reports) {
+    removed += reports;
   }
 
-  /** False if it {@link #removes} no amount of a run. */
+  /** Adds the amounts that a review has removed from some rows. */
+  void addRemoved(int from, int to, BadAmounts bad) {
+    removedCells.forEach(
+        from,
+        to,
+        (row, column, value) -> {
+          int kind = kindKeys.indexOf(key(column));
+          if (kind >= 0
+              && !Reports.isCounter(column)
+              && Units.convertible(column.unit(), subject.amountUnit())) {
+            bad.add(
+                kind,
+                reports.times()[row],
+                Units.convert(value, column.unit(), subject.amountUnit()));
+          }
+        });
+  }
+
+  private static String key(Column kind) {
+    return List.of(kind.variable(), kind.intervalSeconds(), kind.sensor(), kind.level()).toString();
+  }
+
+  /** False if no amount of a run {@link #isImpossible}. */
   boolean mayRemove(Column kind, RegularRun run) {
     for (int i = run.from(); kind.intervalSeconds() == 0 && i < run.to(); i++) {
       if (run.millimetres()[i] > POSSIBLE) {
@@ -152,32 +172,35 @@ public final class AmountInput implements StorableInput {
 
   @Override
   public boolean isStorable() {
-    return true;
+    return request.isByDays() && !needsReportMaxima && !request.has(Measure::isRun);
   }
 
   @Override
-  public void startRecording() {
-    isRecording = true;
-  }
-
-  @Override
-  public @Nullable DayBlock block(Series series) {
-    return ((AmountSeries) series).block();
+  public @Nullable Series record(
+      int from, int to, Supplier<Periods> periods, TimeRange period, PeriodStore store) {
+    return reports.unitOfFirst(from, to) == null
+        ? null
+        : new RecordedAmounts(this, periods.get(), period, store);
   }
 
   @Override
   public boolean accepts(@Nullable Series series, DayBlock block, TimeRange days, Periods periods) {
-    return kindKeys.containsAll(StoredReports.kindKeys(block))
-        && (series == null
-            ? !StoredReports.unit(block).isEmpty()
-            : ((AmountSeries) series).accepts(block));
+    return StoredAmounts.fits(block, kindKeys, periods);
   }
 
   @Override
   public @Nullable Series skip(
-      @Nullable Series series, DayBlock block, Skipped rows, Periods periods, PeriodStore store) {
-    var amounts = series == null ? new AmountSeries(this, periods, store) : (AmountSeries) series;
-    return amounts.replay(block, rows) ? amounts : series;
+      @Nullable Series series, DayBlock block, TimeRange days, Periods periods, PeriodStore store) {
+    var stored = new StoredAmounts(block, kindKeys);
+    if (series == null
+        && stored.unit(days) == null
+        && stored.removed(days) == 0
+        && stored.table.rowAt(days.fromMicros()) == stored.table.rowAt(days.toMicros())) {
+      return null;
+    }
+    var own = series == null ? new AmountSeries(this, periods, store) : (AmountSeries) series;
+    own.skip(stored, days);
+    return own;
   }
 
   @Override

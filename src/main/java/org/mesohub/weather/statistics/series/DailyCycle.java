@@ -78,7 +78,7 @@ public abstract class DailyCycle implements Series {
       if (one != null) {
         double share = Digits.share(covered[hour] / occurrences(range, hour));
         String label = (hour < 10 ? "0" : "") + hour + ":00";
-        results.add(new PeriodResult(range, one.values(), share, one.basis(), label));
+        results.add(new PeriodResult(range, one.values(), share, one.basis(), label, range));
       }
     }
     return results::poll;

@@ -2,6 +2,8 @@ package org.mesohub.weather.statistics.series;
 
 import org.mesohub.observation.Units;
 import org.mesohub.weather.statistics.Measure;
+import org.mesohub.weather.statistics.days.DayColumn;
+import org.mesohub.weather.statistics.days.DayTable;
 import org.mesohub.weather.statistics.time.Periods;
 
 /** The days of one series in a period, and the means of their lowest and highest values. */
@@ -48,6 +50,23 @@ final class DailyExtremes {
     reports += count;
     min = low < min || Double.isNaN(min) ? low : min;
     max = high > max || Double.isNaN(max) ? high : max;
+  }
+
+  /** Adds the rows {@code from} to {@code to - 1} of finished days. */
+  void add(DayTable table, int from, int to) {
+    long[] instants = table.get(DayColumn.INSTANT);
+    long[] lows = table.get(DayColumn.LOW);
+    long[] highs = table.get(DayColumn.HIGH);
+    long[] scales = table.get(DayColumn.SCALE);
+    long[] counts = table.get(DayColumn.COUNT);
+    for (int row = from; row < to; row++) {
+      byte scale = (byte) scales[row];
+      add(
+          instants[row],
+          Samples.toDouble(lows[row], scale),
+          Samples.toDouble(highs[row], scale),
+          (int) counts[row]);
+    }
   }
 
   private void endDay() {

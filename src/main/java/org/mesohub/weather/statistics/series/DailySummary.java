@@ -1,8 +1,10 @@
 package org.mesohub.weather.statistics.series;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
@@ -12,6 +14,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.derived.HeldMean;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Subject;
+import org.mesohub.weather.statistics.days.Evidence;
 import org.mesohub.weather.statistics.time.Gaps;
 import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
@@ -32,7 +35,7 @@ final class DailySummary {
   private static final double AMPLE = 0.8;
 
   /** The bit of {@link Value#sources} for a midrange of samples too sparse for the extremes. */
-  static final long SPARSE = 1L << 63;
+  static final long SPARSE = 1L << SummaryDays.SOURCES_MAX;
 
   private static final int SPARSE_SAMPLES_MIN = 3;
 
@@ -86,13 +89,26 @@ final class DailySummary {
     }
   }
 
+  /** What a row says about its date. */
+  enum RowDate {
+    NONE,
+    /** Its time or its columns are those of a day's summary. */
+    IMPLIED,
+    /** It is a row of a daily table, with a date. */
+    STATED
+  }
+
   /** An extreme of more than an hour, which may reach into the day before its end. */
-  private record Report(int source, long start, long end, double number) {}
+  private record Report(int source, long start, long end, double number, long occurred) {}
 
   private final List<Source> sources;
   private final Subject subject;
   private final Periods periods;
   private final long requestedCadence;
+
+  /** Otherwise an extreme that is read once a day stands for a day of the calendar. */
+  private final boolean choosesDays;
+
   private final boolean isTemperature;
   private final boolean needsHours;
   private final boolean needsFrequentSamples;
@@ -101,14 +117,16 @@ final class DailySummary {
   /** By source, the mean of the last report's day; null unless its values hold. */
   private final @Nullable HeldMean[] held;
 
+  private final BadValues bad = new BadValues();
   private @Nullable LocalDay recent;
   private long finishedUntil = Long.MIN_VALUE;
 
   /**
    * @param sources in order of preference: by distance, then the longest interval first
    */
-  DailySummary(List<Source> sources, Subject subject, Periods periods, long requestedCadence) {
-    this.requestedCadence = requestedCadence;
+  DailySummary(List<Source> sources, Subject subject, Periods periods, StatisticsRequest request) {
+    this.requestedCadence = request.cadence();
+    this.choosesDays = request.choosesDays();
     this.sources = sources;
     this.held = new HeldMean[sources.size()];
     this.subject = subject;
@@ -124,22 +142,35 @@ final class DailySummary {
    * Adds a value; those of a source come in time order.
    *
    * @param tableTime from {@link TableDates#times}
-   * @param isSummary whether the row is a daily table's or the summary of a date
+   * @param row what its row says about its date
+   * @param occurred the reported time of an extreme, or {@link ExtremeTimes#NONE}
    * @return the day that holds it
    */
-  LocalDay add(int position, long time, long tableTime, boolean isSummary, double number) {
+  LocalDay add(int position, long time, long tableTime, RowDate row, double number, long occurred) {
     Source source = sources.get(position);
+    boolean isSummary = row != RowDate.NONE;
     long start = time - source.interval;
-    LocalDay day = day(continuesGusts(position, time) ? time - 1 : Micros.anchor(start, time));
-    boolean fitsDay = Math.abs(time - day.range.toMicros()) <= Micros.LAG;
-    if (source.isDaily() && (source.sign == 0 || isSummary || fitsDay)) {
-      day.addDaily(position, time, number);
+    long instant = continuesGusts(position, time) ? time - 1 : Micros.anchor(start, time);
+    LocalDay day = day(instant);
+    long misfit = Math.abs(time - day.range.toMicros());
+    if (source.sign != 0
+        && !source.isDaily()
+        && !bad.isEmpty()
+        && bad.explain(source, time, number, occurred, Double.NaN)) {
+      bad.add(source, time, number);
+    } else if (source.isDaily() && (source.sign == 0 || isSummary || misfit <= Micros.LAG)) {
+      // A day of the calendar may be an hour off, as on summer time.
+      boolean fits =
+          periods.startsAtMidnight()
+              ? row == RowDate.STATED || misfit <= Micros.LAG
+              : row != RowDate.STATED && misfit <= Evidence.EDGE;
+      day.addDaily(position, time, number, occurred, fits);
     } else if (source.isLongExtreme()) {
       day(start); // either day may get it
-      day(time - 1).reports.add(new Report(position, start, time, number));
-    } else {
+      day(time - 1).reports.add(new Report(position, start, time, number, occurred));
+    } else if (day.part.contains(instant) || (source.interval == 0 && row == RowDate.STATED)) {
       DayTally tally = day.tally(day.timed, position, needsHours);
-      tally.add(time, number);
+      tally.add(time, number, occurred == ExtremeTimes.NONE ? time : occurred);
       if (source.lacksPeriod() && !subject.isGust()) {
         LocalDay ending = day(time - Micros.LAG);
         if (time >= ending.range.toMicros() - Micros.LAG) {
@@ -158,6 +189,15 @@ final class DailySummary {
     return day;
   }
 
+  /** Takes a value that a review has removed, before the others of its time. */
+  void addRemoved(int position, long time, double number) {
+    Source source = sources.get(position);
+    // The wind speed beside a gust is no value of it.
+    if (source.sign != 0 || !subject.isGust()) {
+      bad.add(source, time, number);
+    }
+  }
+
   /**
    * Takes each report of a source whose values hold, after {@link #add} if it has a value.
    *
@@ -165,7 +205,7 @@ final class DailySummary {
    * @param endMicros as {@link HeldMean} takes it
    */
   void hold(int position, long time, double number, long endMicros) {
-    TimeRange range = periods.day(time);
+    TimeRange range = periods.partOfDay(time);
     HeldMean mean = held[position];
     if (mean == null) {
       mean = new HeldMean(range, endMicros);
@@ -174,8 +214,8 @@ final class DailySummary {
     }
     mean.add(time, number);
     held[position] = mean;
-    LocalDay day = days.get(range.fromMicros());
-    DayTally tally = day == null ? null : day.timed[position];
+    LocalDay day = days.get(periods.day(time).fromMicros());
+    DayTally tally = day == null || !day.part.equals(range) ? null : day.timed[position];
     if (tally != null) {
       tally.held = mean;
     }
@@ -209,17 +249,25 @@ final class DailySummary {
       finishedUntil = day.range.toMicros();
     }
     days.values().removeIf(day -> day.range.toMicros() < finishedUntil);
+    if (!bad.isEmpty()) {
+      bad.forgetBefore(time - StatisticsRequest.DAY_MARGIN - 3 * Micros.DAY);
+    }
   }
 
   long bytes() {
-    return days.values().stream()
-        .mapToLong(day -> day.bytes + (long) REPORT_BYTES * day.reports.size())
-        .sum();
+    return bad.bytes()
+        + days.values().stream()
+            .mapToLong(day -> day.bytes + (long) REPORT_BYTES * day.reports.size())
+            .sum();
   }
 
   /** The values of one day. Its elements are available while {@link #finish} passes it on. */
   final class LocalDay {
     final TimeRange range;
+
+    /** The part of it that is requested; all of a day outside the range. */
+    final TimeRange part;
+
     boolean isDerived;
 
     /** By source, the values at times of this day, and those that may stand for its date. */
@@ -236,7 +284,18 @@ final class DailySummary {
     private long bytes;
 
     private LocalDay(TimeRange range) {
+      TimeRange requested = range.intersect(periods.range());
       this.range = range;
+      this.part = requested.isEmpty() ? range : requested;
+    }
+
+    private boolean isCut() {
+      return !part.equals(range);
+    }
+
+    /** The share of the day that is requested. */
+    private double share() {
+      return (double) Micros.length(part) / (double) Micros.length(range);
     }
 
     /**
@@ -248,7 +307,9 @@ final class DailySummary {
       DayTally tally = timed[position];
       boolean isPlain =
           source.interval <= Micros.HOUR && (!source.lacksPeriod() || subject.isGust());
-      return isPlain && tally != null && tally.hasClockTimes ? tally : null;
+      return isPlain && !isCut() && bad.isEmpty() && tally != null && tally.hasClockTimes
+          ? tally
+          : null;
     }
 
     private DayTally tally(@Nullable DayTally[] all, int source, boolean byHour) {
@@ -261,15 +322,20 @@ final class DailySummary {
       return tally;
     }
 
-    private void addDaily(int source, long time, double number) {
+    private void addDaily(int source, long time, double number, long occurred, boolean fits) {
       DayTally earlier = dated[source];
-      if (earlier != null && sources.get(source).sign != 0) {
+      if (earlier != null
+          && (sources.get(source).sign != 0
+              || Assignment.isLastMinute(time) != Assignment.isLastMinute(earlier.last))) {
         if (misfit(time) > misfit(earlier.last)) {
           return;
         }
         dated[source] = new DayTally(range.fromMicros(), false);
       }
-      tally(dated, source, false).add(time, number);
+      DayTally tally = tally(dated, source, false);
+      tally.add(time, number);
+      tally.occurred = occurred;
+      tally.isOfOtherHours = !fits;
     }
 
     /**
@@ -281,11 +347,70 @@ final class DailySummary {
 
     /** The high for the sign 1, and the low for -1. */
     Value extreme(int sign) {
-      Value best = Value.NONE;
-      for (int source : nearest(sign)) {
+      List<Integer> reporting = nearest(sign);
+      Value finer = finerExtreme(reporting, sign);
+      for (int source : reporting) {
         Value whole = ofDate(source, sign);
         if (whole.isKnown()) {
-          return whole;
+          Evidence evidence = weighDate(source, whole, finer);
+          if (evidence != Evidence.YIELDS) {
+            return timed(source, whole, finer);
+          }
+        } else if (sources.get(source).isDaily()) {
+          Value crossing = ofReports(source, sign, finer.number);
+          if (Evidence.of(false, rulesOutOtherHours(finer), false) == Evidence.STANDS_IN) {
+            finer = crossing.with(finer, sign);
+          }
+        }
+      }
+      return finer.isKnown() ? finer : Value.NONE;
+    }
+
+    /** Weighs the extreme of a whole day against that of the finer values. */
+    private Evidence weighDate(int source, Value whole, Value finer) {
+      DayTally tally = Objects.requireNonNull(dated[source]);
+      boolean isElsewhere =
+          tally.occurred != ExtremeTimes.NONE
+              && !part.contains(Math.min(tally.occurred, tally.last - 1));
+      return Evidence.of(
+          !isCut() && !tally.isOfOtherHours && !isElsewhere,
+          rulesOutOtherHours(finer) || (isCut() && isElsewhere),
+          bad.explain(sources.get(source), tally.last, whole.number, tally.occurred, finer.number));
+    }
+
+    /**
+     * Whether finer values leave no room for an extreme of other hours. Where the request chooses
+     * the day's bounds, any do. Otherwise they must be at least hourly.
+     */
+    private boolean rulesOutOtherHours(Value finer) {
+      if (!finer.isKnown() || isCut() || choosesDays) {
+        return finer.isKnown();
+      }
+      return Arrays.stream(timed)
+          .anyMatch(
+              one -> one != null && one.gaps().estimate(2, Micros.DAY, Micros.DAY) <= Micros.HOUR);
+    }
+
+    /** The extreme of a whole day at its reported time, else at that of the finer values. */
+    private Value timed(int source, Value whole, Value finer) {
+      long reported = Objects.requireNonNull(dated[source]).occurred;
+      long time =
+          reported != ExtremeTimes.NONE
+              ? reported
+              : finer.coverage >= AMPLE ? finer.time : whole.time;
+      return new Value(
+          whole.number,
+          Math.min(time, part.toMicros() - Micros.MINUTE),
+          whole.coverage,
+          whole.sources);
+    }
+
+    /** The extreme of all values over less than a day. */
+    private Value finerExtreme(List<Integer> reporting, int sign) {
+      Value best = Value.NONE;
+      for (int source : reporting) {
+        if (sources.get(source).isDaily()) {
+          continue;
         }
         Value parts = ofTimes(source, sign);
         DayTally tally = timed[source];
@@ -294,7 +419,7 @@ final class DailySummary {
             && tally.count * sources.get(source).interval >= Micros.length(range)) {
           return parts;
         }
-        best = best.with(parts, sign).with(ofReports(source, sign), sign);
+        best = best.with(parts, sign).with(ofReports(source, sign, Double.NaN), sign);
       }
       for (int source : nearest(0)) {
         Value sampled = ofTimes(source, sign);
@@ -311,11 +436,17 @@ final class DailySummary {
 
     Value mean() {
       Value best = Value.NONE;
+      Value ofOtherHours = Value.NONE;
       for (int source : nearest(0)) {
         Value one = ofDate(source, 0).with(ofTimes(source, 0), 0);
-        best = best.coverage < Math.min(AMPLE, one.coverage) ? one : best;
+        DayTally whole = dated[source];
+        if (whole != null && sources.get(source).isDaily() && (isCut() || whole.isOfOtherHours)) {
+          ofOtherHours = one;
+        } else {
+          best = best.coverage < Math.min(AMPLE, one.coverage) ? one : best;
+        }
       }
-      return best;
+      return ofOtherHours.isKnown() && !rulesOutOtherHours(best) ? ofOtherHours : best;
     }
 
     /**
@@ -353,7 +484,7 @@ final class DailySummary {
         Source source = sources.get(i);
         if (source.sign == sign
             && (found.isEmpty() || sources.get(found.get(0)).distance == source.distance)
-            && (timed[i] != null || dated[i] != null || ofReports(i, sign).isKnown())) {
+            && (timed[i] != null || dated[i] != null || ofReports(i, sign, Double.NaN).isKnown())) {
           found.add(i);
         }
       }
@@ -389,8 +520,20 @@ final class DailySummary {
 
     private Value ofDate(int source, int sign) {
       DayTally tally = dated[source];
-      return tally != null && (sources.get(source).isDaily() || isTable(source))
-          ? new Value(tally.value(sign), tally.time(sign), 1, 1L << source)
+      if (tally == null || !(sources.get(source).isDaily() || isTable(source))) {
+        return Value.NONE;
+      }
+      if (!isCut()) {
+        return new Value(tally.value(sign), tally.time(sign), 1, 1L << source);
+      }
+      // The value may be that of the hours outside the range, so it covers less than the part.
+      long instant =
+          tally.occurred != ExtremeTimes.NONE
+              ? tally.occurred
+              : Micros.anchor(range.fromMicros(), range.toMicros());
+      return part.contains(instant)
+          ? new Value(
+              tally.value(sign), tally.time(sign), Digits.share(share() * share()), 1L << source)
           : Value.NONE;
     }
 
@@ -453,7 +596,10 @@ final class DailySummary {
       return new Value(tally.value(sign), tally.time(sign), Digits.share(coverage), 1L << source);
     }
 
-    private Value ofReports(int source, int sign) {
+    /**
+     * @param good the extreme of the finer values; NaN if it is not known
+     */
+    private Value ofReports(int source, int sign, double good) {
       if (!sources.get(source).isLongExtreme()) {
         return Value.NONE;
       }
@@ -462,7 +608,7 @@ final class DailySummary {
       long end = Long.MIN_VALUE;
       for (LocalDay day : window) {
         for (Report report : day.reports) {
-          if (report.source == source && range.contains(occurrence(report, sign))) {
+          if (report.source == source && counts(report, sign, good)) {
             if (sources.get(source).isDaily() && best.isKnown()) {
               // Of running extremes of 24 hours, the one that overlaps the day most counts.
               // A minimum that ends after midnight includes the cold hours of the next night.
@@ -476,8 +622,14 @@ final class DailySummary {
             end = report.end;
             boolean isWhole =
                 sources.get(source).isDaily() || usualTime(report, sign) > report.start;
-            double coverage = isWhole ? 1 : Digits.share((double) covered / Micros.length(range));
-            long time = Math.min(report.end, range.toMicros() - Micros.MINUTE);
+            double coverage =
+                isWhole
+                    ? wholeCoverage(report)
+                    : Digits.share((double) covered / Micros.length(range));
+            long time =
+                Math.min(
+                    report.occurred == ExtremeTimes.NONE ? report.end : report.occurred,
+                    part.toMicros() - Micros.MINUTE);
             best = best.with(new Value(report.number, time, coverage, 1L << source), sign);
           }
         }
@@ -485,8 +637,32 @@ final class DailySummary {
       return best;
     }
 
+    private boolean counts(Report report, int sign, double good) {
+      Source source = sources.get(report.source);
+      boolean isPlaced = source.isDaily() || report.occurred != ExtremeTimes.NONE;
+      return part.contains(occurrence(report, sign))
+          && (isPlaced
+              || !isCut()
+              || Evidence.liesWithin(report.start, report.end, periods.range()))
+          && !(source.isDaily()
+              && !Double.isNaN(good)
+              && bad.explain(source, report.end, report.number, report.occurred, good));
+    }
+
+    /** A report stands for a whole day of the calendar, but only for its own hours of another. */
+    private double wholeCoverage(Report report) {
+      long shared = Micros.length(part.intersect(new TimeRange(report.start, report.end)));
+      return isCut() || (choosesDays && sources.get(report.source).isDaily())
+          ? Digits.share(share() * (double) shared / Micros.length(range))
+          : 1;
+    }
+
     /** A time in the day to which a report belongs; in none if that is unknown. */
     private long occurrence(Report report, int sign) {
+      if (report.occurred != ExtremeTimes.NONE
+          && (choosesDays || !sources.get(report.source).isDaily())) {
+        return Math.min(report.occurred, report.end - 1);
+      }
       boolean isDaily = sources.get(report.source).isDaily();
       long usual = usualTime(report, sign);
       long middle = Micros.anchor(report.start, report.end);

@@ -19,12 +19,12 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.storage.scan.DayBlock;
-import org.mesohub.storage.scan.DaySummaries.Skipped;
 import org.mesohub.storage.scan.VariableNames;
 import org.mesohub.storage.scan.derived.Derivation;
 import org.mesohub.storage.scan.derived.HeldValues;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Subject;
+import org.mesohub.weather.statistics.days.DayTable;
 import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
 
@@ -34,9 +34,6 @@ final class DayInput implements StorableInput {
 
   /** The element of the summary. */
   final Subject daily;
-
-  /** The series whose rows get only their degree days from the summary; null for its own rows. */
-  final @Nullable ValueInput plain;
 
   /** That of the summary. */
   final String unit;
@@ -53,7 +50,12 @@ final class DayInput implements StorableInput {
   /** By source, its series' name. */
   final List<String> sourceNames;
 
-  boolean isRecording;
+  final ExtremeTimes extremeTimes;
+  final RemovedCells removed;
+
+  /** The days that one of its series has just finished. */
+  final DayTable finished = new DayTable();
+
   private final String name;
   private final LoneExtremes lone;
 
@@ -65,17 +67,12 @@ final class DayInput implements StorableInput {
   /**
    * @param sensor has its level and number; without a level it includes the heights of a screen
    */
-  DayInput(
-      StatisticsRequest request,
-      Subject daily,
-      Column sensor,
-      LoneExtremes lone,
-      @Nullable ValueInput plain) {
+  DayInput(StatisticsRequest request, Subject daily, Column sensor, LoneExtremes lone) {
     this.request = request;
     this.daily = daily;
-    this.plain = plain;
+
     this.lone = lone;
-    this.name = plain == null ? daily.name() + suffix(sensor) : plain.name();
+    this.name = daily.name() + suffix(sensor);
     this.unit = VariableDictionary.variable(daily.variable()).orElseThrow().unit();
     this.dates = new TableDates(lone.columns);
     this.maxima =
@@ -89,9 +86,13 @@ final class DayInput implements StorableInput {
             .sorted(
                 Comparator.comparingDouble((QuantityCells one) -> source(one.column()).distance())
                     .thenComparingInt(one -> -one.column().intervalSeconds()))
+            .limit(SummaryDays.SOURCES_MAX)
             .toList();
     this.sourceNames = cells.stream().map(one -> VariableNames.of(one.column())).toList();
     this.sources = cells.stream().map(one -> source(one.column())).toList();
+    this.extremeTimes =
+        new ExtremeTimes(lone.header, cells.stream().map(QuantityCells::column).toList());
+    this.removed = new RemovedCells(lone.header);
   }
 
   /** One for the usual sensor, then one for each stated level and further sensor. */
@@ -99,7 +100,7 @@ final class DayInput implements StorableInput {
     var sensors = new TreeMap<>(Map.of("", Column.decimal(daily.variable(), 0, "")));
     lone.columns.stream().filter(daily::matches).forEach(one -> sensors.put(suffix(one), one));
     return sensors.values().stream()
-        .<SeriesInput>map(one -> new DayInput(request, daily, one, lone, null))
+        .<SeriesInput>map(one -> new DayInput(request, daily, one, lone))
         .toList();
   }
 
@@ -141,7 +142,7 @@ final class DayInput implements StorableInput {
 
   @Override
   public Subject subject() {
-    return plain == null ? daily : plain.subject();
+    return daily;
   }
 
   @Override
@@ -151,7 +152,7 @@ final class DayInput implements StorableInput {
 
   @Override
   public List<String> identity() {
-    return plain == null ? List.of(name) : plain.identity();
+    return List.of(name);
   }
 
   @Override
@@ -163,9 +164,8 @@ final class DayInput implements StorableInput {
     int position = lone.columns.indexOf(Derivation.MARKS);
     marks = position < 0 ? null : (ColumnVector.Texts) batch.columns().get(position);
     held = lone.columns.contains(HeldValues.COLUMN) ? stored : null;
-    if (plain != null) {
-      plain.read(stored);
-    }
+    extremeTimes.read(stored);
+    removed.read(stored);
   }
 
   /** Whether a source's values hold at the station of a row of the current batch. */
@@ -178,36 +178,46 @@ final class DayInput implements StorableInput {
     return HeldValues.endMicros(Objects.requireNonNull(held), row);
   }
 
+  /** The position of the source whose values a stored column has; -1 for none. */
+  int sourceOf(Column stored) {
+    return Stream.concat(Stream.of(daily.meaning(stored)), lone.target(stored).stream())
+        .filter(column -> daily.matches(column) && Units.convertible(column.unit(), unit))
+        .mapToInt(column -> sourceNames.indexOf(VariableNames.of(column)))
+        .max()
+        .orElse(-1);
+  }
+
   @Override
   public boolean readsExtreme(Column column) {
-    return (plain != null && plain.readsExtreme(column))
-        || Stream.concat(Stream.of(daily.meaning(column)), lone.target(column).stream())
-            .filter(daily::matches)
-            .map(VariableNames::of)
-            .anyMatch(sourceNames::contains);
+    return sourceOf(column) >= 0;
+  }
+
+  /** A bit for each source that reports extremes. */
+  long reportingSources() {
+    return IntStream.range(0, sources.size())
+        .filter(source -> sources.get(source).sign() != 0)
+        .mapToLong(source -> 1L << source)
+        .sum();
+  }
+
+  private boolean hasValues(int from, int to) {
+    return cells.stream().anyMatch(one -> one.unitOfFirst(from, to) != null);
   }
 
   @Override
   public @Nullable Series open(int from, int to, Supplier<Periods> periods, PeriodStore store) {
-    boolean hasValues =
-        cells.stream().anyMatch(one -> one.unitOfFirst(from, to) != null)
-            || (plain != null && plain.open(from, to, periods, store) != null);
-    return hasValues ? new DaySeries(this, periods.get(), store) : null;
+    return hasValues(from, to) ? new DaySeries(this, periods.get(), store) : null;
   }
 
   @Override
   public boolean isStorable() {
-    return plain == null && !lone.lacksMean && cells.size() <= DayRecords.SOURCES_MAX;
+    return !lone.lacksMean;
   }
 
   @Override
-  public void startRecording() {
-    isRecording = true;
-  }
-
-  @Override
-  public @Nullable DayBlock block(Series series) {
-    return ((DaySeries) series).block();
+  public @Nullable Series record(
+      int from, int to, Supplier<Periods> periods, TimeRange period, PeriodStore store) {
+    return hasValues(from, to) ? new RecordedSummary(this, periods.get()) : null;
   }
 
   @Override
@@ -217,9 +227,9 @@ final class DayInput implements StorableInput {
 
   @Override
   public Series skip(
-      @Nullable Series series, DayBlock block, Skipped rows, Periods periods, PeriodStore store) {
+      @Nullable Series series, DayBlock block, TimeRange days, Periods periods, PeriodStore store) {
     DaySeries own = series == null ? new DaySeries(this, periods, store) : (DaySeries) series;
-    own.skip(block, rows.days());
+    own.skip(block, days);
     return own;
   }
 }

@@ -1,132 +1,165 @@
 package org.mesohub.weather.statistics.series;
 
 import java.util.Arrays;
+import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
+import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.weather.statistics.DegreeDays;
 import org.mesohub.weather.statistics.Measure;
 import org.mesohub.weather.statistics.Statistic;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Threshold;
-import org.mesohub.weather.statistics.series.DailySummary.Value;
+import org.mesohub.weather.statistics.days.DayColumn;
+import org.mesohub.weather.statistics.days.DayTable;
 import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
 
 /** The statistics of periods of daily summaries. An incomplete day counts only for extremes. */
 final class DayStatistics {
-  /** Positions of a day's numbers; each is followed by its coverage. */
-  private static final int LOW = 0;
+  /** The columns of one element of the days. */
+  private record Element(DayColumn number, DayColumn time, DayColumn coverage) {}
 
-  private static final int HIGH = 2;
-  private static final int MEAN = 4;
+  private static final Element MEAN =
+      new Element(DayColumn.MEAN, DayColumn.MEAN_TIME, DayColumn.MEAN_COVERAGE);
+
+  /** The mean of some days' values. */
+  private static final class Terms {
+    double sum;
+    int count;
+
+    void add(double term) {
+      if (!Double.isNaN(term)) {
+        sum += term;
+        count++;
+      }
+    }
+
+    double total() {
+      return count == 0 ? Double.NaN : sum;
+    }
+  }
 
   private final DayInput input;
   private final Periods periods;
-  private final Units.Conversion conversion;
+  private final String unit;
+  private final Supplier<DayLog.@Nullable Part> parts;
   private final double heatingBase;
   private final double growingBase;
   private final double cap;
-
   private final Statistic[] statistics;
   private final boolean hasDegreeDays;
-  private final boolean hasRuns;
-  private final LongestRun run = new LongestRun();
+  private final boolean needsTimes;
+  private final @Nullable LongestRun run;
+  private final Element lows;
+  private final Element highs;
 
   /** Whether the low, or the high, of an incomplete day counts. */
   private final boolean isLow;
 
   private final boolean isHigh;
-  private @Nullable Summary ahead;
 
-  /** The time by which that day belongs to a period. */
-  private long middle;
+  /** The coverage from which a day is complete, as the table has it. */
+  private final long needed;
 
-  DayStatistics(DayInput input, Periods periods, String unit) {
+  /** The part with the next day, and that day's row; null after the last day. */
+  private DayLog.@Nullable Part part;
+
+  private int row;
+  private Units.Conversion conversion;
+
+  DayStatistics(
+      DayInput input, Periods periods, String unit, Supplier<DayLog.@Nullable Part> parts) {
+    StatisticsRequest request = input.request;
+    boolean hasBoth = input.daily.hasBothExtremes();
     this.input = input;
     this.periods = periods;
-    this.statistics = input.request.computed().toArray(Statistic[]::new);
-    this.hasDegreeDays = input.request.has(Measure::isDegreeDays);
-    this.hasRuns = input.request.has(Measure::isRun);
-    this.isLow = input.daily.hasBothExtremes() || input.daily.element().equals("min");
-    this.isHigh = input.daily.hasBothExtremes() || input.daily.element().equals("max");
-    this.conversion =
-        Units.conversion(input.unit, Units.convertible(input.unit, unit) ? unit : input.unit);
-    this.heatingBase = input.request.base(Measure.HDD, unit).in(unit, DegreeDays.BASE_MAX);
-    this.growingBase = input.request.base(Measure.GDD, unit).in(unit, DegreeDays.BASE_MAX);
-    Threshold limit = input.request.cap();
+    this.unit = Units.convertible(input.unit, unit) ? unit : input.unit;
+    this.parts = parts;
+    this.statistics = request.computed().toArray(Statistic[]::new);
+    this.hasDegreeDays = request.has(Measure::isDegreeDays);
+    this.needsTimes = request.computes(Measure::isTime);
+    this.run = request.has(Measure::isRun) ? new LongestRun() : null;
+    this.lows =
+        hasBoth ? new Element(DayColumn.LOW, DayColumn.LOW_TIME, DayColumn.LOW_COVERAGE) : MEAN;
+    this.highs =
+        hasBoth ? new Element(DayColumn.HIGH, DayColumn.HIGH_TIME, DayColumn.HIGH_COVERAGE) : MEAN;
+    this.isLow = hasBoth || input.daily.element().equals("min");
+    this.isHigh = hasBoth || input.daily.element().equals("max");
+    this.needed = (long) Math.ceil(request.dayCoverage() * SummaryDays.WHOLE - 1e-6);
+    this.conversion = Units.conversion(this.unit, this.unit);
+    this.heatingBase = request.base(Measure.HDD, unit).in(unit, DegreeDays.BASE_MAX);
+    this.growingBase = request.base(Measure.GDD, unit).in(unit, DegreeDays.BASE_MAX);
+    Threshold limit = request.cap();
     this.cap = limit == null ? Double.NaN : limit.in(unit);
     StatisticsRequest.refuse(
         cap <= growingBase,
         "cap: must be above the base; write both with a unit, as in 50F and 86F");
+    nextPart();
   }
 
-  /** A day as it is logged. Its first time is that of the low, and its last that of the high. */
-  static Summary record(TimeRange day, boolean isDerived, Value low, Value high, Value mean) {
-    long any = mean.with(low, 0).with(high, 0).time();
-    return new Summary(
-        day,
-        low.isKnown() ? low.time() : any,
-        high.isKnown() ? high.time() : any,
-        isDerived,
-        new long[] {low.sources() | high.sources() | mean.sources()},
-        new double[] {
-          low.number(),
-          low.coverage(),
-          high.number(),
-          high.coverage(),
-          mean.number(),
-          mean.coverage()
-        });
-  }
-
-  /**
-   * @param plain results that lack only their degree days; null for those of the summary itself
-   */
-  Supplier<@Nullable PeriodResult> of(
-      Supplier<@Nullable Summary> days, @Nullable Supplier<@Nullable PeriodResult> plain) {
-    advance(days);
-    return () -> {
-      if (plain == null) {
-        return ahead == null ? null : read(days, middle).result();
-      }
-      PeriodResult next = plain.get();
-      return next == null ? null : read(days, next.period().fromMicros()).addedTo(next);
-    };
-  }
-
-  private void advance(Supplier<@Nullable Summary> days) {
-    while ((ahead = days.get()) != null) {
-      middle = Micros.anchor(ahead.period().fromMicros(), ahead.period().toMicros());
-      if (isRequested(ahead.period())) {
-        return;
-      }
+  private void nextPart() {
+    do {
+      part = parts.get();
+    } while (part != null && part.from() >= part.to());
+    if (part != null) {
+      row = part.from();
+      conversion = Units.conversion(part.unit(), unit);
     }
   }
 
-  /** A day that the range cuts has its own row, but is in a longer period only with its middle. */
-  private boolean isRequested(TimeRange day) {
-    return periods.range().contains(middle)
-        || (!periods.range().intersect(day).isEmpty() && periods.at(middle).equals(day));
+  /** The result of the next period with days; null after the last. */
+  @Nullable PeriodResult next() {
+    Totals totals = nextTotals();
+    return totals == null ? null : totals.result();
   }
 
-  private Totals read(Supplier<@Nullable Summary> days, long time) {
-    var totals = new Totals(periods.at(time));
-    for (; ahead != null && middle < totals.period.toMicros(); advance(days)) {
-      if (totals.period.contains(middle)) {
-        totals.add(ahead);
+  /** As {@link #next}, of the periods in which some day has a reported extreme. */
+  @Nullable PeriodResult nextReported() {
+    long reporting = input.reportingSources();
+    Totals totals;
+    do {
+      totals = nextTotals();
+    } while (totals != null && (totals.sources & reporting) == 0);
+    return totals == null ? null : totals.result();
+  }
+
+  /** Gives its degree days to the next result of another series. */
+  PeriodResult withDegreeDays(PeriodResult plain) {
+    return read(periods.at(plain.period().fromMicros())).addedTo(plain);
+  }
+
+  private @Nullable Totals nextTotals() {
+    return part == null ? null : read(periods.at(part.table().get(DayColumn.INSTANT)[row]));
+  }
+
+  /** Adds up the days of a period, and passes over earlier ones. */
+  private Totals read(TimeRange period) {
+    var totals = new Totals(period);
+    for (DayLog.Part days = part; days != null; days = part) {
+      long[] instants = days.table().get(DayColumn.INSTANT);
+      int from = RunBounds.after(instants, row, days.to(), period.fromMicros() - 1);
+      row = RunBounds.after(instants, from, days.to(), period.toMicros() - 1);
+      totals.add(days, from, row);
+      if (row < days.to()) {
+        break;
       }
+      nextPart();
     }
     return totals;
   }
 
   private final class Totals {
     private final TimeRange period;
-
-    private final double[] sums = new double[statistics.length];
-    private final int[] counts = new int[statistics.length];
-
+    private final Terms means = new Terms();
+    private final Terms minima = new Terms();
+    private final Terms maxima = new Terms();
+    private final Terms heating = new Terms();
+    private final Terms cooling = new Terms();
+    private final Terms growing = new Terms();
+    private int days;
     private double low = Double.NaN;
     private double high = Double.NaN;
     private long lowTime;
@@ -138,74 +171,97 @@ final class DayStatistics {
     private long sources;
     private double covered;
     private long daysMicros;
-    private boolean isIncomplete;
-    private boolean isDerived;
+
+    /** Whether some day lacks an extreme, or its mean. */
+    private boolean lacksExtreme;
+
+    private boolean lacksMean;
 
     Totals(TimeRange period) {
       this.period = period;
-      if (hasRuns) {
+      if (run != null) {
         run.clear();
       }
     }
 
-    void add(Summary day) {
-      double[] own = day.values();
-      double lowest = conversion.apply(own[LOW]);
-      double highest = conversion.apply(own[HIGH]);
-      double least = complete(own, LOW);
-      double greatest = complete(own, HIGH);
-      double mean = complete(own, MEAN);
-      double min = isLow ? lowest : least;
-      double max = isHigh ? highest : greatest;
+    void add(DayLog.Part of, int from, int to) {
+      DayTable table = of.table();
+      long[] instants = table.get(DayColumn.INSTANT);
+      long[] starts = table.get(DayColumn.FIRST);
+      long[] ends = table.get(DayColumn.LAST);
+      long[] lowCells = table.get(lows.number);
+      long[] highCells = table.get(highs.number);
+      long[] meanCells = table.get(MEAN.number);
+      long[] lowCoverages = table.get(lows.coverage);
+      long[] highCoverages = table.get(highs.coverage);
+      long[] meanCoverages = table.get(MEAN.coverage);
+      long[] used = table.get(DayColumn.SOURCES);
+      boolean hasBoth = input.daily.hasBothExtremes();
+      long own = 0;
+      for (int day = from; day < to; day++) {
+        double middle = conversion.apply(DayTable.number(meanCells[day]));
+        double lowest = hasBoth ? conversion.apply(DayTable.number(lowCells[day])) : middle;
+        double highest = hasBoth ? conversion.apply(DayTable.number(highCells[day])) : middle;
+        double least = lowCoverages[day] >= needed ? lowest : Double.NaN;
+        double greatest = highCoverages[day] >= needed ? highest : Double.NaN;
+        double mean = meanCoverages[day] >= needed ? middle : Double.NaN;
+        addExtremes(table, day, isLow ? lowest : least, isHigh ? highest : greatest);
+        means.add(mean);
+        minima.add(least);
+        maxima.add(greatest);
+        if (hasDegreeDays) {
+          heating.add(DegreeDays.below(heatingBase, mean));
+          cooling.add(DegreeDays.above(heatingBase, Double.NaN, least, mean, greatest));
+          growing.add(DegreeDays.above(growingBase, cap, lowest, mean, highest));
+        }
+        long length = ends[day] - starts[day];
+        long ofMean = Double.isNaN(mean) ? 0 : 2 * meanCoverages[day];
+        covered +=
+            (double) length
+                * (double) (hasDegreeDays ? ofMean : lowCoverages[day] + highCoverages[day]);
+        daysMicros += length;
+        own |= used[day];
+        start = Math.min(start, instants[day] + starts[day]);
+        end = instants[day] + ends[day];
+        lacksMean |= Double.isNaN(mean);
+        if (Double.isNaN(least + greatest)) {
+          lacksExtreme |=
+              Double.isNaN(lowest + highest)
+                  || !coversPart(end - length, Math.min(lowCoverages[day], highCoverages[day]));
+        }
+        if (run != null) {
+          run.addAmount(end - length, end);
+        }
+      }
+      days += to - from;
+      sources |= of.requested(own);
+    }
+
+    /** Whether a coverage is complete for the requested part of a day, and only extremes count. */
+    private boolean coversPart(long dayStart, long coverage) {
+      TimeRange day = periods.day(dayStart);
+      double share = (double) Micros.length(day.intersect(periods.range())) / Micros.length(day);
+      return share < 1
+          && coverage >= needed * share
+          && !input.request.has(one -> one == Measure.MEAN || one.isDaily());
+    }
+
+    private void addExtremes(DayTable table, int day, double min, double max) {
+      long atLow = needsTimes ? table.get(DayColumn.INSTANT)[day] + table.get(lows.time)[day] : 0;
+      long atHigh = needsTimes ? table.get(DayColumn.INSTANT)[day] + table.get(highs.time)[day] : 0;
       if (Double.isNaN(low) || min < low) {
         low = min;
-        lowTime = day.first();
+        lowTime = atLow;
       }
       if (Double.isNaN(high) || max > high) {
         high = max;
-        highTime = day.last();
+        highTime = atHigh;
       }
-      for (int i = 0; i < sums.length; i++) {
-        double term =
-            switch (statistics[i].measure()) {
-              case MEAN -> mean;
-              case MEAN_MIN -> least;
-              case MEAN_MAX -> greatest;
-              case HDD -> DegreeDays.below(heatingBase, mean);
-              case CDD -> DegreeDays.above(heatingBase, Double.NaN, least, mean, greatest);
-              case GDD -> DegreeDays.above(growingBase, cap, lowest, mean, highest);
-              case COUNT, DAYS -> 1;
-              default -> Double.NaN;
-            };
-        if (!Double.isNaN(term)) {
-          sums[i] += term;
-          counts[i]++;
-        }
-      }
-
-      double ofMean = Double.isNaN(mean) ? 0 : own[MEAN + 1];
-      covered +=
-          (double) Micros.length(day.period())
-              * (hasDegreeDays ? ofMean : (own[LOW + 1] + own[HIGH + 1]) / 2);
-      isIncomplete |= Double.isNaN(input.plain == null ? least + greatest : mean);
-      daysMicros += Micros.length(day.period());
-      isDerived |= day.derived();
-      sources |= day.timing()[0];
-      first = Math.min(first, Math.min(day.first(), day.last()));
-      last = Math.max(day.first(), day.last());
-      start = Math.min(start, day.period().fromMicros());
-      end = day.period().toMicros();
-      if (hasRuns) {
-        run.addAmount(day.period().fromMicros(), day.period().toMicros());
-      }
+      first = Math.min(first, Math.min(atLow, atHigh));
+      last = Math.max(atLow, atHigh);
     }
 
-    private double complete(double[] day, int at) {
-      return day[at + 1] >= input.request.dayCoverage() ? conversion.apply(day[at]) : Double.NaN;
-    }
-
-    private double value(int i) {
-      Statistic statistic = statistics[i];
+    private double value(Statistic statistic) {
       if (hasDegreeDays && statistic.isParameter()) {
         double base = statistic.measure() == Measure.GDD ? growingBase : heatingBase;
         return statistic.name().endsWith(Statistic.CAP) ? cap : base;
@@ -217,10 +273,16 @@ final class DayStatistics {
         case MAX_TIME -> Double.isNaN(high) ? Double.NaN : (double) highTime;
         case FIRST_TIME -> (double) first;
         case LAST_TIME -> (double) last;
-        case RUN_START -> (double) run.start();
-        case RUN_END -> (double) run.end();
-        case MEAN, MEAN_MIN, MEAN_MAX -> sums[i] / counts[i];
-        default -> counts[i] == 0 ? Double.NaN : sums[i];
+        case RUN_START -> (double) Objects.requireNonNull(run).start();
+        case RUN_END -> (double) Objects.requireNonNull(run).end();
+        case MEAN -> means.sum / means.count;
+        case MEAN_MIN -> minima.sum / minima.count;
+        case MEAN_MAX -> maxima.sum / maxima.count;
+        case HDD -> heating.total();
+        case CDD -> cooling.total();
+        case GDD -> growing.total();
+        case COUNT, DAYS -> days;
+        default -> Double.NaN;
       };
     }
 
@@ -228,34 +290,43 @@ final class DayStatistics {
       return covered > 0 && daysMicros + Micros.DAY / 2 < periods.elapsed(closed, end, 0);
     }
 
+    private double coverage(TimeRange closed) {
+      return Digits.share(covered / (2 * SummaryDays.WHOLE) / periods.elapsed(closed, end, 0));
+    }
+
     PeriodResult result() {
-      var values = new double[sums.length];
+      var values = new double[statistics.length];
       for (int i = 0; i < values.length; i++) {
-        values[i] = Digits.round(value(i));
+        values[i] = Digits.round(value(statistics[i]));
       }
       TimeRange closed = periods.closed(period, start, end);
-      isIncomplete |= hasDegreeDays && lacksDays(closed);
-      String basis = input.names(sources);
+      String names = input.names(sources);
+      String basis = (sources & SummaryDays.DERIVED) == 0 ? names : names + " derived";
       return new PeriodResult(
           closed,
           values,
-          Digits.share(covered / periods.elapsed(closed, end, 0)),
-          marked(isDerived ? basis + " derived" : basis));
+          coverage(closed),
+          marked(basis, lacksExtreme || (hasDegreeDays && lacksDays(closed))));
     }
 
     PeriodResult addedTo(PeriodResult plain) {
-      isIncomplete |= lacksDays(plain.period());
+      boolean isIncomplete = lacksMean || lacksDays(plain.period());
       double[] values = plain.values();
       Arrays.setAll(
-          values, i -> statistics[i].measure().isDegreeDays() ? Digits.round(value(i)) : values[i]);
+          values,
+          i ->
+              statistics[i].measure().isDegreeDays()
+                  ? Digits.round(value(statistics[i]))
+                  : values[i]);
       double coverage =
           isIncomplete && covered > 0
-              ? Math.min(plain.coverage(), result().coverage())
+              ? Math.min(plain.coverage(), coverage(periods.closed(period, start, end)))
               : plain.coverage();
-      return new PeriodResult(plain.period(), values, coverage, marked(plain.basis()));
+      return new PeriodResult(
+          plain.period(), values, coverage, marked(plain.basis(), isIncomplete));
     }
 
-    private String marked(String basis) {
+    private String marked(String basis, boolean isIncomplete) {
       if (!isIncomplete && (sources & DailySummary.SPARSE) == 0) {
         return basis;
       }

@@ -20,6 +20,12 @@ final class DayTally {
   /** Whether some value is not at the time of a daily table's row. */
   boolean hasClockTimes;
 
+  /** Of the value of a whole day: whether its interval is another one than the day's. */
+  boolean isOfOtherHours;
+
+  /** Of the extreme of a whole day: its reported time. */
+  long occurred = ExtremeTimes.NONE;
+
   /** Null unless its values hold. */
   @Nullable HeldMean held;
 
@@ -45,6 +51,13 @@ final class DayTally {
   }
 
   void add(long time, double value) {
+    add(time, value, time);
+  }
+
+  /**
+   * @param occurred the time of the value as an extreme
+   */
+  void add(long time, double value, long occurred) {
     if (count++ == 0) {
       first = time;
     } else {
@@ -56,14 +69,14 @@ final class DayTally {
     }
     last = time;
     weights.weigh(time, value);
-    addPeak(0, time, -value);
-    addPeak(1, time, value);
+    addPeak(0, time, occurred, -value);
+    addPeak(1, time, occurred, value);
   }
 
-  private void addPeak(int side, long time, double signed) {
+  private void addPeak(int side, long time, long occurred, double signed) {
     if (signed > peaks[side]) {
       peaks[side] = signed;
-      peakTimes[side] = time;
+      peakTimes[side] = occurred;
     }
     if (peaks.length > 2) {
       int at = hour(time) + side;
@@ -121,10 +134,7 @@ final class DayTally {
     var all = new Gaps();
     DayTally before = null;
     for (DayTally day : days) {
-      long[] pairs = day.pairs();
-      for (int at = 0; at < pairs.length; at += 2) {
-        all.add(pairs[at], pairs[at + 1]);
-      }
+      all.addAll(day.pairs(), 0, day.pairs().length);
       if (before != null) {
         all.add(day.first - before.last, 1);
       }

@@ -31,12 +31,16 @@ final class LoneExtremes {
   /** What the header means to the subject, followed by the columns to which values are moved. */
   final List<Column> columns;
 
+  /** The columns as they are stored. */
+  final List<Column> header;
+
   /** Whether a column stays only because the header lacks its mean. */
   boolean lacksMean;
 
   private final Map<Column, Move> moves = new LinkedHashMap<>();
 
   LoneExtremes(List<Column> header, Subject subject) {
+    this.header = header;
     List<Column> meant = header.stream().map(subject::meaning).toList();
     for (int position = 0; position < header.size(); position++) {
       Column own = header.get(position);

@@ -5,6 +5,8 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -66,7 +68,20 @@ public final class PeriodStore {
     private Extent spilled = Extent.NONE;
 
     void append(Summary summary) {
-      int needed = SummaryDeltas.bytesMax(summary);
+      ByteBuffer out = reserve(SummaryDeltas.bytesMax(summary));
+      bytes -= writer.bytes();
+      writer.write(summary, out);
+      bytes += writer.bytes();
+      spillIfFull();
+    }
+
+    /** Appends an entry of at most some bytes, to a log that has no summaries. */
+    void append(int bytesMax, Consumer<ByteBuffer> entry) {
+      entry.accept(reserve(bytesMax));
+      spillIfFull();
+    }
+
+    private ByteBuffer reserve(int needed) {
       ByteBuffer out = buffer;
       if (out == null) {
         out =
@@ -79,9 +94,10 @@ public final class PeriodStore {
         bytes += more;
       }
       buffer = out;
-      bytes -= writer.bytes();
-      writer.write(summary, out);
-      bytes += writer.bytes();
+      return out;
+    }
+
+    private void spillIfFull() {
       if (bytes > workspace.bufferBytes()) {
         spill();
       }
@@ -97,6 +113,15 @@ public final class PeriodStore {
 
     /** Supplies the periods in order, then null. Once, after the last {@link #append}. */
     Supplier<@Nullable Summary> read() {
+      return read(() -> new SummaryDeltas()::read);
+    }
+
+    /**
+     * As {@link #read()}, for any entries.
+     *
+     * @param readers gives the reader of each buffer
+     */
+    <T> Supplier<@Nullable T> read(Supplier<Function<ByteBuffer, T>> readers) {
       var parts = new ArrayDeque<Supplier<ByteBuffer>>();
       ByteBuffer tail = release();
       if (tail != null) {
@@ -108,17 +133,17 @@ public final class PeriodStore {
         ByteBuffer link = ByteBuffer.wrap(workspace.read(extent.offset, LINK_BYTES));
         next = new Extent(link.getLong(), link.getInt());
       }
-      return new Supplier<@Nullable Summary>() {
+      return new Supplier<@Nullable T>() {
         private ByteBuffer in = ByteBuffer.allocate(0);
-        private SummaryDeltas reader = new SummaryDeltas();
+        private Function<ByteBuffer, T> reader = readers.get();
 
         @Override
-        public @Nullable Summary get() {
+        public @Nullable T get() {
           if (!in.hasRemaining() && !parts.isEmpty()) {
             in = parts.pop().get().position(LINK_BYTES);
-            reader = new SummaryDeltas();
+            reader = readers.get();
           }
-          return in.hasRemaining() ? reader.read(in) : null;
+          return in.hasRemaining() ? reader.apply(in) : null;
         }
       };
     }

@@ -9,14 +9,20 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.weather.statistics.Measure;
 import org.mesohub.weather.statistics.StatisticsRequest;
+import org.mesohub.weather.statistics.days.DayColumn;
+import org.mesohub.weather.statistics.days.DayTable;
+import org.mesohub.weather.statistics.days.Evidence;
 import org.mesohub.weather.statistics.precipitation.Amount;
 import org.mesohub.weather.statistics.precipitation.Amounts;
 import org.mesohub.weather.statistics.precipitation.RegularRun;
+import org.mesohub.weather.statistics.precipitation.Reports;
 import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
 
 /** Adds up amounts, which come in time order and do not overlap, by period. */
-final class PeriodTotals {
+final class PeriodTotals implements AmountSink {
+  /** An observer reads a gauge every day, give or take this time. */
+  private static final long READING_DRIFT = 6 * Micros.HOUR;
 
   private final List<Column> kinds;
   private final Periods periods;
@@ -54,6 +60,15 @@ final class PeriodTotals {
   /** The amounts that are too long for the open period, as one; null unless requested. */
   private @Nullable Amount tooLong;
 
+  /** Whether each amount of the open period is that of about one day. */
+  private boolean isReadDaily = true;
+
+  /** The length of the shortest amount in the range; 0 while there is none. */
+  private long shortest;
+
+  /** The first wet step of a counter in the range that is too long for the periods. */
+  private @Nullable Amount leftOver;
+
   /** A finished period. Depths are in millimetres, and NaN stands for unknown. */
   record Total(Summary summary) {
     long count() {
@@ -86,20 +101,61 @@ final class PeriodTotals {
         case COUNT -> (double) count();
         case FIRST_TIME -> (double) summary.first();
         case LAST_TIME -> (double) summary.last();
-        case RUN_START -> (double) summary.timing()[4];
-        case RUN_END -> (double) summary.timing()[5];
+        case RUN_START -> (double) summary.timing()[5];
+        case RUN_END -> (double) summary.timing()[6];
         default -> Double.NaN;
       };
     }
 
-    /** Time outside the period that is in the total counts against it. */
-    double coverage(TimeRange period, Periods periods) {
-      long before = period.fromMicros() - summary.first();
-      long after = summary.last() - period.toMicros();
-      long overhang = (before > Micros.LAG ? before : 0) + (after > Micros.LAG ? after : 0);
+    /**
+     * The period in the days of a gauge that is read once a day. A period of other amounts, or one
+     * that the range cuts within a day, stays as it is.
+     */
+    TimeRange inOwnDays(TimeRange period, Periods periods) {
+      if (summary.timing()[4] == 0 || count() == 0) {
+        return period;
+      }
+      long first = summary.first();
+      long last = summary.last();
+      long before = first - periods.day(Micros.anchor(first, first + Micros.DAY)).fromMicros();
+      long after = last - periods.day(Micros.anchor(last - Micros.DAY, last)).toMicros();
+      TimeRange asked = period.intersect(periods.range());
+      boolean movesStart = periods.beginsDay(asked.fromMicros());
+      boolean movesEnd = periods.beginsDay(asked.toMicros());
+      if (Math.max(Math.abs(before), Math.abs(after)) <= Micros.LAG
+          || (!movesStart && periods.hasStart())
+          || (!movesEnd && periods.hasEnd())) {
+        return period;
+      }
+      return new TimeRange(
+          period.fromMicros() + (movesStart ? before : 0),
+          period.toMicros() + (movesEnd ? after : 0));
+    }
+
+    /**
+     * Time in the total that was not asked for counts against it.
+     *
+     * @param asked the part of the period that was
+     */
+    double coverage(TimeRange period, TimeRange asked, Periods periods) {
+      long before = asked.fromMicros() - summary.first();
+      long after = summary.last() - asked.toMicros();
+      long overhang =
+          overhang(before, asked.fromMicros(), periods)
+              + overhang(after, asked.toMicros(), periods);
       long elapsed = periods.elapsed(period, summary.last(), summary.timing()[3]);
       return Digits.share(
           (double) (summary.timing()[2] - overhang) / (double) (elapsed + overhang));
+    }
+
+    /** Hourly amounts need not end on the hour, and a day may be one of standard time. */
+    private long overhang(long micros, long bound, Periods periods) {
+      boolean fits =
+          micros <= Micros.LAG
+              && (micros <= Evidence.EDGE
+                  || summary.timing()[3] <= Micros.LAG
+                  || periods.beginsDay(bound));
+      return fits ? 0 : micros;
     }
   }
 
@@ -114,8 +170,9 @@ final class PeriodTotals {
     this.kinds = kinds;
   }
 
-  /** Adds a measured amount. Most are dry and like the one before, which takes no other test. */
-  void add(long start, long end, double amount, int kind) {
+  /** Most amounts are dry and like the one before, which takes no other test. */
+  @Override
+  public void add(long start, long end, double amount, int kind) {
     if (amount == 0 && start == last && end - start == lastLength && end <= repeatsUntil) {
       repeat(1, kind);
     } else {
@@ -123,8 +180,9 @@ final class PeriodTotals {
     }
   }
 
-  /** Adds measured amounts: the first of each period alone, and the others at once. */
-  void add(RegularRun amounts, int kind) {
+  /** Adds the first of each period alone, and the others at once. */
+  @Override
+  public void add(RegularRun amounts, int kind) {
     long step = amounts.step();
     double[] depths = amounts.millimetres();
     for (int i = amounts.from(); i < amounts.to(); ) {
@@ -150,56 +208,125 @@ final class PeriodTotals {
     last += amounts * lastLength;
   }
 
-  /** Only a spread amount is divided between periods. */
-  void add(Amount amount) {
+  @Override
+  public void add(Amount amount) {
     if (amount.spread() == null) {
       add(amount.start(), amount.end(), amount.millimetres(), amount.kind());
-      return;
+    } else {
+      long end = periods.range().toMicros();
+      AmountSink.divide(
+          amount, time -> time < end ? periods.boundAfter(time) : Long.MAX_VALUE, this::addWhole);
     }
-    long start = amount.start();
-    while (start + Amount.EDGE < periods.range().toMicros()) {
-      long bound = periods.boundAfter(start + Amount.EDGE);
-      if (bound >= amount.end() - Amount.EDGE) {
-        break;
+  }
+
+  /**
+   * Adds the rows {@code from} to {@code to - 1} of finished days.
+   *
+   * @param kindOf by a kind of the table, its position here; null if they are the same
+   */
+  void add(DayTable days, int from, int to, int @Nullable [] kindOf) {
+    long[] instants = days.get(DayColumn.INSTANT);
+    long[] firsts = days.get(DayColumn.FIRST);
+    long[] lasts = days.get(DayColumn.LAST);
+    long[] counts = days.get(DayColumn.COUNT);
+    long[] times = days.get(DayColumn.COVERED);
+    long[] lengths = days.get(DayColumn.STEP);
+    long[] sums = days.get(DayColumn.SUM);
+    long[] traces = days.get(DayColumn.TRACE);
+    long[] sources = days.get(DayColumn.SOURCES);
+    long[] spreadFirsts = days.get(DayColumn.SPREAD_FIRST);
+    long[] spreadLasts = days.get(DayColumn.SPREAD_LAST);
+    for (int row = from; row < to; row++) {
+      long instant = instants[row];
+      long start = instant + firsts[row];
+      long end = instant + lasts[row];
+      int kind = kindOf == null ? (int) sources[row] : kindOf[(int) sources[row]];
+      double depth =
+          traces[row] != 0 ? Amounts.TRACE : sums[row] == 0 ? 0 : DayTable.number(sums[row]);
+      if (spreadFirsts[row] != spreadLasts[row]) {
+        var spread = new TimeRange(instant + spreadFirsts[row], instant + spreadLasts[row]);
+        double finer = DayTable.number(days.get(DayColumn.FINER)[row]);
+        addWhole(instant, new Amount(start, end, depth, kind, spread, finer));
+      } else if (counts[row] == 1) {
+        addWhole(instant, new Amount(start, end, depth, kind, null));
+      } else if (enter(instant)) {
+        cover(start, end, counts[row], times[row], lengths[row], kind);
+        addDepth(instant, depth, kind, lengths[row]);
       }
-      addWhole(amount.part(start, bound));
-      start = bound;
     }
-    addWhole(start == amount.start() ? amount : amount.part(start, amount.end()));
+  }
+
+  /** Opens the period of an instant; false if that lies outside the range. */
+  private boolean enter(long instant) {
+    if (!periods.range().contains(instant)) {
+      return false;
+    }
+    if (instant >= period.toMicros()) {
+      close();
+      period = periods.at(instant);
+    }
+    return true;
   }
 
   private void addWhole(Amount amount) {
-    long anchor = amount.instant(kinds);
-    if (!periods.range().contains(anchor)) {
+    addWhole(amount.instant(kinds), amount);
+  }
+
+  private void addWhole(long instant, Amount amount) {
+    if (!enter(instant)) {
       return;
     }
-    if (anchor >= period.toMicros()) {
-      close();
-      period = periods.at(anchor);
-    }
-    TimeRange spread = amount.isWet() ? amount.spread() : null;
-    long span = spread == null ? amount.length() : Micros.length(spread);
+    TimeRange spread = amount.isEstimate() ? amount.spread() : null;
+    double depth =
+        spread == null ? amount.millimetres() : amount.depthIn(period.intersect(periods.range()));
+    long span = spread == null || depth == amount.finer() ? amount.length() : Micros.length(spread);
     if (span > Micros.length(period) / 2 * 3) {
-      if (keepsLong) {
-        addLong(amount, spread == null ? new TimeRange(amount.start(), amount.end()) : spread);
-      }
+      addLong(amount, spread == null ? new TimeRange(amount.start(), amount.end()) : spread);
       return; // nobody knows in which period it fell
     }
-    long added = amount.end() - (count == 0 ? amount.start() : Math.max(amount.start(), last));
-    boolean certain = spread == null || contains(period.intersect(periods.range()), spread);
-    covered += certain ? added : (long) ((double) added * amount.agreement());
-    first = count++ == 0 ? amount.start() : first;
-    last = amount.end();
-    lastLength = amount.length();
-    if (run != null) {
-      run.addAmount(amount.start(), amount.end());
+    if (Double.isNaN(depth)) {
+      return; // nor on which side of the bound
     }
+    cover(amount.start(), amount.end(), 1, amount.length(), amount.length(), amount.kind());
     repeatsUntil =
         run == null && lastLength > 0 && lastLength <= span
             ? Math.min(period.toMicros(), periods.range().toMicros())
             : Long.MIN_VALUE;
-    timeByKind[amount.kind()] += lastLength;
-    addDepth(anchor, amount.millimetres(), amount.kind(), span);
+    addDepth(instant, depth, amount.kind(), span);
+  }
+
+  /**
+   * Counts some amounts of the open period.
+   *
+   * @param time that they cover
+   * @param length of the last of them
+   */
+  private void cover(long start, long end, long amounts, long time, long length, int kind) {
+    covered += count == 0 ? time : time - Math.max(0, last - start);
+    first = count == 0 ? start : first;
+    count += amounts;
+    last = end;
+    lastLength = length;
+    timeByKind[kind] += time;
+    isReadDaily &= amounts == 1 && Math.abs(length - Micros.DAY) <= READING_DRIFT;
+    noteLength(time / amounts);
+    if (run != null) {
+      run.addAmount(start, end);
+    }
+  }
+
+  private void noteLength(long length) {
+    shortest = length > 0 && (shortest == 0 || length < shortest) ? length : shortest;
+  }
+
+  /** Whether all its amounts are too long for the periods. */
+  boolean isTooCoarse() {
+    return shortest > 1.5 * (double) periods.usualMicros();
+  }
+
+  /** The first wet step of a counter that is too long for its period. */
+  @Nullable Amount leftOver() {
+    return leftOver;
   }
 
   private void addDepth(long anchor, double depth, int kind, long span) {
@@ -213,14 +340,17 @@ final class PeriodTotals {
   }
 
   private void addLong(Amount amount, TimeRange time) {
+    noteLength(amount.length());
+    // Long reports beside shorter ones are usual, and leave nothing over.
+    if (leftOver == null && amount.isWet() && Reports.isCounter(kinds.get(amount.kind()))) {
+      leftOver = amount;
+    }
+    if (!keepsLong) {
+      return;
+    }
     long start = tooLong == null ? time.fromMicros() : tooLong.start();
     double sum = amount.measured() + (tooLong == null ? 0 : tooLong.measured());
     tooLong = new Amount(start, time.toMicros(), sum, amount.kind(), null);
-  }
-
-  private static boolean contains(TimeRange period, TimeRange spread) {
-    return spread.fromMicros() + Amount.EDGE >= period.fromMicros()
-        && spread.toMicros() - Amount.EDGE <= period.toMicros();
   }
 
   private void addToDay(long anchor, double amount) {
@@ -258,8 +388,10 @@ final class PeriodTotals {
             last,
             false,
             run == null
-                ? new long[] {count, kind, covered, lastLength}
-                : new long[] {count, kind, covered, lastLength, run.start(), run.end()},
+                ? new long[] {count, kind, covered, lastLength, isReadDaily ? 1 : 0}
+                : new long[] {
+                  count, kind, covered, lastLength, isReadDaily ? 1 : 0, run.start(), run.end()
+                },
             new double[] {
               millimetres,
               trace && millimetres == 0 ? 1 : 0,
@@ -284,5 +416,6 @@ final class PeriodTotals {
     wettest = 0;
     tooLong = null;
     daily = true;
+    isReadDaily = true;
   }
 }

@@ -1,6 +1,8 @@
 package org.mesohub.weather.statistics.series;
 
 import org.jspecify.annotations.Nullable;
+import org.mesohub.weather.statistics.days.DayColumn;
+import org.mesohub.weather.statistics.days.DayTable;
 import org.mesohub.weather.statistics.time.Gaps;
 import org.mesohub.weather.statistics.time.Micros;
 
@@ -68,14 +70,32 @@ final class ReportTimes {
     }
   }
 
-  /** Adds times at equal steps, to a series without a {@link LongestRun}. */
-  void add(long start, long step, int values) {
-    add(start);
-    if (values > 1) {
-      add(start + step);
-      count += values - 2;
-      repeats += values - 2;
-      last += step * (values - 2);
+  /**
+   * Adds the rows {@code from} to {@code to - 1} of finished days, without a {@link LongestRun}.
+   */
+  void add(DayTable days, int from, int to) {
+    long[] instants = days.get(DayColumn.INSTANT);
+    long[] firsts = days.get(DayColumn.FIRST);
+    long[] lasts = days.get(DayColumn.LAST);
+    long[] counts = days.get(DayColumn.COUNT);
+    long[] steps = days.get(DayColumn.STEP);
+    long[] ends = days.get(DayColumn.GAPS_END);
+    for (int row = from; row < to; row++) {
+      add(instants[row] + firsts[row]);
+      int at = row == 0 ? 0 : (int) ends[row - 1];
+      if (at < ends[row]) {
+        endRun();
+        ofPeriod.addAll(days.get(DayColumn.GAPS), at, (int) ends[row]);
+        ofSeries.addAll(days.get(DayColumn.GAPS), at, (int) ends[row]);
+      } else if (counts[row] > 1) {
+        if (steps[row] != gap) {
+          endRun();
+          gap = steps[row];
+        }
+        repeats += counts[row] - 1;
+      }
+      count += counts[row] - 1;
+      last = instants[row] + lasts[row];
     }
   }
 

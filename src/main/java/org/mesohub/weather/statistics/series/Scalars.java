@@ -7,9 +7,14 @@ import org.mesohub.observation.Decimal;
 import org.mesohub.storage.scan.aggregate.Percentiles;
 import org.mesohub.storage.scan.aggregate.Sums;
 import org.mesohub.weather.statistics.Statistic;
+import org.mesohub.weather.statistics.days.DayColumn;
+import org.mesohub.weather.statistics.days.DayTable;
 
 /** The extremes, moments and percentiles of one period. */
 final class Scalars {
+  /** The most finished days whose sums are added at once. */
+  private static final int ROWS_MAX = 1_024;
+
   private final ValuePlan plan;
   private final Sums exact;
   private final @Nullable Percentiles percentiles;
@@ -57,10 +62,62 @@ final class Scalars {
     count += samples.to - samples.from;
   }
 
-  /** Adds some values by their sum alone. */
-  void addSum(int values, long unscaled, int scale) {
-    exact.merge(0, values, unscaled, scale, null);
-    count += values;
+  /** Adds the rows {@code from} to {@code to - 1} of finished days. */
+  void add(DayTable days, int from, int to) {
+    long[] scales = days.get(DayColumn.SCALE);
+    for (int row = from, end; row < to; row = end) {
+      end = row + 1;
+      while (end < to && scales[end] == scales[row] && isSmall(days, row, end)) {
+        end++;
+      }
+      long values = total(days.get(DayColumn.COUNT), row, end);
+      count += values;
+      if (plan.needsSum) {
+        exact.merge(0, values, total(days.get(DayColumn.SUM), row, end), (int) scales[row], null);
+      }
+      if (plan.needsExtremes) {
+        addExtremes(days, row, end, (byte) scales[row]);
+      }
+    }
+  }
+
+  /** Whether the sums of the rows up to one can be added as longs. */
+  private boolean isSmall(DayTable days, int first, int row) {
+    if (!plan.needsSum) {
+      return true;
+    }
+    long[] sums = days.get(DayColumn.SUM);
+    return row - first < ROWS_MAX
+        && Math.abs(sums[first]) + Math.abs(sums[row]) < Long.MAX_VALUE / ROWS_MAX;
+  }
+
+  private static long total(long[] cells, int from, int to) {
+    long total = 0;
+    for (int row = from; row < to; row++) {
+      total += cells[row];
+    }
+    return total;
+  }
+
+  private void addExtremes(DayTable days, int from, int to, byte scale) {
+    long[] lows = days.get(DayColumn.LOW);
+    long[] highs = days.get(DayColumn.HIGH);
+    int lowest = from;
+    int highest = from;
+    for (int row = from + 1; row < to; row++) {
+      lowest = lows[row] < lows[lowest] ? row : lowest;
+      highest = highs[row] > highs[highest] ? row : highest;
+    }
+    addExtremes(
+        time(days, DayColumn.LOW_TIME, lowest), Samples.toDouble(lows[lowest], scale), Double.NaN);
+    addExtremes(
+        time(days, DayColumn.HIGH_TIME, highest),
+        Double.NaN,
+        Samples.toDouble(highs[highest], scale));
+  }
+
+  private long time(DayTable days, DayColumn column, int row) {
+    return plan.needsExtremeTimes ? days.get(DayColumn.INSTANT)[row] + days.get(column)[row] : 0;
   }
 
   private void addMoments(double[] values, int from, int to) {

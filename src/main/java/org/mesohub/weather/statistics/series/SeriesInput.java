@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.weather.statistics.Measure;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Subject;
 import org.mesohub.weather.statistics.time.Periods;
@@ -22,17 +21,11 @@ public interface SeriesInput {
     if (subject.kind() == Subject.Kind.DAILY_EXTREMES) {
       return DayInput.of(request, subject, lone);
     }
-    boolean needsDays =
-        subject.kind() == Subject.Kind.TEMPERATURE && request.has(Measure::isDegreeDays);
+
     List<Column> columns = lone.columns;
     List<Column> means = ReportedExtremes.means(request, subject, columns);
     return QuantityCells.of(columns, means, subject::matches).stream()
-        .map(cells -> new ValueInput(request, subject, cells, lone))
-        .<SeriesInput>map(
-            one ->
-                needsDays
-                    ? new DayInput(request, subject.daily(), one.cells.column(), lone, one)
-                    : one)
+        .<SeriesInput>map(cells -> new ValueInput(request, subject, cells, lone))
         .toList();
   }
 

@@ -3,6 +3,8 @@ package org.mesohub.weather.statistics.series;
 import java.time.LocalDate;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Assignment;
 import org.mesohub.observation.Column;
@@ -83,5 +85,11 @@ final class TableDates {
   /** Whether a row states that it is one of a daily table. */
   boolean isStated(int row) {
     return position >= 0 && states[row] >= 0;
+  }
+
+  /** Whether one of some rows {@link #isStated} and passes a test. */
+  boolean statesAny(IntPredicate test, int from, int to) {
+    return position >= 0
+        && IntStream.range(from, to).anyMatch(row -> isStated(row) && test.test(row));
   }
 }

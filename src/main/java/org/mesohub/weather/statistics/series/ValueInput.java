@@ -6,6 +6,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.function.IntPredicate;
 import java.util.function.IntToDoubleFunction;
 import java.util.function.Supplier;
@@ -21,14 +22,16 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Units;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.storage.scan.DayBlock;
-import org.mesohub.storage.scan.DaySummaries.Skipped;
 import org.mesohub.storage.scan.VariableNames;
 import org.mesohub.storage.scan.derived.Derivation;
 import org.mesohub.storage.scan.derived.Derived;
 import org.mesohub.storage.scan.derived.HeldMean;
 import org.mesohub.storage.scan.derived.HeldValues;
+import org.mesohub.weather.statistics.Measure;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Subject;
+import org.mesohub.weather.statistics.days.DayColumn;
+import org.mesohub.weather.statistics.days.DayTable;
 import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
 
@@ -46,9 +49,13 @@ final class ValueInput implements StorableInput {
 
   final Samples samples = new Samples();
   final HourOrder byHour = new HourOrder();
+
+  /** The days that one of its series has just finished. */
+  final DayTable finished = new DayTable();
+
   private final Map<String, ValuePlan> plans = new HashMap<>();
   private final Subject subject;
-  private final LoneExtremes lone;
+  final LoneExtremes lone;
   private final boolean holdsMaxima;
 
   /** The companion's cells in the current batch, by unit. */
@@ -60,7 +67,7 @@ final class ValueInput implements StorableInput {
   private final int marksPosition;
   private final boolean mayHold;
   private @Nullable ObservationBatch rows;
-  private boolean isRecording;
+
   private long[] scratchTimes = {};
   private ColumnVector.@Nullable Texts marks;
 
@@ -205,8 +212,8 @@ final class ValueInput implements StorableInput {
     return false;
   }
 
-  @Override
-  public @Nullable Series open(int from, int to, Supplier<Periods> periods, PeriodStore store) {
+  /** The unit of a station's series; null if these rows have no value. */
+  private @Nullable String storedUnit(int from, int to) {
     String stored = cells.unitOfFirst(from, to);
     if (stored == null && subject.kind() == Subject.Kind.DIRECTION && hasCalm(from, to)) {
       stored = cells.column().unit();
@@ -214,14 +221,20 @@ final class ValueInput implements StorableInput {
     if (stored == null && holdsMeans) {
       stored = reported.unit(from, to);
     }
+    return stored;
+  }
+
+  @Override
+  public @Nullable Series open(int from, int to, Supplier<Periods> periods, PeriodStore store) {
+    String stored = storedUnit(from, to);
     if (stored == null) {
       return null;
     }
     Periods own = periods.get();
-    if (isRecording) {
-      return new SampleRuns(this, stored, own);
-    }
     var byTime = new ValueSeries(this, stored, own, store.new Log(), false);
+    if (isByDays() && !isHeld(to - 1)) {
+      byTime.preferringDays();
+    }
 
     return cells.column().intervalSeconds() == 0
             && own.usualMicros() >= 23 * Micros.HOUR
@@ -284,56 +297,81 @@ final class ValueInput implements StorableInput {
     return IntStream.range(from, to).anyMatch(row -> QuantityCells.value(speeds, row) == 0);
   }
 
+  /** Whether finished days can give the statistics of the request. */
+  private boolean isByDays() {
+    return request.isByDays()
+        && marksPosition < 0
+        && !request.computes(
+            one ->
+                one.appliesTo(subject.kind())
+                    && !one.isDegreeDays()
+                    && !one.is(Measure.Trait.LONG)
+                    && !SampleDays.MEASURES.contains(one));
+  }
+
   @Override
   public boolean isStorable() {
-    return !lone.lacksMean
-        && request.hasWholeDays()
-        && !plan(cells.column().unit()).needsWind
-        && !request.computes(one -> !SampleRuns.MEASURES.contains(one));
+    return !lone.lacksMean && isByDays() && !plan(cells.column().unit()).needsWind;
   }
 
   @Override
-  public void startRecording() {
-    isRecording = true;
+  public @Nullable Series record(
+      int from, int to, Supplier<Periods> periods, TimeRange period, PeriodStore store) {
+    String stored = storedUnit(from, to);
+    return stored == null ? null : new RecordedSamples(this, stored, periods.get());
   }
 
+  /** A daily table's extremes give a station without samples a series, which no block has. */
   @Override
-  public @Nullable DayBlock block(Series series) {
-    return ((SampleRuns) series).block();
+  public boolean needsRows(Set<String> blocks) {
+    String variable = subject.variable();
+    return holdsMeans
+        && !reported.isEmpty()
+        && blocks.stream()
+            .noneMatch(name -> name.equals(variable) || name.startsWith(variable + "_"));
   }
 
-  /** Runs must show that a series which may be a daily table is none. */
+  /** The days must show that a series which may be a daily table is none. */
   @Override
   public boolean accepts(@Nullable Series series, DayBlock block, TimeRange days, Periods periods) {
     String unit = block.texts().get(0);
-    if (series instanceof ValueSeries values) {
-      return unit.equals(values.storedUnit());
+    ValueSeries timed = timed(series);
+    if (timed == null
+        ? !Units.convertible(unit, cells.column().unit())
+        : !timed.isByDays() || !unit.equals(timed.storedUnit())) {
+      return false;
     }
-    long[][] runs = block.first(SampleRuns.COUNT + 1);
-    return (series instanceof DatedSeries dated
-            ? unit.equals(dated.byTime.storedUnit())
-            : Units.convertible(unit, cells.column().unit()))
-        && IntStream.range(0, runs[0].length)
-                .filter(i -> days.contains(runs[SampleRuns.FIRST][i]))
-                .mapToLong(i -> runs[SampleRuns.COUNT][i])
-                .max()
-                .orElse(0)
-            != 1;
+    if (series instanceof ValueSeries || cells.column().intervalSeconds() > 0) {
+      return true;
+    }
+    var table = new DayTable(block);
+    int from = table.rowAt(days.fromMicros());
+    int to = table.rowAt(days.toMicros());
+    long[] instants = table.get(DayColumn.INSTANT);
+    long[] counts = table.get(DayColumn.COUNT);
+    return (from == to && series == null)
+        || IntStream.range(from, to)
+            .anyMatch(row -> counts[row] > 1 || instants[row] % Micros.DAY != 0);
+  }
+
+  private static @Nullable ValueSeries timed(@Nullable Series series) {
+    return series instanceof DatedSeries dated ? dated.byTime : (ValueSeries) series;
   }
 
   @Override
   public @Nullable Series skip(
-      @Nullable Series series, DayBlock block, Skipped rows, Periods periods, PeriodStore store) {
-    long[][] runs = block.unpack().integers();
-    if (Arrays.stream(runs[SampleRuns.FIRST]).noneMatch(rows.days()::contains)) {
-      return series;
+      @Nullable Series series, DayBlock block, TimeRange days, Periods periods, PeriodStore store) {
+    var table = new DayTable(block);
+    ValueSeries own = timed(series);
+    if (own == null) {
+      if (table.rowAt(days.fromMicros()) == table.rowAt(days.toMicros())) {
+        return null;
+      }
+      own =
+          new ValueSeries(this, block.texts().get(0), periods, store.new Log(), false)
+              .preferringDays();
     }
-    Series timed = series instanceof DatedSeries dated ? dated.byTime : series;
-    ValueSeries own =
-        timed == null
-            ? new ValueSeries(this, block.texts().get(0), periods, store.new Log(), false)
-            : (ValueSeries) timed;
-    own.addRuns(runs, rows.days());
+    own.skip(table, days);
     return own;
   }
 }

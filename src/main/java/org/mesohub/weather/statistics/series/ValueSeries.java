@@ -17,6 +17,8 @@ import org.mesohub.weather.statistics.Measure;
 import org.mesohub.weather.statistics.Statistic;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Subject;
+import org.mesohub.weather.statistics.days.DayColumn;
+import org.mesohub.weather.statistics.days.DayTable;
 import org.mesohub.weather.statistics.time.Gaps;
 import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
@@ -40,6 +42,9 @@ final class ValueSeries implements Series {
   private final Accumulator[] accumulators;
 
   private final @Nullable SummaryExtremes summaries;
+
+  /** Null unless its periods are made of finished days. */
+  private @Nullable SampleDays byDays;
 
   /** Whether a value stands for much more than a period, so that it is no total of one. */
   private final boolean exceedsPeriods;
@@ -95,6 +100,17 @@ final class ValueSeries implements Series {
     this.wind = plan.needsWind ? new WindVectors(request, plan.kind) : null;
   }
 
+  /** Makes its periods of finished days, if they can give its statistics. Before the first row. */
+  ValueSeries preferringDays() {
+    byDays =
+        summaries == null && SampleDays.suit(plan) ? new SampleDays(periods, plan.shift) : null;
+    return this;
+  }
+
+  boolean isByDays() {
+    return byDays != null;
+  }
+
   @Override
   public void add(int from, int to) {
     long[] own = input.cells.times();
@@ -119,6 +135,11 @@ final class ValueSeries implements Series {
   /** With other times for the rows of the batch. */
   void add(long[] time, int from, int to) {
     ColumnVector.Decimals cells = input.cells.in(storedUnit());
+    if (byDays != null) {
+      byDays.add(time, cells, from, to, input.finished);
+      addFinished();
+      return;
+    }
     int end = firstAt(time, from, to, periods.range().toMicros());
     int start = firstAt(time, from, end, periods.range().fromMicros());
     addMargin(time, cells, from, start);
@@ -201,28 +222,41 @@ final class ValueSeries implements Series {
     }
   }
 
-  /** Adds those of some {@link SampleRuns} that start in a part of the range. */
-  void addRuns(long[][] runs, TimeRange within) {
-    for (int i = 0; i < runs[0].length; i++) {
-      long first = runs[SampleRuns.FIRST][i];
-      if (!within.contains(first)) {
+  private void addFinished() {
+    if (input.finished.size() > 0) {
+      addDays(input.finished, 0, input.finished.size());
+      input.finished.clear();
+    }
+  }
+
+  /** Takes some days from a stored table, in place of their rows. */
+  void skip(DayTable stored, TimeRange days) {
+    TimeRange taken = Objects.requireNonNull(byDays).skip(days, input.finished);
+    addFinished();
+    addDays(stored, stored.rowAt(taken.fromMicros()), stored.rowAt(taken.toMicros()));
+  }
+
+  private void addDays(DayTable table, int from, int to) {
+    long[] instants = table.get(DayColumn.INSTANT);
+    TimeRange range = periods.range();
+    for (int row = from, next; row < to; row = next) {
+      if (!range.contains(instants[row])) {
+        close();
+        next = row + 1;
+        times.add(table, row, next);
+        times.drain();
         continue;
       }
-      if (first - plan.shift >= period.toMicros()) {
+      if (instants[row] >= period.toMicros()) {
         close();
-        period = periods.at(first - plan.shift);
+        period = periods.at(instants[row]);
       }
-      long step = runs[SampleRuns.STEP][i];
-      int count = (int) runs[SampleRuns.COUNT][i];
-      byte scale = (byte) runs[SampleRuns.SCALE][i];
-      double min = Samples.toDouble(runs[SampleRuns.MIN][i], scale);
-      double max = Samples.toDouble(runs[SampleRuns.MAX][i], scale);
-      times.add(first, step, count);
-      scalars.addSum(count, runs[SampleRuns.SUM][i], scale);
-      scalars.addExtremes(first + step * runs[SampleRuns.MIN_POSITION][i], min, Double.NaN);
-      scalars.addExtremes(first + step * runs[SampleRuns.MAX_POSITION][i], Double.NaN, max);
+      next =
+          RunBounds.after(instants, row + 1, to, Math.min(period.toMicros(), range.toMicros()) - 1);
+      times.add(table, row, next);
+      scalars.add(table, row, next);
       if (days != null) {
-        days.add(first - plan.shift, min, max, count);
+        days.add(table, row, next);
       }
     }
   }
@@ -412,7 +446,11 @@ final class ValueSeries implements Series {
 
   @Override
   public long bytes() {
-    return BYTES + times.bytes() + scalars.bytes() + (wind == null ? 0 : wind.bytes());
+    return BYTES
+        + times.bytes()
+        + scalars.bytes()
+        + (byDays == null ? 0 : byDays.bytes())
+        + (wind == null ? 0 : wind.bytes());
   }
 
   @Override
@@ -431,6 +469,10 @@ final class ValueSeries implements Series {
 
   @Override
   public Supplier<@Nullable PeriodResult> finish() {
+    if (byDays != null) {
+      byDays.finish(input.finished);
+      addFinished();
+    }
     close();
     Supplier<@Nullable Summary> finished = log.read();
     return () -> {

@@ -64,6 +64,13 @@ public final class Gaps {
     pairs[at + 1] += count;
   }
 
+  /** Adds a part of what {@link #drain} has returned. */
+  public void addAll(long[] drained, int from, int to) {
+    for (int at = from; at < to; at += 2) {
+      add(drained[at], drained[at + 1]);
+    }
+  }
+
   private static long rounded(long micros, long step) {
     return Math.max(1, (micros + step / 2) / step) * step;
   }

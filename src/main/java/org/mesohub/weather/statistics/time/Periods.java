@@ -309,6 +309,38 @@ public final class Periods {
     return new TimeRange(start(date), start(date.plusDays(1)));
   }
 
+  /** The days whose middle lies in a range. */
+  public TimeRange daysOf(TimeRange middles) {
+    return new TimeRange(
+        nearestDayStart(middles.fromMicros()), nearestDayStart(middles.toMicros()));
+  }
+
+  private long nearestDayStart(long time) {
+    TimeRange day = day(time);
+    return time - day.fromMicros() <= day.toMicros() - time ? day.fromMicros() : day.toMicros();
+  }
+
+  /** The part of a time's day that lies on the same side of each bound of the range. */
+  public TimeRange partOfDay(long time) {
+    TimeRange day = day(time);
+    if (time < range.fromMicros()) {
+      return new TimeRange(day.fromMicros(), Math.min(day.toMicros(), range.fromMicros()));
+    }
+    return time < range.toMicros()
+        ? day.intersect(range)
+        : new TimeRange(Math.max(day.fromMicros(), range.toMicros()), day.toMicros());
+  }
+
+  /** Whether a time is the first of its day. */
+  public boolean beginsDay(long time) {
+    return day(time).fromMicros() == time;
+  }
+
+  /** Whether days are those of the calendar. */
+  public boolean startsAtMidnight() {
+    return dayStart.equals(LocalTime.MIDNIGHT);
+  }
+
   /** The date on which the day of a time starts. */
   public LocalDate date(long time) {
     if (steady.contains(time)) {

@@ -18,16 +18,16 @@ class RunningGaugeTest {
   @ParameterizedTest
   @CsvSource({
     "100*10 130*10 140*22, false",
-    "0*2 3*40, false",
-    "100*10 655*20 100*12, false",
-    "100*2 101*8 0*5 2*27, false",
+    "0*2 3*40, true",
+    "100*10 655*20 100*12, true",
+    "100*2 101*8 0*5 2*27, true",
     "100*42, true",
     "655*10 100*32, true",
     "0*10 3*32, true",
     "100*30 655*12, true",
     "100*30 0*12, true"
   })
-  void onlyAnOpenExcursionNeedsDistantReadings(String runs, boolean needs) {
+  void onlyAGaugeThatRisesSteadilyNeedsNoDistantReadings(String runs, boolean needs) {
     var gauge = new RunningGauge(null, (start, end, millimetres) -> {});
     long time = 0;
     for (String run : runs.split(" ", -1)) {

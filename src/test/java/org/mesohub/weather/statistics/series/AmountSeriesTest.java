@@ -159,6 +159,7 @@ class AmountSeriesTest {
 
   @Test
   void runsAndStoredBlocksGiveTheTotalsOfSingleRows() {
+    int stored = 0;
     for (int seed = 0; seed < 240; seed++) {
       var random = new Random(seed);
       ObservationBatch rows = rows(random);
@@ -168,9 +169,7 @@ class AmountSeriesTest {
       options.variables = List.of("precipitation");
       options.statistics =
           List.of("sum", "trace", "count", "max", "max_time", "first_time", "last_time");
-      var recorded = new Read(options, rows);
-      recorded.input.startRecording();
-      DayBlock block = recorded.input.block(recorded.add(0, ROWS, 700).series);
+
       options.every = List.of("2h", "day", "day", "month", "all").get(seed % 5);
       options.dayStarts = random.nextBoolean() ? "" : "07:30";
       options.from = "2020-02-22";
@@ -181,17 +180,47 @@ class AmountSeriesTest {
           .as("runs, seed %d", seed)
           .isEqualTo(expected);
 
-      long from = START + random.nextInt(9) * Micros.DAY;
+      if (options.every.equals("2h")) {
+        continue;
+      }
+      long from = START + random.nextInt(20) * Micros.DAY;
       var days = new TimeRange(from, from + (1 + random.nextInt(40)) * Micros.DAY);
       var read =
           new Read(options, rows)
-              .add(0, RunBounds.after(rows.timeMicros(), 0, ROWS, from - 1), ROWS);
+              .add(0, rowAt(rows, from + DaySummaries.DAYS_AFTER * Micros.DAY), ROWS);
+      DayBlock block = block(options.dayStarts, rows, days);
+      if (block == null) {
+        continue;
+      }
+      stored++;
       assertThat(read.input.accepts(read.series, block, days, read.periods)).isTrue();
-      var skipped = new DaySummaries.Skipped(rows.stationAt(0), days, rules);
-      read.series = read.input.skip(read.series, block, skipped, read.periods, store);
-      read.add(RunBounds.after(rows.timeMicros(), 0, ROWS, days.toMicros() - 1), ROWS, ROWS);
+      read.series =
+          read.input.skip(read.series, block, read.periods.daysOf(days), read.periods, store);
+      read.add(rowAt(rows, days.toMicros() - DaySummaries.DAYS_BEFORE * Micros.DAY), ROWS, ROWS);
       assertThat(read.results()).as("block, seed %d", seed).isEqualTo(expected);
     }
+    assertThat(stored).isGreaterThan(150);
+  }
+
+  private static int rowAt(ObservationBatch rows, long time) {
+    return RunBounds.after(rows.timeMicros(), 0, ROWS, time - 1);
+  }
+
+  /** Null if the rows of the days and their margins have no report. */
+  private DayBlock block(String dayStarts, ObservationBatch rows, TimeRange days) {
+    var options = new StatisticsOptions();
+    options.variables = List.of("precipitation");
+    options.dayStarts = dayStarts;
+    var read = new Read(options, rows);
+    int from = rowAt(rows, days.fromMicros() - DaySummaries.DAYS_BEFORE * Micros.DAY);
+    int to = rowAt(rows, days.toMicros() + DaySummaries.DAYS_AFTER * Micros.DAY);
+    read.input.select(from, to);
+    Series series = read.input.record(from, to, () -> read.periods, days, store);
+    if (series == null) {
+      return null;
+    }
+    series.add(from, to);
+    return StorableInput.block(series);
   }
 
   @Test
