@@ -7,6 +7,7 @@ import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.IdentityHashMap;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -42,7 +43,7 @@ import org.mesohub.weather.statistics.time.ZoneChoice;
  * workspace. Used by one thread at a time.
  */
 final class Partition {
-  private static final int STATION_BYTES = 200;
+  private static final int STATION_BYTES = 280;
 
   final Unadjustable unadjustable = new Unadjustable();
 
@@ -69,6 +70,8 @@ final class Partition {
   private final Map<StationKey, Long> markedUntil = new HashMap<>();
 
   private final Map<Calendar, Periods> calendars = new HashMap<>();
+  private final Map<Periods, String> calendarNames = new IdentityHashMap<>();
+  private final Map<StationKey, Periods> listed = new HashMap<>();
   private final List<Run> assigned = new ArrayList<>();
   private final List<Runnable> skips = new ArrayList<>();
   private final List<StationKey> expected = new ArrayList<>();
@@ -254,8 +257,10 @@ final class Partition {
   /** What the days of a station depend on, beside its rows and the options. */
   private String calendar(StationKey station) {
     StationFacts known = facts.get(station);
-    Periods own = periods(station);
-    return own.zone() + " " + own.isZoneStated() + (known == null ? Map.of() : known.intervals());
+    return calendarNames.computeIfAbsent(
+        periods(station),
+        own ->
+            own.zone() + " " + own.isZoneStated() + (known == null ? Map.of() : known.intervals()));
   }
 
   /** Heap in use. */
@@ -271,9 +276,15 @@ final class Partition {
       GaugeRecord gauges) {}
 
   private Periods periods(StationKey station) {
+    Periods own = listed.get(station);
+    if (own != null) {
+      return own;
+    }
     StationFacts known = facts.get(station);
     if (known != null) {
-      return periods(station, known);
+      own = periods(station, known);
+      listed.put(station, own);
+      return own;
     }
     if (unlisted == null) {
       unlisted = periods(station, null);
@@ -283,14 +294,14 @@ final class Partition {
 
   private Periods periods(StationKey station, @Nullable StationFacts known) {
     ZoneChoice choice = request.timing().zone();
-    String listed = known == null ? "" : known.zone();
+    String zone = known == null ? "" : known.zone();
     double longitude = known == null ? Double.NaN : known.longitude();
     return calendars.computeIfAbsent(
         new Calendar(
-            choice.of(station, listed, longitude),
-            choice.fallsBack(listed, longitude),
+            choice.of(station, zone, longitude),
+            choice.fallsBack(zone, longitude),
             known == null ? Collections.emptyNavigableMap() : known.intervals(),
-            ZoneChoice.valid(listed),
+            ZoneChoice.valid(zone),
             known == null ? GaugeRecord.NONE : known.gauges()),
         key ->
             request
@@ -428,7 +439,10 @@ final class Partition {
       }
       String basis = assumesZone ? (one.basis() + " " + StationZones.ASSUMED).strip() : one.basis();
 
-      boolean isAdjusted = IntStream.of(fed).anyMatch(i -> adjusted.has(station, i, one.period()));
+      boolean isAdjusted = false;
+      for (int i : fed) {
+        isAdjusted |= adjusted.has(station, i, one.period());
+      }
       return one.withBasis(isAdjusted ? BasisWords.adjusted(basis) : basis);
     };
   }

@@ -39,7 +39,10 @@ public enum DayColumn {
   /** The position in {@link #GAPS} after its own. */
   GAPS_END,
 
-  /** A list: each gap between the samples of a day without a constant step, and its count. */
+  /**
+   * A list: each gap in seconds between the samples of a day without a constant step, and its
+   * count.
+   */
   GAPS(true),
   /** A list of the doubtful steps of a gauge. */
   DOUBTS(true),

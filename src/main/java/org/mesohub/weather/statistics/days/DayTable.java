@@ -63,7 +63,13 @@ public final class DayTable {
 
   /** At least {@link #size} cells, which are zero unless they were set. Not to be changed. */
   public long[] get(DayColumn column) {
-    return column.isList ? column(column) : reserve(column, size());
+    long[] cells = columns[column.ordinal()];
+    return cells != null && cells.length >= size() ? cells : reserve(column, size());
+  }
+
+  /** The numbers of a list. In a table that is being filled, zeros may follow them. */
+  public long[] list(DayColumn list) {
+    return column(list);
   }
 
   private long[] reserve(DayColumn column, int size) {

@@ -32,6 +32,7 @@ public final class AmountSeries implements Series {
   private final PeriodStore.Log log;
   private final PeriodTotals totals;
   private final @Nullable AmountDays byDays;
+  private final boolean hasOwnDays;
   private final PeriodDoubts doubts = new PeriodDoubts();
 
   /** Takes the rows since the last stored days; null while there are none. */
@@ -50,6 +51,7 @@ public final class AmountSeries implements Series {
     this.store = store;
     this.log = store.new Log();
     this.totals = new PeriodTotals(kinds, periods, input.request, log::append);
+    this.hasOwnDays = input.request.hasOwnDays(periods);
     this.byDays = input.isStorable() ? new AmountDays(kinds, periods, input.finished) : null;
   }
 
@@ -185,10 +187,12 @@ public final class AmountSeries implements Series {
               ? PeriodDoubts.value(measure, doubtful, conversion)
               : value(measure, total, report, conversion);
     }
-    TimeRange bounds =
-        input.request.hasOwnDays(periods) ? total.inOwnDays(period, periods) : period;
+    TimeRange bounds = hasOwnDays ? total.inOwnDays(period, periods) : period;
     TimeRange asked = bounds.equals(period) ? period.intersect(periods.range()) : bounds;
-    String basis = input.kindName(total.kind()).concat(PeriodDoubts.words(doubtful));
+    String basis =
+        doubtful.isEmpty()
+            ? input.kindName(total.kind())
+            : input.kindName(total.kind()) + PeriodDoubts.words(doubtful);
     return new PeriodResult(
         period, values, total.coverage(bounds, asked, periods), basis, "", bounds);
   }

@@ -50,6 +50,9 @@ final class DayInput implements StorableInput {
   /** By source, its series' name. */
   final List<String> sourceNames;
 
+  /** A bit for each source that reports extremes. */
+  final long reporting;
+
   final ExtremeTimes extremeTimes;
   final RemovedCells removed;
 
@@ -63,6 +66,8 @@ final class DayInput implements StorableInput {
   private @Nullable ObservationBatch held;
 
   private final Map<Long, String> bases = new HashMap<>();
+  private long lastBits;
+  private String lastNames = "";
 
   /**
    * @param sensor has its level and number; without a level it includes the heights of a screen
@@ -90,6 +95,11 @@ final class DayInput implements StorableInput {
             .toList();
     this.sourceNames = cells.stream().map(one -> VariableNames.of(one.column())).toList();
     this.sources = cells.stream().map(one -> source(one.column())).toList();
+    this.reporting =
+        IntStream.range(0, sources.size())
+            .filter(source -> sources.get(source).sign() != 0)
+            .mapToLong(source -> 1L << source)
+            .sum();
     this.extremeTimes =
         new ExtremeTimes(lone.header, cells.stream().map(QuantityCells::column).toList());
     this.removed = new RemovedCells(lone.header);
@@ -129,7 +139,11 @@ final class DayInput implements StorableInput {
 
   /** The series of some {@link DailySummary.Value#sources}. */
   String names(long bits) {
-    return bases.computeIfAbsent(bits, this::join);
+    if (bits != lastBits) {
+      lastBits = bits;
+      lastNames = bases.computeIfAbsent(bits, this::join);
+    }
+    return lastNames;
   }
 
   private String join(long bits) {
@@ -190,14 +204,6 @@ final class DayInput implements StorableInput {
   @Override
   public boolean readsExtreme(Column column) {
     return sourceOf(column) >= 0;
-  }
-
-  /** A bit for each source that reports extremes. */
-  long reportingSources() {
-    return IntStream.range(0, sources.size())
-        .filter(source -> sources.get(source).sign() != 0)
-        .mapToLong(source -> 1L << source)
-        .sum();
   }
 
   private boolean hasValues(int from, int to) {

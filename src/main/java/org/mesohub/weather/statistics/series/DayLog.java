@@ -2,7 +2,6 @@ package org.mesohub.weather.statistics.series;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
@@ -68,7 +67,9 @@ final class DayLog {
     long to = in.getLong();
     String unit = units.get(in.getInt());
     var bits = new long[in.getInt()];
-    Arrays.setAll(bits, source -> in.getLong());
+    for (int source = 0; source < bits.length; source++) {
+      bits[source] = in.getLong();
+    }
     var packed = new byte[in.getInt()];
     in.get(packed);
     var table = new DayTable(new DayBlock(List.of(), packed));

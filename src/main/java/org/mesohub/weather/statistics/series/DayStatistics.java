@@ -50,8 +50,10 @@ final class DayStatistics {
   private final double growingBase;
   private final double cap;
   private final Statistic[] statistics;
+  private final boolean hasBoth;
   private final boolean hasDegreeDays;
   private final boolean needsTimes;
+  private final boolean needsWholeDays;
   private final @Nullable LongestRun run;
   private final Element lows;
   private final Element highs;
@@ -73,13 +75,14 @@ final class DayStatistics {
   DayStatistics(
       DayInput input, Periods periods, String unit, Supplier<DayLog.@Nullable Part> parts) {
     StatisticsRequest request = input.request;
-    boolean hasBoth = input.daily.hasBothExtremes();
+    this.hasBoth = input.daily.hasBothExtremes();
     this.input = input;
     this.periods = periods;
     this.unit = Units.convertible(input.unit, unit) ? unit : input.unit;
     this.parts = parts;
     this.statistics = request.computed().toArray(Statistic[]::new);
     this.hasDegreeDays = request.has(Measure::isDegreeDays);
+    this.needsWholeDays = request.has(one -> one == Measure.MEAN || one.isDaily());
     this.needsTimes = request.computes(Measure::isTime);
     this.run = request.has(Measure::isRun) ? new LongestRun() : null;
     this.lows =
@@ -118,11 +121,11 @@ final class DayStatistics {
 
   /** As {@link #next}, of the periods in which some day has a reported extreme. */
   @Nullable PeriodResult nextReported() {
-    long reporting = input.reportingSources();
+
     Totals totals;
     do {
       totals = nextTotals();
-    } while (totals != null && (totals.sources & reporting) == 0);
+    } while (totals != null && (totals.sources & input.reporting) == 0);
     return totals == null ? null : totals.result();
   }
 
@@ -196,7 +199,8 @@ final class DayStatistics {
       long[] highCoverages = table.get(highs.coverage);
       long[] meanCoverages = table.get(MEAN.coverage);
       long[] used = table.get(DayColumn.SOURCES);
-      boolean hasBoth = input.daily.hasBothExtremes();
+      long[] lowTimes = needsTimes ? table.get(lows.time) : instants;
+      long[] highTimes = needsTimes ? table.get(highs.time) : instants;
       long own = 0;
       for (int day = from; day < to; day++) {
         double middle = conversion.apply(DayTable.number(meanCells[day]));
@@ -205,7 +209,11 @@ final class DayStatistics {
         double least = lowCoverages[day] >= needed ? lowest : Double.NaN;
         double greatest = highCoverages[day] >= needed ? highest : Double.NaN;
         double mean = meanCoverages[day] >= needed ? middle : Double.NaN;
-        addExtremes(table, day, isLow ? lowest : least, isHigh ? highest : greatest);
+        addExtremes(
+            instants[day] + lowTimes[day],
+            isLow ? lowest : least,
+            instants[day] + highTimes[day],
+            isHigh ? highest : greatest);
         means.add(mean);
         minima.add(least);
         maxima.add(greatest);
@@ -241,14 +249,11 @@ final class DayStatistics {
     private boolean coversPart(long dayStart, long coverage) {
       TimeRange day = periods.day(dayStart);
       double share = (double) Micros.length(day.intersect(periods.range())) / Micros.length(day);
-      return share < 1
-          && coverage >= needed * share
-          && !input.request.has(one -> one == Measure.MEAN || one.isDaily());
+      return share < 1 && coverage >= needed * share && !needsWholeDays;
     }
 
-    private void addExtremes(DayTable table, int day, double min, double max) {
-      long atLow = needsTimes ? table.get(DayColumn.INSTANT)[day] + table.get(lows.time)[day] : 0;
-      long atHigh = needsTimes ? table.get(DayColumn.INSTANT)[day] + table.get(highs.time)[day] : 0;
+    /** The times mean nothing unless they are needed. */
+    private void addExtremes(long atLow, double min, long atHigh, double max) {
       if (Double.isNaN(low) || min < low) {
         low = min;
         lowTime = atLow;

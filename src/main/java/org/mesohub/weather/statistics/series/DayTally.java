@@ -134,7 +134,10 @@ final class DayTally {
     var all = new Gaps();
     DayTally before = null;
     for (DayTally day : days) {
-      all.addAll(day.pairs(), 0, day.pairs().length);
+      long[] pairs = day.pairs();
+      for (int at = 0; at < pairs.length; at += 2) {
+        all.add(pairs[at], pairs[at + 1]);
+      }
       if (before != null) {
         all.add(day.first - before.last, 1);
       }

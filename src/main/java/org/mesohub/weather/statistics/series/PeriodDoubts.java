@@ -57,7 +57,7 @@ final class PeriodDoubts {
    * @param kinds by a kind of the table, its position here
    */
   void addAll(DayTable table, TimeRange days, int[] kinds) {
-    long[] all = table.get(DayColumn.DOUBTS);
+    long[] all = table.list(DayColumn.DOUBTS);
     for (int at = 0; at < all.length; at += WIDTH) {
       var doubt =
           new Doubt(

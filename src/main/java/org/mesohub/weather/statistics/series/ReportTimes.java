@@ -85,8 +85,8 @@ final class ReportTimes {
       int at = row == 0 ? 0 : (int) ends[row - 1];
       if (at < ends[row]) {
         endRun();
-        ofPeriod.addAll(days.get(DayColumn.GAPS), at, (int) ends[row]);
-        ofSeries.addAll(days.get(DayColumn.GAPS), at, (int) ends[row]);
+        ofPeriod.addAll(days.list(DayColumn.GAPS), at, (int) ends[row]);
+        ofSeries.addAll(days.list(DayColumn.GAPS), at, (int) ends[row]);
       } else if (counts[row] > 1) {
         if (steps[row] != gap) {
           endRun();

@@ -177,7 +177,9 @@ final class SampleDays {
       }
       out.set(
           DayColumn.GAPS_END,
-          gaps == null ? out.append(DayColumn.GAPS) : out.append(DayColumn.GAPS, gaps.drain()));
+          gaps == null
+              ? out.append(DayColumn.GAPS)
+              : out.append(DayColumn.GAPS, gaps.drainSeconds()));
     }
     forget();
   }

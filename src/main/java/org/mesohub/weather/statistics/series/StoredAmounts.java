@@ -59,12 +59,12 @@ final class StoredAmounts {
 
   /** The unit of the reports of some days; null if they have none that is stored. */
   @Nullable String unit(TimeRange days) {
-    return DaySet.overlaps(table.get(DayColumn.VALUED), days) ? unit : null;
+    return DaySet.overlaps(table.list(DayColumn.VALUED), days) ? unit : null;
   }
 
   /** The reports of some days that were left out although their rows have them. */
   long removed(TimeRange days) {
-    long[] pairs = table.get(DayColumn.REMOVED);
+    long[] pairs = table.list(DayColumn.REMOVED);
     long count = 0;
     for (int at = 0; at < pairs.length; at += 2) {
       count += days.contains(pairs[at]) ? pairs[at + 1] : 0;

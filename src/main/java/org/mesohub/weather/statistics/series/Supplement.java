@@ -52,7 +52,7 @@ public record Supplement(SeriesInput input, SeriesInput plain, int sign) {
     Column own = plain.cells.column();
     if (request.hasSummaryExtremes()) {
       var summary = new DayInput(request, element, own, plain.lone);
-      return summary.reportingSources() == 0 ? List.of() : List.of(summary);
+      return summary.reporting == 0 ? List.of() : List.of(summary);
     }
     String variable = element.variables().get(0);
     var subject = new Subject(variable, Subject.Kind.NUMBER, variable, element.intervalSeconds());

@@ -64,10 +64,19 @@ public final class Gaps {
     pairs[at + 1] += count;
   }
 
-  /** Adds a part of what {@link #drain} has returned. */
+  /** As {@link #drain}, with the gaps in seconds. */
+  public long[] drainSeconds() {
+    long[] content = drain();
+    for (int at = 0; at < content.length; at += 2) {
+      content[at] /= Micros.SECOND;
+    }
+    return content;
+  }
+
+  /** Adds a part of what {@link #drainSeconds} has returned. */
   public void addAll(long[] drained, int from, int to) {
     for (int at = from; at < to; at += 2) {
-      add(drained[at], drained[at + 1]);
+      add(drained[at] * Micros.SECOND, drained[at + 1]);
     }
   }
 
