@@ -12,6 +12,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
@@ -23,6 +24,7 @@ import org.mesohub.observation.ValueKind;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.VariableNames;
 import org.mesohub.weather.statistics.BasisWords;
+import org.mesohub.weather.statistics.PeriodAnchor;
 import org.mesohub.weather.statistics.StationZones;
 import org.mesohub.weather.statistics.StatisticsOptions;
 import org.mesohub.weather.statistics.StatisticsRow;
@@ -105,6 +107,9 @@ public final class Today {
   /** Whether an extreme may be reported for the whole date, and so prevail over later samples. */
   private boolean isOfDate;
 
+  /** The time of the last temperature that may have been removed, and so may explain an extreme. */
+  private long removedMicros = Long.MIN_VALUE;
+
   /** Columns with a value today. Values at 00 UTC do not count: they may be of a daily table. */
   private final Set<Column> sampled = new HashSet<>(2);
 
@@ -180,6 +185,7 @@ public final class Today {
 
   /** Takes rows of the station that the statistics of a part have read. */
   public void observe(Part part, ObservationBatch batch, int from, int to) {
+    noteRemoved(batch, from, to);
     for (ColumnVector cells : batch.columns()) {
       if (part == Part.RAIN && isRain(cells.column().variable())) {
         observeRain(cells, batch.timeMicros(), from, to);
@@ -190,6 +196,18 @@ public final class Today {
             break;
           }
         }
+      }
+    }
+  }
+
+  private void noteRemoved(ObservationBatch batch, int from, int to) {
+    for (ColumnVector cells : batch.columns()) {
+      int row = to - 1;
+      while (row >= from && cells.states()[row] != CellState.MISSING) {
+        row--;
+      }
+      if (row >= from && isTemperature(cells.column().variable())) {
+        removedMicros = Math.max(removedMicros, batch.timeMicros()[row]);
       }
     }
   }
@@ -212,7 +230,9 @@ public final class Today {
   public void take(Part part, StatisticsRow row, List<Column> columns) {
     boolean isKnown =
         !Double.isNaN(row.values()[0]) || (part == Part.EXTREMES && !Double.isNaN(row.values()[1]));
-    if (!isKnown || !row.range().contains(range.fromMicros())) {
+    // The day of a gauge that is read once a day begins at that hour.
+    long middle = PeriodAnchor.of(row.range().toMicros(), (int) TimeUnit.DAYS.toSeconds(1));
+    if (!isKnown || !range.contains(middle)) {
       return;
     }
     if (part == Part.RAIN) {
@@ -248,6 +268,7 @@ public final class Today {
 
   /** Takes rows of the station that are later than all before. */
   public void append(ObservationBatch batch, int from, int to) {
+    noteRemoved(batch, from, to);
     for (ColumnVector cells : batch.columns()) {
       Column column = cells.column();
       String variable = null;
@@ -298,7 +319,12 @@ public final class Today {
       return;
     }
     Column meant = LoggedStatistic.asExtreme(column);
+    boolean mayBeExplained =
+        !variable.equals(TEMPERATURE)
+            && removedMicros
+                > batch.timeMicros()[row] - TimeUnit.SECONDS.toMicros(column.intervalSeconds());
     if (isOfDate
+        || mayBeExplained
         || mayBeOfDate(column)
         || Double.isNaN(low + high)
         || meant.sensor() != main.sensor()

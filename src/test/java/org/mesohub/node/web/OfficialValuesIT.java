@@ -172,13 +172,13 @@ class OfficialValuesIT {
     assertThat(extremes).hasSize(425);
     // Without the group of 24 hours, an extreme on the wrong date would exceed both the official
     // one and the samples.
-    Map<String, NamedCsvRecord> samples = stats(days + "air_temperature");
+    Map<String, NamedCsvRecord> samples = stats(days + "air_temperature&stat=p0,p100");
     var beyond = new ArrayList<String>();
     for (NamedCsvRecord day : List.copyOf(extremes.values())) {
       if (!day.getField("basis").contains("_1d")) {
         String date = day.getField("period");
-        double high = Math.max(number(ghcn.get(date), "TMAX"), number(samples.get(date), "max"));
-        double low = Math.min(number(ghcn.get(date), "TMIN"), number(samples.get(date), "min"));
+        double high = Math.max(number(ghcn.get(date), "TMAX"), number(samples.get(date), "p100"));
+        double low = Math.min(number(ghcn.get(date), "TMIN"), number(samples.get(date), "p0"));
         if (number(day, "max") > high || number(day, "min") < low) {
           beyond.add(date);
         }

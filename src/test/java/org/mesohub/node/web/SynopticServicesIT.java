@@ -144,10 +144,10 @@ class SynopticServicesIT {
             totals(
                 query + "&obtimezone=local&timeformat=%25d.%25H",
                 "interval total first_report coverage"))
-        .as("the daily inch corrects the gauge's 24 mm, across the bounds of the intervals")
-        .containsExactly("1 25.4 09.22 0.9449", "2 25.4 10.22 0.9449", "3 6.35 11.23 0.2362");
-    assertThat(totals(query + "&interval=25", "total"))
-        .containsExactly("26.458333", "26.458333", "4.233333");
+        .as(
+            "the daily inch crosses the bounds of the intervals, and only casts doubt on the gauge's 24 mm")
+        .containsExactly("1 24.0 09.22 0.9449", "2 24.0 10.22 0.9449", "3 6.0 11.23 0.2362");
+    assertThat(totals(query + "&interval=25", "total")).containsExactly("25.0", "25.0", "4.0");
     assertThat(
             totals(
                 "?stid=gauge&pmode=intervals&interval=month&start=201801010000&end=201803030000",

@@ -508,7 +508,7 @@ class PrecipitationTest {
     String query = "var=precipitation&stat=sum&zone=America/New_York&from=2020-07-01&to=2020-07-02";
     assertThat(data.lines(query)).containsExactly("2020-07-01 [0.6] 1.0");
     assertThat(data.lines("var=precipitation&stat=sum&from=2020-07-02&to=2020-07-03"))
-        .containsExactly("2020-07-02 [0.25] 1.0");
+        .containsExactly("2020-07-02 [0.25] 0.9757");
     assertThat(data.run("var=precipitation&stat=sum&every=hour"))
         .map(row -> row.values()[0])
         .containsOnly(0d, 0.25);

@@ -18,6 +18,7 @@ import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
+import org.mesohub.storage.scan.GaugeRules;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.weather.statistics.AmountNotices;
 import org.mesohub.weather.statistics.precipitation.Amount;
@@ -125,15 +126,26 @@ record PrecipitationSeries(TimeRange range) implements Product {
     return amounts;
   }
 
-  /** The reports that the rows have, and their reviewed kinds lack. */
+  /** The reports that are out of range, and the times of those that a flag has removed. */
   private static BadAmounts removed(
       StationColumns series, List<ColumnVector> kinds, List<Column> columns) {
     var bad = new BadAmounts(columns);
+    StationColumns inputs = series.inputs();
     for (int kind = 0; kind < kinds.size(); kind++) {
-      ColumnVector stored = series.inputs().vector(kind, 0);
-      for (int row = 0; !Reports.isCounter(columns.get(kind)) && row < series.rows; row++) {
-        if (stored.isPresent(row) && !kinds.get(kind).isPresent(row)) {
-          bad.add(kind, series.time[row], stored.doubleAt(row));
+      Column column = columns.get(kind);
+      ColumnVector stored = inputs.vector(kind, Checks.Check.SOURCE.bit);
+      var rules = new HashMap<String, GaugeRules>();
+      for (int row = 0; !Reports.isCounter(column) && row < series.rows; row++) {
+        long time = series.time[row];
+        if (kinds.get(kind).isPresent(row)) {
+          continue;
+        }
+        if (stored.isPresent(row)) {
+          bad.add(kind, time, stored.doubleAt(row));
+        } else if (rules
+            .computeIfAbsent(inputs.gaugeRulesAt(time), cell -> new GaugeRules(cell, column))
+            .isBad(time)) {
+          bad.add(kind, time, Double.NaN);
         }
       }
     }

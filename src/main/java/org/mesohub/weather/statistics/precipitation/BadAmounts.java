@@ -28,7 +28,11 @@ public final class BadAmounts {
     this.kinds = kinds;
   }
 
-  /** Takes a report that is no counter's. Those of a kind must come in time order. */
+  /**
+   * Takes a report that is no counter's. Those of a kind must come in time order.
+   *
+   * @param millimetres NaN if it is not known, so that it explains any excess
+   */
   public void add(int kind, long time, double millimetres) {
     NavigableMap<Long, Amount> own = byKind.computeIfAbsent(kind, absent -> new TreeMap<>());
     var amount =
@@ -39,13 +43,17 @@ public final class BadAmounts {
             kind,
             null);
     Amount last = own.isEmpty() ? null : own.lastEntry().getValue();
-    if (last != null && last.end() >= amount.start() && !last.isWet() && !amount.isWet()) {
+    if (last != null && last.end() >= amount.start() && isDry(last) && isDry(amount)) {
       own.remove(last.end());
       amount = new Amount(last.start(), time, 0, kind, null);
     } else if (last != null && last.end() > amount.start() + amount.length() / 4) {
       own.remove(last.end()); // the report repeats it
     }
     own.put(time, amount);
+  }
+
+  private static boolean isDry(Amount amount) {
+    return amount.millimetres() <= Amounts.TRACE;
   }
 
   boolean isEmpty() {
@@ -78,9 +86,10 @@ public final class BadAmounts {
       if (one.start() >= total.end()) {
         break;
       }
-      bad += one.end() <= total.end() + Evidence.EDGE ? one.measured() : 0;
+      bad += one.end() <= total.end() + Evidence.EDGE && !isDry(one) ? one.millimetres() : 0;
       known += Math.min(one.end(), total.end()) - Math.max(one.start(), total.start());
     }
+    bad = Double.isNaN(bad) ? Math.max(0, total.measured() - good) : bad;
     double rounding =
         Math.min(bad / 2, Math.max(Counter.JITTER, ROUNDING_SHARE * total.measured()));
     return Evidence.explains(

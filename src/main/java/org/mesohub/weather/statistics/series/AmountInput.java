@@ -38,7 +38,7 @@ public final class AmountInput implements StorableInput {
   private final boolean needsReportMaxima;
   private ColumnVector.@Nullable Texts rules;
   private long removed;
-  private final RemovedCells removedCells;
+  private final BadCells badCells;
 
   /** The days that one of its series has just finished. */
   final DayTable finished = new DayTable();
@@ -51,7 +51,7 @@ public final class AmountInput implements StorableInput {
     this.subject = subject;
     this.reports = new Reports(header, subject::matches, subject.amountUnit());
     this.dates = new TableDates(header);
-    this.removedCells = new RemovedCells(header);
+    this.badCells = new BadCells(header);
     this.rulesPosition = header.indexOf(GaugeRules.COLUMN);
     this.kindNames = reports.kinds().stream().map(Reports::name).toList();
     this.kindKeys = reports.kinds().stream().map(AmountInput::key).toList();
@@ -78,7 +78,7 @@ public final class AmountInput implements StorableInput {
   public void read(ObservationBatch batch) {
     reports.begin(batch);
     dates.read(batch);
-    removedCells.read(batch);
+    badCells.read(batch);
     rules = rulesPosition < 0 ? null : (ColumnVector.Texts) batch.columns().get(rulesPosition);
   }
 
@@ -140,7 +140,7 @@ public final class AmountInput implements StorableInput {
 
   /** Adds the amounts that a review has removed from some rows. */
   void addRemoved(int from, int to, BadAmounts bad) {
-    removedCells.forEach(
+    badCells.forEach(
         from,
         to,
         (row, column, value) -> {

@@ -54,7 +54,7 @@ final class DayInput implements StorableInput {
   final long reporting;
 
   final ExtremeTimes extremeTimes;
-  final RemovedCells removed;
+  final BadCells removed;
 
   /** The days that one of its series has just finished. */
   final DayTable finished = new DayTable();
@@ -102,7 +102,7 @@ final class DayInput implements StorableInput {
             .sum();
     this.extremeTimes =
         new ExtremeTimes(lone.header, cells.stream().map(QuantityCells::column).toList());
-    this.removed = new RemovedCells(lone.header);
+    this.removed = new BadCells(lone.header);
   }
 
   /** One for the usual sensor, then one for each stated level and further sensor. */

@@ -288,6 +288,12 @@ final class PeriodTotals implements AmountSink {
       return; // nor on which side of the bound
     }
     cover(amount.start(), amount.end(), 1, amount.length(), amount.length(), amount.kind());
+    if (depth == amount.finer()) {
+      // The longer report disagrees, so that share of the time counts as unknown.
+      double agreement =
+          Math.min(depth, amount.millimetres()) / Math.max(depth, amount.millimetres());
+      covered -= agreement < 1 ? (long) ((1 - agreement) * (double) amount.length()) : 0;
+    }
     repeatsUntil =
         run == null && lastLength > 0 && lastLength <= span
             ? Math.min(period.toMicros(), periods.range().toMicros())

@@ -12,8 +12,8 @@ import org.mesohub.observation.VariableDictionary;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.ValueMark;
 
-/** The values of a batch that a review has removed, as far as its marks have them. */
-final class RemovedCells {
+/** The values of a batch that are flagged as bad or out of range, as far as its marks have them. */
+final class BadCells {
   /** Takes a removed value, in the unit of its column. */
   interface Visitor {
     void accept(int row, Column column, double value);
@@ -25,7 +25,7 @@ final class RemovedCells {
   private final Map<String, Column> byLabel = new HashMap<>();
   private ColumnVector.@Nullable Texts marks;
 
-  RemovedCells(List<Column> header) {
+  BadCells(List<Column> header) {
     this.position = header.indexOf(Quality.FAILED_CHECKS);
     if (position >= 0) {
       header.forEach(column -> byLabel.put(VariableDictionary.label(column), column));
@@ -47,7 +47,9 @@ final class RemovedCells {
       if (cells.isPresent(row)) {
         for (ValueMark mark : ValueMark.parse(cells.dictionary()[cells.codes()[row]])) {
           Column column = byLabel.get(mark.label());
-          if (column != null && !Double.isNaN(mark.value())) {
+          // A source that rejects a value and publishes the day's report vouches for that report.
+          boolean isBad = mark.has(ValueMark.BAD) || mark.has(ValueMark.RANGE);
+          if (column != null && isBad && !Double.isNaN(mark.value())) {
             visitor.accept(row, column, mark.value());
           }
         }
