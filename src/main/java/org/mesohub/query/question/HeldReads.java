@@ -20,6 +20,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.api.AnswerStream;
+import org.mesohub.api.CountedResult;
 import org.mesohub.api.ForwardingRead;
 import org.mesohub.api.ForwardingResult;
 import org.mesohub.api.PreparedRead;
@@ -36,9 +37,11 @@ import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.AnswerHeader;
+import org.mesohub.storage.scan.BatchConsumer;
 import org.mesohub.storage.scan.Condition;
 import org.mesohub.storage.scan.ConditionProbe;
 import org.mesohub.storage.scan.Conditions;
+import org.mesohub.storage.scan.DaySummaries;
 import org.mesohub.storage.scan.EmptiedRows;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
@@ -47,6 +50,7 @@ import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.derived.Derivation;
 import org.mesohub.storage.scan.derived.HeldMean;
+import org.mesohub.storage.scan.derived.HeldStream;
 import org.mesohub.storage.scan.derived.HeldValues;
 import org.mesohub.storage.scan.derived.ReportFilter;
 import org.mesohub.weather.statistics.Subject;
@@ -245,6 +249,7 @@ final class HeldReads {
                           forMeans,
                           asked,
                           endMicros));
+              boolean isWhole = !latest && query.limit() == 0;
               PreparedRead reports =
                   new ForwardingRead(new DependentRead(rows, variant, null)) {
                     @Override
@@ -259,15 +264,18 @@ final class HeldReads {
                                       query,
                                       forMeans,
                                       endMicros,
-                                      eventLoop));
+                                      eventLoop))
+                          .map(result -> isWhole ? new CountedResult(result) : result);
                     }
                   };
-              return new FilteredRead(
-                  reports,
-                  latest && !readsLatest,
-                  latest ? 0 : query.limit(),
-                  eventLoop,
-                  query.quality() == Quality.REMOVE ? held.keySet() : Set.of());
+              return isWhole
+                  ? reports
+                  : new FilteredRead(
+                      reports,
+                      latest && !readsLatest,
+                      latest ? 0 : query.limit(),
+                      eventLoop,
+                      query.quality() == Quality.REMOVE ? held.keySet() : Set.of());
             });
   }
 
@@ -476,7 +484,7 @@ final class HeldReads {
 
   /**
    * The reports that satisfy the conditions. It is one batch behind its input, in which a report
-   * may end.
+   * may end, unless its consumer takes stored days.
    */
   private static final class Result extends ForwardingResult {
     private final HeldValues values;
@@ -541,6 +549,23 @@ final class HeldReads {
     public <T> Future<@Nullable T> next(Function<AnswerBatch, T> encode) {
       if (ended) {
         return Future.succeededFuture();
+      }
+      DaySummaries.Reader reader =
+          encode instanceof BatchConsumer<T> consumer ? consumer.summaries() : null;
+      if (reader != null) {
+        ended = true;
+        var reports =
+            new HeldStream(
+                values, all, endMicros, batch -> filter.apply(batch).ifPresent(encode::apply));
+        return ResultDrain.first(delegate, new HeldFeed(values, reports, reader))
+            .compose(
+                end ->
+                    workers.<@Nullable T>executeBlocking(
+                        () -> {
+                          reports.end();
+                          return null;
+                        },
+                        false));
       }
       return ResultDrain.first(delegate, batch -> advance(batch).map(encode))
           .compose(

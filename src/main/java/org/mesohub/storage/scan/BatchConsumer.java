@@ -22,7 +22,8 @@ public interface BatchConsumer<T> extends Function<AnswerBatch, T> {
   }
 
   /**
-   * Null if it needs all rows. A stream that changes or inspects rows hides this by wrapping it.
+   * Null if it needs all rows. Otherwise all its results are empty, and it needs only each
+   * station's rows in time order. A stream that changes or inspects rows hides this by wrapping it.
    */
   default DaySummaries.@Nullable Reader summaries() {
     return null;

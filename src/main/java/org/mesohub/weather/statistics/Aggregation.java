@@ -186,7 +186,7 @@ public final class Aggregation {
       @Override
       public boolean skip(StationKey station, TimeRange days, List<Map<String, DayBlock>> blocks) {
         // A series must have had all that precedes these days.
-        if (!days.equals(queued) || roundBytes > roundBytesMax) {
+        if (!days.equals(queued) || !round.isEmpty() || roundBytes > roundBytesMax) {
           runRound();
           queued = days;
         }

@@ -35,7 +35,7 @@ import org.mesohub.storage.scan.VariableNames;
  */
 public final class HeldValues {
   /** Home Assistant writes the entities of one report within milliseconds. */
-  private static final long REPORT_MICROS = 1_000_000;
+  static final long REPORT_MICROS = 1_000_000;
 
   /**
    * The column that a read for means has: in each report, the names of the variables that hold, and
@@ -271,6 +271,11 @@ public final class HeldValues {
 
   private static Column quantity(Column column) {
     return column.withUnit("");
+  }
+
+  /** Whether some values of a station hold. */
+  public boolean has(StationKey station) {
+    return stations.containsKey(station);
   }
 
   /** A copy for one read, with the values that hold so far. */
