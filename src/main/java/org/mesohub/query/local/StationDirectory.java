@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 import org.mesohub.api.NodeApi.ListedPlace;
 import org.mesohub.api.NodeApi.ReadableStations;
 import org.mesohub.api.NodeApi.StationInfo;
+import org.mesohub.observation.Column;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.PlainNames;
 import org.mesohub.observation.StationKey;
@@ -190,7 +191,21 @@ public final class StationDirectory {
   /** Equal for equal zones of the settings, also after a restart. */
   String zonesHash() {
     StationSettings now = settings.get();
-    return " " + Objects.hash(now.siteZone(), now.fileZones(), now.ofOwners());
+    // As texts, whose hashes are the same in every process.
+    int held =
+        now.held().entrySet().stream()
+            .mapToInt(
+                one ->
+                    (one.getKey()
+                            + " "
+                            + one.getValue().stream().map(Column::toString).sorted().toList())
+                        .hashCode())
+            .sum();
+    return " " + Objects.hash(now.siteZone(), now.fileZones(), now.ofOwners(), held);
+  }
+
+  Map<StationKey, Set<Column>> held() {
+    return settings.get().held();
   }
 
   Origin origin(CatalogueState state) {

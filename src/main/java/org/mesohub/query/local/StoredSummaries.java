@@ -1,17 +1,22 @@
 package org.mesohub.query.local;
 
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.mesohub.api.NodeApi;
 import org.mesohub.observation.Column;
+import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.catalog.CatalogueState;
 import org.mesohub.storage.scan.DaySummaries;
+import org.mesohub.storage.scan.DaySummaries.Recipe;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.StationTimeline;
 import org.mesohub.weather.statistics.DayRecipes;
 import org.mesohub.weather.statistics.DayRecorder;
+import org.mesohub.weather.statistics.HeldColumns;
 import org.mesohub.weather.statistics.StationFacts;
 import org.mesohub.weather.statistics.StationZones;
 import org.mesohub.weather.statistics.StatisticsRequest;
@@ -88,5 +93,10 @@ public record StoredSummaries(
   @Override
   public String zones() {
     return directory.zonesHash();
+  }
+
+  @Override
+  public Map<StationKey, Set<Column>> held() {
+    return HeldColumns.among(directory.held());
   }
 }

@@ -15,7 +15,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -29,10 +28,8 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Day;
 import org.mesohub.observation.StationKey;
-import org.mesohub.observation.StationSelector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.rules.Rules;
-import org.mesohub.observation.station.Ledger;
 import org.mesohub.query.context.Notices;
 import org.mesohub.query.context.ReadContext;
 import org.mesohub.storage.scan.AnswerBatch;
@@ -49,22 +46,20 @@ import org.mesohub.storage.scan.RuleMode;
 import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.derived.Derivation;
+import org.mesohub.storage.scan.derived.HeldBlocks;
 import org.mesohub.storage.scan.derived.HeldMean;
 import org.mesohub.storage.scan.derived.HeldStream;
 import org.mesohub.storage.scan.derived.HeldValues;
 import org.mesohub.storage.scan.derived.ReportFilter;
-import org.mesohub.weather.statistics.Subject;
-import org.mesohub.weather.statistics.precipitation.Reports;
+import org.mesohub.weather.statistics.HeldColumns;
 
 /** Reads in which the values of a sender that reports only changes hold until their next one. */
 final class HeldReads {
-  /** Each step of the search for the values before a read is this much longer than the last. */
-  private static final int STEP_GROWTH = 16;
 
   /**
    * A search that has gone back this far asks which of the columns that it lacks ever had a value.
    */
-  private static final long RECENT_MICROS = STEP_GROWTH * Day.MICROS;
+  private static final long RECENT_MICROS = HeldBlocks.STEP_GROWTH * Day.MICROS;
 
   /** Means take the present in steps of this length, so that their results can be cached. */
   private static final long CLOCK_MICROS = TimeUnit.MINUTES.toMicros(1);
@@ -97,19 +92,21 @@ final class HeldReads {
   static Future<PreparedRead> prepare(
       ReadContext context, Query query, boolean latest, @Nullable TimeRange means) {
     Context eventLoop = Vertx.currentContext();
-    Function<Map<StationKey, Set<Column>>, Future<PreparedRead>> prepare =
-        held ->
-            held.isEmpty()
-                ? context.prepare(query, latest)
-                : reports(context, query, held, latest, means, eventLoop);
     return context
         .held()
+        .map(HeldColumns::among)
         .compose(
-            recorded ->
-                recorded.isEmpty()
-                    ? Future.succeededFuture(recorded)
-                    : withRows(context, query, selected(recorded, input(query))))
-        .compose(prepare);
+            declared ->
+                withRows(
+                        context,
+                        query,
+                        declared.isEmpty() ? declared : HeldValues.selected(declared, input(query)))
+                    .compose(
+                        held ->
+                            held.isEmpty()
+                                ? context.prepare(query, latest)
+                                : reports(
+                                    context, query, declared, held, latest, means, eventLoop)));
   }
 
   /** Conditions test whole reports, so the stored rows are read with their variables instead. */
@@ -140,7 +137,7 @@ final class HeldReads {
       return Future.succeededFuture(held);
     }
     Query first =
-        Query.builder(rows(held.keySet(), query.selection().range()))
+        Query.builder(HeldValues.rows(held.keySet(), query.selection().range()))
             .variables(Query.KEYS_ONLY)
             .asOfCommit(query.asOfCommit())
             .limit(1)
@@ -153,6 +150,7 @@ final class HeldReads {
   private static Future<PreparedRead> reports(
       ReadContext context,
       Query query,
+      Map<StationKey, Set<Column>> declared,
       Map<StationKey, Set<Column>> held,
       boolean latest,
       @Nullable TimeRange means,
@@ -164,15 +162,24 @@ final class HeldReads {
             : asked.span(
                 new TimeRange(means.fromMicros() - HeldMean.HOLD_MICROS, means.fromMicros())
                     .intersect(TimeRange.ALL));
-    return flags(context, query.selecting(rows(held.keySet(), range)))
+    return flags(context, query.selecting(HeldValues.rows(held.keySet(), range)))
         .compose(
-            flags -> reports(context, query, range, held, flags, latest, means != null, eventLoop));
+            flags ->
+                reports(
+                    context,
+                    query,
+                    range,
+                    declared,
+                    held,
+                    flags,
+                    latest,
+                    means != null,
+                    eventLoop));
   }
 
   /** The flags of all clusters that count for a query. A scan applies them only to stored cells. */
   private static Future<Rules> flags(ReadContext context, Query query) {
-    if (query.rules() == RuleMode.RAW
-        || (query.quality() == Quality.KEEP && !query.rules().removesBad())) {
+    if (!HeldValues.heedsFlags(query)) {
       return Future.succeededFuture(Rules.NONE);
     }
     return context
@@ -186,10 +193,7 @@ final class HeldReads {
                           var all = new ArrayList<>(ofPeers);
                           all.addAll(own);
                           all.removeIf(flag -> !query.selection().covers(flag.station()));
-                          Rules flags =
-                              Rules.of(new Ledger(all))
-                                  .select(query.selection().range(), List.of(), Set.of());
-                          return query.rules() == RuleMode.FOR_TOTALS ? flags.forTotals() : flags;
+                          return HeldValues.flags(all, query);
                         }));
   }
 
@@ -200,6 +204,7 @@ final class HeldReads {
       ReadContext context,
       Query query,
       TimeRange range,
+      Map<StationKey, Set<Column>> declared,
       Map<StationKey, Set<Column>> held,
       Rules flags,
       boolean latest,
@@ -260,6 +265,7 @@ final class HeldReads {
                                   Result.of(
                                       result,
                                       values.copy(),
+                                      own -> new HeldBlocks(declared, own, flags, range),
                                       earlier,
                                       query,
                                       forMeans,
@@ -300,7 +306,7 @@ final class HeldReads {
     Query step =
         query.toBuilder()
             .selection(
-                rows(held.keySet(), new TimeRange(from, micros))
+                HeldValues.rows(held.keySet(), new TimeRange(from, micros))
                     .filteredBy(query.selection().bbox(), List.of()))
             .variables(readsAll ? List.of() : query.variables())
             .limit(0)
@@ -309,7 +315,7 @@ final class HeldReads {
     return read(
             context,
             aside ->
-                reports(aside, step, held, false, null, eventLoop)
+                reports(aside, step, held, held, false, null, eventLoop)
                     .compose(read -> read.begin().andThen(begun -> read.close())),
             batch -> keepLastMeasured(query, batch, found))
         .compose(
@@ -317,7 +323,13 @@ final class HeldReads {
               Map<StationKey, Set<Column>> rest = new TreeMap<>(held);
               rest.keySet().removeAll(found.keySet());
               return lastMeasured(
-                  context, query, rest, found, from, (micros - from) * STEP_GROWTH, eventLoop);
+                  context,
+                  query,
+                  rest,
+                  found,
+                  from,
+                  (micros - from) * HeldBlocks.STEP_GROWTH,
+                  eventLoop);
             });
   }
 
@@ -347,29 +359,6 @@ final class HeldReads {
     return values.state() + reports.stream().map(one -> one.rows().timeMicros()[0]).toList();
   }
 
-  private static Map<StationKey, Set<Column>> selected(
-      Map<StationKey, Set<Column>> recorded, Query query) {
-    Map<StationKey, Set<Column>> held = new TreeMap<>();
-    recorded.forEach(
-        (station, columns) -> {
-          Set<Column> read =
-              ReportFilter.named(query, columns).stream()
-                  .filter(HeldReads::canHold)
-                  .collect(Collectors.toSet());
-          if (query.selection().covers(station) && !read.isEmpty()) {
-            held.put(station, read);
-          }
-        });
-    return held;
-  }
-
-  /** An amount that held would be counted again. */
-  private static boolean canHold(Column column) {
-    String id = column.variable();
-    return column.intervalSeconds() == 0
-        && (!Subject.isAmount(id) || Reports.hasCounter(List.of(id)));
-  }
-
   /**
    * Adds the last values before a time. It goes back step by step, and reads only the stations that
    * still lack one.
@@ -396,7 +385,7 @@ final class HeldReads {
                             .anyMatch(column -> column.variable().equals(name)));
     Query earlier =
         query.toBuilder()
-            .selection(rows(lacking.keySet(), new TimeRange(from, micros)))
+            .selection(HeldValues.rows(lacking.keySet(), new TimeRange(from, micros)))
             .variables(readsAll ? List.of() : query.variables())
             .hint(ScanHint.BY_STATION)
             .build();
@@ -409,14 +398,18 @@ final class HeldReads {
                   ? everValued(context, found.lacking(), query.asOfCommit(), from)
                   : Future.succeededFuture(found.lacking());
             })
-        .compose(rest -> before(context, query, values, rest, from, (micros - from) * STEP_GROWTH));
+        .compose(
+            rest ->
+                before(
+                    context, query, values, rest, from, (micros - from) * HeldBlocks.STEP_GROWTH));
   }
 
   /** Those of some columns whose variable has a stored value at their station before a time. */
   private static Future<Map<StationKey, Set<Column>>> everValued(
       ReadContext context, Map<StationKey, Set<Column>> lacking, long asOfCommit, long micros) {
     Map<StationKey, Set<Column>> valued = new ConcurrentHashMap<>();
-    Selection past = rows(lacking.keySet(), new TimeRange(TimeRange.TIME_MIN_MICROS, micros));
+    Selection past =
+        HeldValues.rows(lacking.keySet(), new TimeRange(TimeRange.TIME_MIN_MICROS, micros));
     List<Column> columns = lacking.values().stream().flatMap(Set::stream).distinct().toList();
     return StoredNames.inSequence(
             columns,
@@ -456,15 +449,6 @@ final class HeldReads {
         .map(valued);
   }
 
-  private static Selection rows(Set<StationKey> stations, TimeRange range) {
-    return Selection.ALL
-        .withRange(range)
-        .withStations(
-            stations.stream()
-                .map(key -> new StationSelector(key.network(), key.station()))
-                .toList());
-  }
-
   /**
    * A read whose rows are not in the result, so that of its notices only a peer's failure counts.
    */
@@ -488,6 +472,7 @@ final class HeldReads {
    */
   private static final class Result extends ForwardingResult {
     private final HeldValues values;
+    private final Function<HeldValues, HeldBlocks> stored;
     private final List<Column> all;
     private final ReportFilter filter;
 
@@ -502,13 +487,14 @@ final class HeldReads {
     static AnswerStream of(
         AnswerStream input,
         HeldValues values,
+        Function<HeldValues, HeldBlocks> stored,
         List<AnswerBatch> earlier,
         Query query,
         boolean forMeans,
         long endMicros,
         Context workers) {
       try {
-        return new Result(input, values, earlier, query, forMeans, endMicros, workers);
+        return new Result(input, values, stored, earlier, query, forMeans, endMicros, workers);
       } catch (RuntimeException e) {
         input.close();
         throw e;
@@ -518,6 +504,7 @@ final class HeldReads {
     private Result(
         AnswerStream input,
         HeldValues values,
+        Function<HeldValues, HeldBlocks> stored,
         List<AnswerBatch> earlier,
         Query query,
         boolean forMeans,
@@ -525,6 +512,7 @@ final class HeldReads {
         Context workers) {
       super(input);
       this.values = values;
+      this.stored = stored;
       this.workers = workers;
       this.endMicros = endMicros;
       this.earlier = earlier;
@@ -557,7 +545,8 @@ final class HeldReads {
         var reports =
             new HeldStream(
                 values, all, endMicros, batch -> filter.apply(batch).ifPresent(encode::apply));
-        return ResultDrain.first(delegate, new HeldFeed(values, reports, reader))
+        return ResultDrain.first(
+                delegate, new HeldFeed(values, reports, stored.apply(values), all, reader))
             .compose(
                 end ->
                     workers.<@Nullable T>executeBlocking(

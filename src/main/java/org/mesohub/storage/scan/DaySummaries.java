@@ -2,6 +2,7 @@ package org.mesohub.storage.scan;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
@@ -66,9 +67,19 @@ public interface DaySummaries {
      * @return false to get the rows
      */
     boolean skip(StationKey station, TimeRange days, List<Map<String, DayBlock>> blocks);
+
+    /** Whether it declined the last blocks because they were made with other held values. */
+    default boolean isOutdated() {
+      return false;
+    }
   }
 
-  /** Changes with the zones that settings give to stations. */
+  /** By station, the columns whose values hold. */
+  default Map<StationKey, Set<Column>> held() {
+    return Map.of();
+  }
+
+  /** Changes with the zones and the held columns that settings give to stations. */
   default String zones() {
     return "";
   }

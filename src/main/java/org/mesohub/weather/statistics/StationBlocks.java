@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.DayBlock;
+import org.mesohub.storage.scan.derived.HeldBlocks;
 import org.mesohub.weather.statistics.series.PeriodStore;
 import org.mesohub.weather.statistics.series.Series;
 import org.mesohub.weather.statistics.series.SeriesInput;
@@ -113,7 +114,7 @@ final class StationBlocks {
     var removedByLabel = new HashMap<String, Long>();
     for (Map<String, DayBlock> recipe : recipes) {
       DayBlock facts = Objects.requireNonNull(recipe.get(FACTS));
-      if (!facts.texts().get(0).equals(calendar)) {
+      if (!facts.texts().get(0).equals(calendar) || recipe.containsKey(HeldBlocks.FILLED)) {
         return null;
       }
       long[][] times = facts.columns();

@@ -18,9 +18,7 @@ import org.mesohub.node.Federation;
 import org.mesohub.node.HttpProbe;
 import org.mesohub.node.NodeFixture;
 
-/**
- * A selection with a station whose values hold has the same statistics with stored days as without.
- */
+/** A station with held values has the same statistics from stored days as from its rows. */
 @Tag("long")
 class HeldDaysIT {
   /** The days include a whole period of tiles, from 2019-01-24 to 2020-06-19. */
@@ -102,7 +100,16 @@ class HeldDaysIT {
         .containsExactlyElementsOf(get("plain", path).text().lines().toList());
   }
 
-  /** Compares before and after stored days are in use. */
+  /** Each line up to its first statistic. */
+  private List<List<String>> means(String path) {
+    List<List<String>> lines =
+        get("stored", path).text().lines().map(line -> List.of(line.split(",", -1))).toList();
+    int end = lines.get(0).indexOf("mean") + 1;
+    assertThat(end).isPositive();
+    return lines.stream().map(line -> line.subList(0, end)).toList();
+  }
+
+  /** Compares before and after the stored days of the held station alone are in use. */
   private void compareUntilStored(List<String> questions) throws InterruptedException {
     questions.forEach(this::compare);
     for (String path : questions) {
@@ -110,7 +117,7 @@ class HeldDaysIT {
           path,
           120,
           () ->
-              assertThat(get("stored", path).header("server-timing"))
+              assertThat(get("stored", path + "&station=YARD").header("server-timing"))
                   .containsPattern("summaries;desc=\"([6-9]|\\d\\d)\\d days"));
       compare(path);
       compare(path + "&station=YARD");
@@ -138,8 +145,37 @@ class HeldDaysIT {
       run(
           "flag -s home/YARD -v air_temperature --from 2019-01-20T05:00Z --to 2019-01-26 --as bad --reason test"
               .split(" "));
-      compareUntilStored(QUESTIONS.subList(0, 2));
-      QUESTIONS.forEach(this::compare);
+      compareUntilStored(QUESTIONS);
+      // A standard deviation makes the periods from rows, and not from finished days.
+      for (String path : QUESTIONS.subList(0, 4)) {
+        assertThat(means(path))
+            .as(path)
+            .isEqualTo(means(path.replace("stat=mean", "stat=mean,std")));
+      }
+      // Parquet includes the sources, the removed values and the notices.
+      String parquet = QUESTIONS.get(1).replace(".csv", ".parquet");
+      assertThat(get("stored", parquet).bytes()).isEqualTo(get("plain", parquet).bytes());
+
+      // These change what holds in a later period, whose own rows stay as they are.
+      put("late.lp", line("%", "humidity", 75, 86_400_000_000L * 20 + 5_000_000), "home");
+      compareUntilStored(QUESTIONS.subList(1, 3));
+      run(
+          "flag -s home/YARD -v relative_humidity --from 2018-11-21T00:00Z --to 2018-11-21T00:01Z --as bad --reason test"
+              .split(" "));
+      compareUntilStored(QUESTIONS.subList(1, 2));
+
+      // The total falls to zero and returns, which makes the constant readings between false.
+      put(
+          "outage.lp",
+          line("mm", "rain_total", 0, 86_400_000_000L * 30 + 5_000_000)
+              + line("mm", "rain_total", 120.4, 86_400_000_000L * 612 + 5_000_000),
+          "home");
+      NodeFixture.eventually(
+          "the builds",
+          120,
+          () -> assertThat(both.at("stored").page("/metrics")).contains("mesohub_tiles_pending 0"));
+      QUESTIONS.subList(4, 6).forEach(this::compare);
+      compare("/stats.csv?var=precipitation&stat=sum&every=day");
     }
   }
 }

@@ -12,8 +12,12 @@ public final class HeldMean {
   public static final long HOLD_MICROS = TimeUnit.HOURS.toMicros(1);
 
   private final TimeRange period;
-  private final long endMicros;
+  private long endMicros;
   private long lastTime;
+
+  /** The time beyond which the last value does not hold. */
+  private long lastEnd;
+
   private double lastValue = Double.NaN;
 
   /** The last value of a report in the period. */
@@ -39,6 +43,7 @@ public final class HeldMean {
   public HeldMean next(TimeRange later) {
     var next = new HeldMean(later, endMicros);
     next.lastTime = lastTime;
+    next.lastEnd = lastEnd;
     next.lastValue = lastValue;
     return next;
   }
@@ -53,15 +58,42 @@ public final class HeldMean {
     sum += term(held);
     micros += held;
     lastTime = time;
+    lastEnd = time + HOLD_MICROS;
     lastValue = value;
     if (period.contains(time) && !Double.isNaN(value)) {
       reported = value;
     }
   }
 
+  /**
+   * Takes the reports of a day that the period does not cut, in place of {@link #add}.
+   *
+   * @param earlierSum each value but the last, times the microseconds for which it holds
+   * @param time that of the last value
+   * @param until when that stops to hold
+   */
+  public void addDay(double earlierSum, long earlierMicros, long time, double value, long until) {
+    add(time, value);
+    if (period.contains(time)) {
+      sum += earlierSum;
+      micros += earlierMicros;
+    }
+    if (until < lastEnd && period.contains(until)) {
+      add(until, Double.NaN);
+    } else {
+      lastEnd = until;
+    }
+  }
+
+  /** Takes the end of the read from another mean, and returns itself. */
+  public HeldMean endingAs(HeldMean other) {
+    endMicros = other.endMicros;
+    return this;
+  }
+
   /** For how long the last value counts if it ends at a time. */
   private long heldUntil(long time) {
-    long end = Math.min(Math.min(time, period.toMicros()), lastTime + HOLD_MICROS);
+    long end = Math.min(Math.min(time, period.toMicros()), lastEnd);
     return Double.isNaN(lastValue) ? 0 : Math.max(0, end - Math.max(lastTime, period.fromMicros()));
   }
 

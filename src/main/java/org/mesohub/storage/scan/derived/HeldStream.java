@@ -61,6 +61,20 @@ public final class HeldStream {
         batch.gather(isLate.stream().toArray()).rows());
   }
 
+  /** Passes on the rest of a station's rows before a time, unless they are in its last second. */
+  public void complete(StationKey station, long micros) {
+    AnswerBatch tail = tails.get(station);
+    if (tail != null
+        && tail.rows().timeMicros()[tail.rows().rows() - 1] + HeldValues.REPORT_MICROS <= micros) {
+      pass(tails.remove(station), null);
+    }
+  }
+
+  /** Forgets the rest of a station's rows. */
+  public void drop(StationKey station) {
+    tails.remove(station);
+  }
+
   /** After the last batch. */
   public void end() {
     tails.values().forEach(tail -> pass(tail, null));

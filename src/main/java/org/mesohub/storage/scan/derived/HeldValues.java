@@ -17,14 +17,21 @@ import org.mesohub.observation.CellState;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnBuilder;
 import org.mesohub.observation.ColumnVector;
+import org.mesohub.observation.Day;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.StationKey;
+import org.mesohub.observation.StationSelector;
+import org.mesohub.observation.TimeRange;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.observation.rules.Rules;
 import org.mesohub.observation.station.Change.Grade;
+import org.mesohub.observation.station.Edit;
+import org.mesohub.observation.station.Ledger;
 import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
+import org.mesohub.storage.scan.RuleMode;
+import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.ValueMark;
 import org.mesohub.storage.scan.VariableNames;
 
@@ -77,6 +84,32 @@ public final class HeldValues {
       return hasFailed || !cells.isPresent(row) ? missing() : this;
     }
 
+    /** All that later reports have of it; {@link #parse} is the inverse for a decimal number. */
+    String stored() {
+      return row < 0
+          ? column().unit()
+          : String.join(
+              "\t",
+              column().unit(),
+              value().toString(),
+              marks.getOrDefault(Quality.FAILED_CHECKS, ""),
+              marks.getOrDefault(Quality.ADJUSTED, ""));
+    }
+
+    static Cell parse(Column quantity, String stored) {
+      String[] parts = stored.split("\t", -1);
+      String[] number = (parts.length == 1 ? "0/0" : parts[1]).split("/", -1);
+      var cells =
+          new ColumnVector.Decimals(
+              quantity.withUnit(parts[0]),
+              1,
+              new byte[] {Byte.parseByte(number[1])},
+              new long[] {Long.parseLong(number[0])});
+      return parts.length == 1
+          ? new Cell(cells, -1, Map.of())
+          : new Cell(cells, 0, Map.of(Quality.FAILED_CHECKS, parts[2], Quality.ADJUSTED, parts[3]));
+    }
+
     Cell missing() {
       return new Cell(cells, -1, Map.of());
     }
@@ -114,6 +147,7 @@ public final class HeldValues {
     Report(Station station, long startMicros, long readEndMicros) {
       this.held = station.names + " " + readEndMicros;
       this.endMicros = startMicros + REPORT_MICROS;
+      station.reach(startMicros);
       station.heldAt(startMicros).forEach(cell -> cells.put(cell.column(), cell));
     }
 
@@ -153,12 +187,53 @@ public final class HeldValues {
     /** The time of the last row before the read. */
     long earlierMicros = Long.MIN_VALUE;
 
+    /** By quantity, the time of its last value before the read. */
+    final Map<Column, Long> sentMicros = new HashMap<>();
+
+    /** Null unless its days are stored, or taken from stored ones. */
+    @Nullable HeldHistory history;
+
+    /** The end of the UTC day of the last row, unless the history has that day. */
+    long dayEnd = Long.MIN_VALUE;
+
+    /** Whether rows were left out, so that the next one finds its values in the history. */
+    boolean isInterrupted;
+
+    /** Whether a report depends on the variables that are read, or holds what no text restores. */
+    boolean needsRows;
+
     Station(StationKey key, Set<Column> columns, Rules flags) {
       this.key = key;
       this.flags = flags;
       this.quantities = columns.stream().map(HeldValues::quantity).collect(Collectors.toSet());
       this.names =
           columns.stream().map(VariableNames::of).sorted().collect(Collectors.joining(" "));
+    }
+
+    /** Prepares for a row, and keeps the history. */
+    void reach(long micros) {
+      HeldHistory known = history;
+      if (known == null || micros < dayEnd) {
+        return;
+      }
+      endDay(known);
+      dayEnd = Day.of(micros).endMicros();
+      for (Column quantity : isInterrupted ? quantities : Set.<Column>of()) {
+        String stored = Objects.requireNonNull(known.at(quantity.toString(), micros));
+        last.compute(
+            quantity,
+            (any, old) -> stored.equals(HeldHistory.NONE) ? null : Cell.parse(quantity, stored));
+      }
+      isInterrupted = false;
+    }
+
+    void endDay(HeldHistory known) {
+      if (dayEnd != Long.MIN_VALUE) {
+        last.forEach((quantity, cell) -> known.put(quantity.toString(), dayEnd, cell.stored()));
+        needsRows |=
+            last.values().stream().anyMatch(cell -> !(cell.cells instanceof ColumnVector.Decimals));
+      }
+      dayEnd = Long.MIN_VALUE;
     }
 
     /** The last values as a report has them: missing if its time is flagged as bad. */
@@ -174,17 +249,16 @@ public final class HeldValues {
 
     /** Adds a row to a report, unless it is too late or repeats one of its quantities. */
     boolean add(Report report, ObservationBatch batch, int row) {
-      List<ColumnVector> sent =
-          batch.columns().stream()
-              .filter(
-                  cells ->
-                      cells.states()[row] != CellState.ABSENT && !MARKS.contains(cells.column()))
-              .toList();
       long micros = batch.timeMicros()[row];
-      if (micros >= report.endMicros
-          || sent.stream().anyMatch(cells -> report.sent.contains(quantity(cells.column())))) {
+      if (micros >= report.endMicros) {
         return false;
       }
+      List<ColumnVector> sent = sent(batch, row);
+      if (sent.stream().anyMatch(cells -> report.sent.contains(quantity(cells.column())))) {
+        needsRows = true;
+        return false;
+      }
+      reach(micros);
       report
           .cells
           .values()
@@ -273,6 +347,89 @@ public final class HeldValues {
     return column.withUnit("");
   }
 
+  /** The cells of a row, without its marks. */
+  static List<ColumnVector> sent(ObservationBatch batch, int row) {
+    return batch.columns().stream()
+        .filter(cells -> cells.states()[row] != CellState.ABSENT && !MARKS.contains(cells.column()))
+        .toList();
+  }
+
+  /** By station, those of some held columns that a query reads. */
+  public static Map<StationKey, Set<Column>> selected(
+      Map<StationKey, Set<Column>> declared, Query query) {
+    Map<StationKey, Set<Column>> held = new TreeMap<>();
+    declared.forEach(
+        (station, columns) -> {
+          Set<Column> read = ReportFilter.named(query, columns);
+          if (query.selection().covers(station) && !read.isEmpty()) {
+            held.put(station, read);
+          }
+        });
+    return held;
+  }
+
+  /** Selects the rows of some stations. */
+  public static Selection rows(Set<StationKey> stations, TimeRange range) {
+    return Selection.ALL
+        .withRange(range)
+        .withStations(
+            stations.stream()
+                .map(key -> new StationSelector(key.network(), key.station()))
+                .toList());
+  }
+
+  /** Whether flags remove held values from the result of a query. */
+  public static boolean heedsFlags(Query query) {
+    return query.rules() != RuleMode.RAW
+        && (query.quality() != Quality.KEEP || query.rules().removesBad());
+  }
+
+  /** Those of some flags that concern the range of a query. */
+  public static Rules flags(List<Edit> all, Query query) {
+    Rules flags = Rules.of(new Ledger(all)).select(query.selection().range(), List.of(), Set.of());
+    return query.rules() == RuleMode.FOR_TOTALS ? flags.forTotals() : flags;
+  }
+
+  /** Starts a history for each station, from the values before the read. */
+  void keepHistories(boolean builds) {
+    for (Station station : stations.values()) {
+      var history = new HeldHistory(builds);
+      for (Column quantity : station.quantities) {
+        Cell cell = station.last.get(quantity);
+        String first = cell == null ? HeldHistory.NONE : builds ? cell.stored() : HeldHistory.ANY;
+        history.put(quantity.toString(), TimeRange.TIME_MIN_MICROS, first);
+        if (cell != null) {
+          history.put(
+              quantity.toString(),
+              Day.of(Objects.requireNonNull(station.sentMicros.get(quantity))).endMicros(),
+              cell.stored());
+        }
+      }
+      station.history = history;
+    }
+  }
+
+  /** That of a station whose last day so far is complete. */
+  HeldHistory history(StationKey key) {
+    Station station = Objects.requireNonNull(stations.get(key));
+    HeldHistory history = Objects.requireNonNull(station.history);
+    station.endDay(history);
+    return history;
+  }
+
+  /** Whether days that were made of a station's reports serve every read. After the last row. */
+  boolean isStorable(StationKey key) {
+    history(key);
+    return !Objects.requireNonNull(stations.get(key)).needsRows;
+  }
+
+  /** The next row of a station is the first of its UTC day, which is in its history. */
+  void interrupt(StationKey key) {
+    Station station = Objects.requireNonNull(stations.get(key));
+    station.isInterrupted = true;
+    station.takenMicros = Long.MIN_VALUE;
+  }
+
   /** Whether some values of a station hold. */
   public boolean has(StationKey station) {
     return stations.containsKey(station);
@@ -285,6 +442,7 @@ public final class HeldValues {
         (key, station) -> {
           var same = new Station(key, station.quantities, station.flags);
           same.last.putAll(station.last);
+          same.sentMicros.putAll(station.sentMicros);
           copy.stations.put(key, same);
         });
     return copy;
@@ -302,6 +460,7 @@ public final class HeldValues {
         if (cells.states()[row] != CellState.ABSENT
             && station.quantities.contains(quantity(cells.column()))) {
           station.last.put(quantity(cells.column()), Cell.of(earlier, cells, row).held());
+          station.sentMicros.put(quantity(cells.column()), station.earlierMicros);
         }
       }
     }
@@ -338,6 +497,7 @@ public final class HeldValues {
         (key, station) -> {
           Station own = Objects.requireNonNull(stations.get(key));
           own.last.putAll(station.last);
+          own.sentMicros.putAll(station.sentMicros);
           own.earlierMicros = Math.max(own.earlierMicros, station.earlierMicros);
         });
   }

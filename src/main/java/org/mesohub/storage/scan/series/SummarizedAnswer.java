@@ -251,10 +251,10 @@ public final class SummarizedAnswer implements Answer {
       sources().add(station.network(), credited);
       return true;
     }
-    // The station may have got another zone.
+    // The station may have got another zone, or other held values.
     String records = keeper.records(at);
     span.sets().stream()
-        .filter(set -> !set.head().records().equals(records))
+        .filter(set -> reader.isOutdated() || !set.head().records().equals(records))
         .forEach(set -> keeper.request(set.head().recipe(), set.period()));
     return false;
   }

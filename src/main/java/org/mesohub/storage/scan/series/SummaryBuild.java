@@ -30,6 +30,7 @@ import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.Selection;
 import org.mesohub.storage.scan.aggregate.RunBounds;
+import org.mesohub.storage.scan.derived.HeldBlocks;
 import org.mesohub.storage.scan.tile.PeriodManifest;
 import org.mesohub.storage.scan.tile.SummaryFile;
 
@@ -141,17 +142,27 @@ record SummaryBuild(
                 stations.stream()
                     .map(id -> new StationSelector(id.network(), id.station()))
                     .toList());
-    try (Answer answer = reads.apply(at, summaries.query(recipe).selecting(rows))) {
-      if (MARKS.containsAll(answer.header().columns())) {
+    Query query = summaries.query(recipe).selecting(rows);
+    try (Answer answer = reads.apply(at, query)) {
+      HeldBlocks held =
+          HeldBlocks.forBuild(
+              summaries.held(),
+              at.edits().rules(),
+              query,
+              earlier -> reads.apply(at, earlier),
+              checkpoint);
+      if (MARKS.containsAll(held.columns(answer.header().columns()))) {
         return entries;
       }
-      DaySummaries.Recorder recorder =
-          summaries.recorder(
-              at, recipe, SummarySet.withoutMargins(range), answer.header().columns());
+      HeldBlocks.Recorder recorder =
+          held
+          .new Recorder(
+              answer.header().columns(),
+              header -> summaries.recorder(at, recipe, SummarySet.withoutMargins(range), header));
       var sources = new HashMap<StationKey, SourceDays>();
       long sourceBytes = 0;
       for (AnswerBatch batch; (batch = answer.next()) != null; checkpoint.run()) {
-        recorder.add(batch.rows());
+        recorder.add(batch);
         sourceBytes += addSources(batch, sources) * SourceDays.SOURCE_BYTES;
         if (recorder.bytes() + sourceBytes > parts.heapBytes()) {
           return null;

@@ -25,6 +25,17 @@ public enum DayColumn {
   MEAN,
   MEAN_TIME,
   MEAN_COVERAGE,
+  /**
+   * Of held samples before the last: the sum of each times its duration, as {@link DayTable#bits}.
+   */
+  HELD_SUM,
+  /** The sum of those durations. */
+  HELD_TIME,
+  /** Its last held sample, as {@link DayTable#bits}. */
+  HELD_LAST,
+  /** The time until which that holds; zero unless samples hold. */
+  HELD_UNTIL,
+
   /** The time that its amounts cover. */
   COVERED,
   /** 1 if its amounts are only traces. */

@@ -151,4 +151,14 @@ public final class DayTable {
     double number = Double.longBitsToDouble(((size - LARGE_DIGITS) << DROPPED_BITS) + LARGE_BITS);
     return cell < 0 ? -number : number;
   }
+
+  /** The cell of a number of any size, with 15 significant digits. */
+  public static long bits(double number) {
+    return Double.doubleToLongBits(number) >> 3;
+  }
+
+  /** The inverse of {@link #bits}. */
+  public static double ofBits(long cell) {
+    return Double.longBitsToDouble(cell << 3);
+  }
 }

@@ -164,12 +164,14 @@ public final class Gauge {
   /**
    * Whether the amounts of some days could change with readings outside the margins of their read.
    * Valid after {@link #finish}.
+   *
+   * @param isConstant whether these and all earlier readings are taken to be equal
    */
-  public boolean needsDistantReadings(TimeRange days) {
+  public boolean needsDistantReadings(TimeRange days, boolean isConstant) {
     boolean spansDays =
         first < days.fromMicros() - Counter.MEMORY && lastTime > days.toMicros() + Reports.WINDOW;
     return needsDistantReadings
-        || decoder.needsDistantReadings()
+        || (!isConstant && decoder.needsDistantReadings())
         || (kind.variable().equals(Reports.GAUGE) && !spansDays);
   }
 

@@ -185,7 +185,8 @@ public final class AmountInput implements StorableInput {
 
   @Override
   public boolean accepts(@Nullable Series series, DayBlock block, TimeRange days, Periods periods) {
-    return StoredAmounts.fits(block, kindKeys, periods);
+    return StoredAmounts.fits(block, kindKeys, periods)
+        && (series == null || ((AmountSeries) series).level.admits(StoredAmounts.level(block)));
   }
 
   @Override
@@ -200,6 +201,7 @@ public final class AmountInput implements StorableInput {
     }
     var own = series == null ? new AmountSeries(this, periods, store) : (AmountSeries) series;
     own.skip(stored, days);
+    own.level.add(StoredAmounts.level(block));
     return own;
   }
 

@@ -26,6 +26,8 @@ import org.mesohub.weather.statistics.time.Periods;
 public final class AmountSeries implements Series {
   private static final int BYTES = 400;
 
+  final GaugeLevel level = new GaugeLevel();
+
   private final AmountInput input;
   private final Periods periods;
   private final PeriodStore store;
@@ -68,6 +70,7 @@ public final class AmountSeries implements Series {
     }
     amounts = amounts == null ? new StationAmounts(input, periods, store, sink()) : amounts;
     amounts.add(from, to);
+    level.add(input, from, to);
     addFinished();
   }
 

@@ -21,6 +21,8 @@ final class RecordedAmounts extends RecordedSeries {
   /** The days with stored reports, and not only with those that a text implies. */
   private final DaySet valued = new DaySet();
 
+  private final GaugeLevel level = new GaugeLevel();
+
   private @Nullable String unit;
   private boolean needsRows;
 
@@ -46,6 +48,7 @@ final class RecordedAmounts extends RecordedSeries {
         valued.add(times[row]);
       }
     }
+    level.add(input, from, to);
     amounts.add(from, to);
   }
 
@@ -57,7 +60,7 @@ final class RecordedAmounts extends RecordedSeries {
 
   @Override
   @Nullable DayBlock block() {
-    if (needsRows || amounts.dependsOnRead(period)) {
+    if (needsRows || amounts.dependsOnRead(period, level.isConstant())) {
       return null;
     }
     var doubts = new PeriodDoubts();
@@ -67,7 +70,8 @@ final class RecordedAmounts extends RecordedSeries {
     table.append(DayColumn.VALUED, valued.column());
     var keys = new ArrayList<>(Collections.nCopies(input.kindKeys.size(), ""));
     amounts.usedKinds().forEach(kind -> keys.set(kind, input.kindKeys.get(kind)));
-    return table.pack(StoredAmounts.texts(Objects.requireNonNullElse(unit, ""), keys, periods));
+    return table.pack(
+        StoredAmounts.texts(Objects.requireNonNullElse(unit, ""), level, keys, periods));
   }
 
   @Override

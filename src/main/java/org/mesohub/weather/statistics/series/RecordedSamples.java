@@ -29,6 +29,9 @@ final class RecordedSamples extends RecordedSeries {
     needsRows |=
         input.cells.hasOtherUnit(unit, from, to)
             || input.dates.statesAny(cells::isPresent, from, to);
+    if (input.isHeld(to - 1)) {
+      days.hold();
+    }
     if (!needsRows) {
       days.add(input.cells.times(), cells, from, to, table);
     }

@@ -8,6 +8,7 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.Decimal;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.aggregate.RunBounds;
+import org.mesohub.storage.scan.derived.HeldMean;
 import org.mesohub.weather.statistics.Measure;
 import org.mesohub.weather.statistics.days.DayColumn;
 import org.mesohub.weather.statistics.days.DayTable;
@@ -70,6 +71,14 @@ final class SampleDays {
   /** Whether a day's digits were too long for one row of the table. */
   private boolean hasOverflow;
 
+  /** Whether each value holds until the next row. */
+  private boolean holds;
+
+  private double heldSum;
+  private long heldMicros;
+  private double heldLast;
+  private long heldUntil;
+
   SampleDays(Periods periods, long shift) {
     this.periods = periods;
     this.shift = shift;
@@ -86,17 +95,43 @@ final class SampleDays {
     return !plan.needsWind && plan.storedTrace == null && plan.shift <= Micros.DAY;
   }
 
+  /**
+   * Makes each value hold until the next row, as {@link HeldMean} has it. Before the first value.
+   */
+  void hold() {
+    holds = true;
+  }
+
   /** Takes some rows, and adds the days that they finish to a table. */
   void add(long[] times, ColumnVector.Decimals cells, int from, int to, DayTable out) {
     int end = RunBounds.after(times, from, to, wanted.toMicros() + shift - 1);
     int row = RunBounds.after(times, from, end, wanted.fromMicros() + shift - 1);
     for (int next; row < end; row = next) {
+      heldUntil = Math.min(heldUntil, times[row]);
       if (times[row] - shift >= day.toMicros()) {
         finish(out);
         day = periods.partOfDay(times[row] - shift);
       }
       next = RunBounds.after(times, row + 1, end, day.toMicros() + shift - 1);
-      addToDay(times, cells.states(), cells.unscaled(), row, next, out);
+      if (holds) {
+        addHeld(times, cells, row, next, out);
+      } else {
+        addToDay(times, cells.states(), cells.unscaled(), row, next, out);
+      }
+    }
+  }
+
+  private void addHeld(long[] times, ColumnVector.Decimals cells, int from, int to, DayTable out) {
+    for (int row = from; row < to; row++) {
+      heldUntil = Math.min(heldUntil, times[row]);
+      if (cells.isPresent(row)) {
+        long micros = heldUntil - last;
+        addToDay(times, cells.states(), cells.unscaled(), row, row + 1, out);
+        heldSum = count == 1 ? 0 : heldSum + heldLast * (double) micros;
+        heldMicros = count == 1 ? 0 : heldMicros + micros;
+        heldLast = QuantityCells.value(cells, row);
+        heldUntil = times[row] + HeldMean.HOLD_MICROS;
+      }
     }
   }
 
@@ -172,6 +207,12 @@ final class SampleDays {
       out.set(DayColumn.HIGH, high);
       out.setTime(DayColumn.HIGH_TIME, highTime);
       out.set(DayColumn.STEP, step);
+      if (holds) {
+        out.set(DayColumn.HELD_SUM, DayTable.bits(heldSum));
+        out.set(DayColumn.HELD_TIME, heldMicros);
+        out.set(DayColumn.HELD_LAST, DayTable.bits(heldLast));
+        out.setTime(DayColumn.HELD_UNTIL, heldUntil);
+      }
       if (gaps != null) {
         endSteps();
       }

@@ -346,12 +346,12 @@ public final class StationAmounts {
    * Whether the amounts of some days may depend on rows outside the margins of their read, or on
    * the range; valid after {@link #end}.
    */
-  boolean dependsOnRead(TimeRange days) {
+  boolean dependsOnRead(TimeRange days, boolean isConstant) {
     return Arrays.stream(channels)
         .filter(Objects::nonNull)
         .anyMatch(
             one ->
-                one.gauge.needsDistantReadings(days)
+                one.gauge.needsDistantReadings(days, isConstant)
                     || (one.interval > 0 && Micros.DAY % one.interval != 0));
   }
 

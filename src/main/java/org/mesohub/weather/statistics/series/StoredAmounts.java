@@ -13,10 +13,11 @@ import org.mesohub.weather.statistics.time.Periods;
 
 /**
  * The stored days of a station's amounts. The texts of their block are the stored unit, what the
- * station's record said about its gauges, and a key for each kind of report.
+ * station's record said about its gauges, their {@link GaugeLevel}, and a key for each kind of
+ * report.
  */
 final class StoredAmounts {
-  private static final int KEYS = 2;
+  private static final int KEYS = 3;
 
   final DayTable table;
 
@@ -35,8 +36,13 @@ final class StoredAmounts {
    * @param unit empty if texts imply all reports
    * @param keys by kind; empty for those without reports
    */
-  static List<String> texts(String unit, List<String> keys, Periods periods) {
-    return Stream.concat(Stream.of(unit, gauges(keys, periods)), keys.stream()).toList();
+  static List<String> texts(String unit, GaugeLevel level, List<String> keys, Periods periods) {
+    return Stream.concat(Stream.of(unit, gauges(keys, periods), level.text()), keys.stream())
+        .toList();
+  }
+
+  static String level(DayBlock block) {
+    return block.texts().get(2);
   }
 
   private static List<String> keys(DayBlock block) {

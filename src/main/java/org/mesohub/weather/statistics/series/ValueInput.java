@@ -232,7 +232,7 @@ final class ValueInput implements StorableInput {
     }
     Periods own = periods.get();
     var byTime = new ValueSeries(this, stored, own, store.new Log(), false);
-    if (isByDays() && !isHeld(to - 1)) {
+    if (isByDays()) {
       byTime.preferringDays();
     }
 

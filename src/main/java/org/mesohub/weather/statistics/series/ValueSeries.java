@@ -136,6 +136,11 @@ final class ValueSeries implements Series {
   void add(long[] time, int from, int to) {
     ColumnVector.Decimals cells = input.cells.in(storedUnit());
     if (byDays != null) {
+      if (from < to && holds(to - 1)) {
+        byDays.hold();
+        HeldMean ofRead = input.heldMean(to - 1);
+        held = held == null ? ofRead : held.endingAs(ofRead);
+      }
       byDays.add(time, cells, from, to, input.finished);
       addFinished();
       return;
@@ -239,25 +244,44 @@ final class ValueSeries implements Series {
   private void addDays(DayTable table, int from, int to) {
     long[] instants = table.get(DayColumn.INSTANT);
     TimeRange range = periods.range();
+    if (held == null && from < to && table.get(DayColumn.HELD_UNTIL)[from] != 0) {
+      held = new HeldMean(new TimeRange(0, 0), Long.MAX_VALUE); // stored days are long past
+    }
     for (int row = from, next; row < to; row = next) {
       if (!range.contains(instants[row])) {
         close();
         next = row + 1;
         times.add(table, row, next);
+        hold(table, row, next);
         times.drain();
         continue;
       }
       if (instants[row] >= period.toMicros()) {
         close();
         period = periods.at(instants[row]);
+        held = held == null ? null : held.next(period.intersect(range));
       }
       next =
           RunBounds.after(instants, row + 1, to, Math.min(period.toMicros(), range.toMicros()) - 1);
       times.add(table, row, next);
       scalars.add(table, row, next);
+      hold(table, row, next);
       if (days != null) {
         days.add(table, row, next);
       }
+    }
+  }
+
+  /** Gives some finished days to the mean of held values, if there is one. */
+  private void hold(DayTable table, int from, int to) {
+    for (int row = from; held != null && row < to; row++) {
+      long instant = table.get(DayColumn.INSTANT)[row];
+      held.addDay(
+          DayTable.ofBits(table.get(DayColumn.HELD_SUM)[row]),
+          table.get(DayColumn.HELD_TIME)[row],
+          instant + table.get(DayColumn.LAST)[row],
+          DayTable.ofBits(table.get(DayColumn.HELD_LAST)[row]),
+          instant + table.get(DayColumn.HELD_UNTIL)[row]);
     }
   }
 
