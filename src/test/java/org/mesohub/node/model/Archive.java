@@ -39,6 +39,7 @@ final class Archive implements AutoCloseable {
   private static final String RAIN = "lwe_thickness_of_precipitation_amount[mm]/3600s";
   private static final String INCREMENTS = "lwe_thickness_of_precipitation_amount[mm]";
   private static final String COUNTER = "precipitation_gauge_total[mm]";
+  private static final String RUNNING_TOTAL = "n0/S8";
   private static final List<String> COLUMNS =
       List.of(
           SAMPLE + "," + RAIN + ",wind_speed[m/s],wind_speed_of_gust[m/s]",
@@ -136,7 +137,7 @@ final class Archive implements AutoCloseable {
     start();
     put(STATIONS, SAMPLE + "," + INCREMENTS, 0, DAYS);
     put(STATIONS + 2, SAMPLE + "," + COUNTER, 0, DAYS);
-    List<String> stations = List.of("n0/S0", "n1/S0", "n0/S7", "n0/S8");
+    List<String> stations = List.of("n0/S0", "n1/S0", "n0/S7", RUNNING_TOTAL);
     String all = String.join(",", stations);
     for (String station : stations) {
       run("station set " + station + " --time-zone America/Denver");
@@ -167,9 +168,13 @@ final class Archive implements AutoCloseable {
 
   private void compareRuled(List<String> stations) throws InterruptedException {
     for (String station : stations) {
-      for (String question : List.of(QUESTIONS.get(2), TOTALS + "&every=month&zone=station")) {
-        awaitSummaries(question + "&station=" + station);
+      awaitSummaries(QUESTIONS.get(2) + "&station=" + station);
+      String totals = TOTALS + "&every=month&zone=station&station=" + station;
+      // A running total is read from rows in its first and last period, and this one has no other.
+      if (!station.equals(RUNNING_TOTAL)) {
+        awaitSummaries(totals);
       }
+      compare(totals);
     }
     for (String question : List.of(QUESTIONS.get(0), QUESTIONS.get(3), TOTALS + "&every=week")) {
       compare(question);

@@ -18,20 +18,26 @@ import org.mesohub.node.model.oracle.Variable;
 final class StatisticsQuestions {
   private StatisticsQuestions() {}
 
+  /**
+   * The model has only samples. For temperature, {@code min} and {@code max} add reported extremes.
+   */
   static void daily(Inquiry inquiry) {
-    for (Variable variable : List.of(TEMPERATURE, SPEED)) {
-      forEachDay(
-          inquiry,
-          variable,
-          (name, rows) -> {
-            DoubleSummaryStatistics day = Formulas.summary(rows, variable);
-            inquiry.expected().put(name + " min", day.getMin());
-            inquiry.expected().put(name + " max", day.getMax());
-            inquiry.expected().put(name + " mean", day.getAverage());
-            inquiry.expected().put(name + " count", day.getCount());
-          });
-    }
-    read(inquiry, TEMPERATURE.id + "," + SPEED.id, List.of("min", "max", "mean", "count"));
+    daily(inquiry, TEMPERATURE, "p0", "p100");
+    daily(inquiry, SPEED, "min", "max");
+  }
+
+  private static void daily(Inquiry inquiry, Variable variable, String lowest, String highest) {
+    forEachDay(
+        inquiry,
+        variable,
+        (name, rows) -> {
+          DoubleSummaryStatistics day = Formulas.summary(rows, variable);
+          inquiry.expected().put(name + " " + lowest, day.getMin());
+          inquiry.expected().put(name + " " + highest, day.getMax());
+          inquiry.expected().put(name + " mean", day.getAverage());
+          inquiry.expected().put(name + " count", day.getCount());
+        });
+    read(inquiry, variable.id, List.of(lowest, highest, "mean", "count"));
   }
 
   /** A calm has no direction, whatever rules its speed has. */
