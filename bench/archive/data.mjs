@@ -10,6 +10,7 @@ import { join } from "node:path";
  * @property {(stored: number) => number} metric converts a stored value to Mesohub's unit
  * @property {[number, number]} high a value that few exceed, in Mesohub's unit and in the stored one
  * @property {[number, number]} valid the limits of Mesohub's range check, in the stored unit
+ * @property {boolean} [extremes] whether the rows also report its minimum and maximum
  */
 
 /**
@@ -67,10 +68,10 @@ const INMET = {
   values: "rain p p_max p_min radiation t td t_max t_min td_max td_min rh_max rh_min rh direction gust speed".split(" "),
   scale: 1,
   variables: [
-    { name: "air_temperature", column: "t", synoptic: "air_temp", metric: same, high: [36, 36], valid: [-95, 60] },
+    { name: "air_temperature", column: "t", synoptic: "air_temp", metric: same, high: [36, 36], valid: [-95, 60], extremes: true },
     { name: "wind_speed", column: "speed", synoptic: "wind_speed", metric: same, high: [9, 9], valid: [0, 115] },
-    { name: "dew_point_temperature", column: "td", synoptic: "dew_point_temperature", metric: same, high: [26, 26], valid: [-110, 40] },
-    { name: "relative_humidity", column: "rh", synoptic: "relative_humidity", metric: same, high: [99, 99], valid: [0, 110] },
+    { name: "dew_point_temperature", column: "td", synoptic: "dew_point_temperature", metric: same, high: [26, 26], valid: [-110, 40], extremes: true },
+    { name: "relative_humidity", column: "rh", synoptic: "relative_humidity", metric: same, high: [99, 99], valid: [0, 110], extremes: true },
     { name: "wind_speed_of_gust", column: "gust", synoptic: "wind_gust", metric: same, high: [16, 16], valid: [0, 120] },
   ],
   direction: "direction",

@@ -134,6 +134,9 @@ const stats = (s, variable, stat) => ({ format: "csv", var: variable, stat, ever
 /** @type {(s: Subject, ...names: string[]) => import("./responses.mjs").Reader} */
 const statsColumns = (s, ...names) => columns("station", s.every === "season" ? "start" : "period", ...names);
 
+/** @type {(s: Subject, comparison: Request["comparison"]) => Request["comparison"]} */
+const ofExtremes = (s, comparison) => (s.a.extremes ? "the SQL omits reported extremes" : comparison);
+
 /** @type {(ask: Kind["ask"]) => Kind} */
 const statsKind = (ask) => ({ route: "/stats.{format}", ask, ...SUMMARY });
 
@@ -156,7 +159,9 @@ const statistics = (...names) => statsKind((s) => {
   const aggregates = (/** @type {Dialect} */ d) => names.map((name, i) => `${aggregate(name, s.a.column, d)} AS v${i}`).join(", ");
   const spread = (/** @type {number} */ value) => s.a.metric(value) - s.a.metric(0);
   const values = names.filter((name) => !name.endsWith("_time")).map((name) => ({ count: same, std: spread })[name] ?? s.a.metric);
-  if (!s.by) return { parameters, sql: (d) => byPeriod(s, aggregates(d), present(s))(d), comparison: { keys: 2, values, read: statsColumns(s, ...names) } };
+  const read = s.by ? columns("network", "period", ...names) : statsColumns(s, ...names);
+  const comparison = names.includes("max") ? ofExtremes(s, { keys: 2, values, read }) : { keys: 2, values, read };
+  if (!s.by) return { parameters, sql: (d) => byPeriod(s, aggregates(d), present(s))(d), comparison };
   // Each station has equal weight.
   const group = s.by === "all" ? "''" : (s.data.labels[0] ?? `'${s.data.network}'`);
   const pooled = names.map((name, i) => `${{ min: "min", max: "max", count: "sum" }[name] ?? "avg"}(v${i})`);
@@ -164,7 +169,7 @@ const statistics = (...names) => statsKind((s) => {
     parameters: { ...parameters, by: s.by },
     sql: (d) => `SELECT pool, period, ${pooled} FROM (SELECT ${group} AS pool, station, ${period(s, d)} AS period, ${aggregates(d)}
       ${rows(s, d, present(s))} GROUP BY pool, station, period) GROUP BY pool, period ORDER BY pool, period`,
-    comparison: { keys: 2, values, read: columns("network", "period", ...names) },
+    comparison,
   };
 });
 
@@ -181,7 +186,9 @@ const STATISTICS = {
     sql: (d) => `SELECT station, month(period) AS m, avg(mean), min(low), max(high) FROM (SELECT station, ${d.bucket("month", "time")} AS period,
       avg(${s.a.column}) AS mean, min(${s.a.column}) AS low, max(${s.a.column}) AS high ${rows(s, d, present(s))} GROUP BY station, period)
       GROUP BY station, m ORDER BY station, m`,
-    comparison: { keys: 2, values: [s.a.metric, s.a.metric, s.a.metric], read: statsColumns(s, "mean", "record_min", "record_max") },
+    comparison: s.a.extremes
+      ? { keys: 2, values: [s.a.metric], read: statsColumns(s, "mean") }
+      : { keys: 2, values: [s.a.metric, s.a.metric, s.a.metric], read: statsColumns(s, "mean", "record_min", "record_max") },
   })),
   "days above a threshold": statsKind((s) => ({
     parameters: { ...stats(s, s.a.name, "days"), where: `${s.a.name}>${s.a.high[0]}` },
@@ -364,20 +371,20 @@ const MESONET = {
   "/v2 statistics": mesonet("statistics", (s) => ({
     parameters: { vars: s.a.synoptic, type: "min,max,avg", ...minutes(s) },
     sql: (d) => `SELECT station, min(${s.a.column}), max(${s.a.column}), avg(${s.a.column}) ${rows(s, d, present(s))} GROUP BY station ORDER BY station`,
-    comparison: {
+    comparison: ofExtremes(s, {
       keys: 1,
       values: [s.a.metric, s.a.metric, s.a.metric],
       read: mesonetRows(s.a.synoptic, (one) => [[one.minimum, one.maximum, one.average]]),
-    },
+    }),
   }), SUMMARY),
   "/v2 daily statistics": mesonet("statistics", (s) => ({
     parameters: { vars: s.a.synoptic, period: "day", statistic: "max", start: minutes(s).start.slice(0, 8), end: minutes(s).end.slice(0, 8) },
     sql: byPeriod({ ...s, every: "day" }, `max(${s.a.column})`, present(s)),
-    comparison: {
+    comparison: ofExtremes(s, {
       keys: 2,
       values: [s.a.metric],
       read: mesonetRows(s.a.synoptic, (periods) => periods.map((/** @type {any} */ day) => [day.time_period.value, day.max])),
-    },
+    }),
   }), { ...SUMMARY, ...DENSE }),
   "/v2 latest": mesonet("latest", (s) => ({ parameters: { vars: s.a.synoptic }, ...latest({ ...s, from: undefined }) })),
   "/v2 nearest time": mesonet("nearesttime", (s) => ({
