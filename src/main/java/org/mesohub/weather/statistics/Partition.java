@@ -414,18 +414,23 @@ final class Partition {
 
   private Supplier<@Nullable PeriodResult> results(
       StationKey station, int input, Series series, @Nullable Series[] all) {
-    Supplier<@Nullable PeriodResult> completed = series.finish();
+    var ended = new LinkedHashMap<Supplement, @Nullable Series>();
     IntStream.Builder feeding = IntStream.builder().add(input);
     for (int i = 0; i < supplements.size(); i++) {
-      Supplement one = supplements.get(i);
-      if (one.plain().equals(inputs.get(input))) {
-        boolean isOnly = withValues(all, one.plain().subject()) == 1;
-        completed =
-            one.complete(all[visible + i], completed, series.unit(), periods(station), isOnly);
+      if (supplements.get(i).plain().equals(inputs.get(input))) {
+        ended.put(supplements.get(i), all[visible + i]);
         feeding.add(visible + i);
       }
     }
-    Supplier<@Nullable PeriodResult> results = completed;
+    Supplier<@Nullable PeriodResult> results =
+        ended.isEmpty()
+            ? series.finish()
+            : Supplement.complete(
+                ended,
+                series.finish(),
+                series.unit(),
+                periods(station),
+                withValues(all, inputs.get(input).subject()) == 1);
     int[] fed = feeding.build().toArray();
     StationFacts known = facts.get(station);
     boolean assumesZone = known != null && known.zoneChanged();

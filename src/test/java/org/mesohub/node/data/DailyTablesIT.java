@@ -143,6 +143,15 @@ class DailyTablesIT extends CommandsOnNode {
   }
 
   @Test
+  void a_reported_minimum_lends_no_coverage_to_the_maximum() {
+    load("half");
+    ok(
+        "flag -s half/X -v temp --from 2025-06-02T09:30 --to 2025-06-02T21:30 --as bad --reason test");
+    assertThat(stats("half", "air_temperature", "min", SECOND)).containsExactly("9.5 1.0");
+    assertThat(stats("half", "air_temperature", "min,max", SECOND)).containsExactly("9.5 15.0 0.5");
+  }
+
+  @Test
   void a_bad_value_that_explains_nothing_leaves_the_days_report() {
     load("night");
     flag("night", "temp", "02:00");
