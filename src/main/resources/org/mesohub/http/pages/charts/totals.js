@@ -132,7 +132,7 @@ function keyFigures(one, station, unit, last) {
       [missing && "incomplete", day.period < last && `to ${day.period}`].filter(Boolean).join(", "),
     ],
     [`${missing} of ${one.days.length}`],
-    [quantity(normal, unit), normal == null ? withoutNormal(station) : normalYears(day.basis)],
+    [quantity(normal, unit), normal == null ? withoutNormal(station) : normalYears(day.basis ?? "")],
     [(departure > 0 ? "+" : "") + quantity(departure, unit), missing && departure != null ? "incomplete" : ""],
   ];
 }
