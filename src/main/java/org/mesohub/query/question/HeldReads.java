@@ -544,7 +544,16 @@ final class HeldReads {
         ended = true;
         var reports =
             new HeldStream(
-                values, all, endMicros, batch -> filter.apply(batch).ifPresent(encode::apply));
+                values,
+                all,
+                endMicros,
+                batch ->
+                    filter
+                        .apply(batch)
+                        .ifPresent(
+                            rows -> {
+                              var unused = encode.apply(rows);
+                            }));
         return ResultDrain.first(
                 delegate, new HeldFeed(values, reports, stored.apply(values), all, reader))
             .compose(

@@ -83,6 +83,26 @@ class DailyTablesIT extends CommandsOnNode {
   }
 
   @Test
+  void the_last_minutes_of_a_day_count_for_a_range_that_begins_with_them() {
+    var rows = new StringBuilder("time,lwe_thickness_of_precipitation_amount[mm]/300s\n");
+    for (int step = 1; step <= 300; step++) {
+      rows.append("%sZ,1\n".formatted(LocalDateTime.of(2025, 6, 2, 0, 0).plusMinutes(5L * step)));
+    }
+    put("minutes", "--zone UTC", rows.toString());
+    put(
+        "minutes",
+        "--zone UTC",
+        "time,lwe_thickness_of_precipitation_amount[mm]/86400s\n2025-06-03T00:00Z,288\n");
+    assertThat(
+            stats(
+                "minutes",
+                "precipitation",
+                "sum",
+                "--every all --zone UTC --from 2025-06-02T23:50 --to 2025-06-03T00:30"))
+        .containsExactly("8.0 1.0");
+  }
+
+  @Test
   void an_observers_day_has_no_frost_from_after_its_end() {
     load("observer");
     assertThat(

@@ -308,6 +308,10 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     TimeRange part = periods.partOfDay(instant);
     if (periods.range().contains(instant)) {
       part = part.intersect(periods.at(instant));
+    } else if (!part.equals(dayOf(report))
+        && report.start() < periods.range().toMicros()
+        && report.end() > periods.range().fromMicros()) {
+      return false; // the range has some minutes of a day whose report counts outside it
     }
     if (isOfOtherHours(report)) {
       return false;
