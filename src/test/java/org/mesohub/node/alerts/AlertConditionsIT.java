@@ -162,9 +162,8 @@ class AlertConditionsIT {
               "is read as °C",
               "without a window");
 
-      // The counters' steps looked like spikes. The steeper one counts when the counter rises
-      // again,
-      // the other when the next reading keeps its level.
+      // The counters' steps looked like spikes. The steeper one counts when the counter
+      // rises again, the other when the next reading keeps its level.
       next(client, "WET", 1, counter, "1.6");
       assertThat(messages(hook, 1)).containsExactly("storm firing WET 40.64");
       next(client, "EMPTIED", 12, "precipitation_gauge_total[mm]", "35");

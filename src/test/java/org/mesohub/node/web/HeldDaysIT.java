@@ -164,6 +164,14 @@ class HeldDaysIT {
               .split(" "));
       compareUntilStored(QUESTIONS.subList(1, 2));
 
+      run(
+          "flag -s home/YARD -v precipitation --from 2019-02-03 --to 2019-02-06 --as bad --reason test"
+              .split(" "));
+      run(
+          "adjust -s home/YARD -v precipitation --from 2019-03-01 --gain 1.1 --reason test"
+              .split(" "));
+      compareUntilStored(QUESTIONS.subList(4, 6));
+
       // The total falls to zero and returns, which makes the constant readings between false.
       put(
           "outage.lp",

@@ -153,8 +153,12 @@ class SynopticFederationIT {
     assertThat(get("precip?stid=far&start=201706100000&end=201706110000").body())
         .contains("\"total_precip_value_1\":0.0", "\"doubt_1\":20.0", "rose by 2.0 mm");
     String inside = stats.replace("06-10", "05-20").replace("06-11", "05-21");
-    assertThat(clusters.at("a").page(inside)).doesNotContain("2017-05-20");
-    assertThat(clusters.at("b").page(inside)).doesNotContain("2017-05-20");
+    assertThat(clusters.at("a").page(inside))
+        .startsWith("network,station,period")
+        .doesNotContain("2017-05-20");
+    assertThat(clusters.at("b").page(inside))
+        .startsWith("network,station,period")
+        .doesNotContain("2017-05-20");
   }
 
   @Test

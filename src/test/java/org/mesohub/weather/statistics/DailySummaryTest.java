@@ -239,6 +239,14 @@ class DailySummaryTest {
   }
 
   @Test
+  void aMinimumOfOtherHoursYieldsToHourlySamples() {
+    hours(SAMPLE, hour -> "5");
+    long morning = LocalDate.of(2020, 3, 10).toEpochDay() * Micros.DAY + 8 * Micros.HOUR;
+    data.add(Observations.STATION, morning, LOW + "86400s", "-5");
+    assertThat(row("var=daily_temperature&stat=min" + MARCH).values()).containsExactly(5);
+  }
+
+  @Test
   void sixHourlySamplesGiveMarkedDegreeDays() {
     hours(SAMPLE, hour -> hour % 6 != 0 ? null : hour % 24 == 12 ? "20" : "4");
     for (String query :

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
 import java.time.ZoneId;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -469,12 +470,16 @@ class PrecipitationTest {
   @MethodSource("seeds")
   void daysAreRightAtFullCoverage(int seed) {
     Random random = rain(seed);
+    var hourly = new ArrayList<Integer>();
     for (int length : new int[] {60, 360, DAY}) {
       every(
           length,
           minute -> {
             if (random.nextInt(5) != 0) {
               report(AMOUNT + "/" + 60 * length + "s", minute, minute - length);
+              if (length == 60) {
+                hourly.add(minute);
+              }
             }
           });
     }
@@ -486,6 +491,12 @@ class PrecipitationTest {
           .isLessThan(data.run(query + "&every=all").get(0).values()[0] + 1e-5);
       for (StatisticsRow day : days) {
         int start = (int) ((day.range().fromMicros() - START) / 60_000_000L);
+        double least =
+            hourly.stream()
+                .filter(end -> end > start && end <= start + DAY)
+                .mapToDouble(end -> (fallen[end] - fallen[end - 60]) / 10.0)
+                .sum();
+        assertThat(day.values()[0]).isGreaterThan(least - 1e-5);
         if (day.coverage() == 1) {
           assertThat(day.values()[0])
               .isCloseTo((fallen[start + DAY] - fallen[start]) / 10.0, within(1e-6));

@@ -45,7 +45,12 @@ class RunningGaugeTest {
     var random = new Random(1);
     List<long[]> steps = new ArrayList<>();
     var gauge =
-        new RunningGauge(null, (start, end, millimetres) -> steps.add(new long[] {start, end}));
+        new RunningGauge(
+            null,
+            (start, end, millimetres) -> {
+              assertThat(millimetres).isZero();
+              steps.add(new long[] {start, end});
+            });
     gauge.add(0, 412);
     long time = 0;
     for (int minute = 1; minute < 100 * 1_440; minute++) {
