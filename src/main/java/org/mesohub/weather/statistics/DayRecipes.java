@@ -62,6 +62,10 @@ public final class DayRecipes {
     Query own = request.query();
     var recipes = new LinkedHashSet<Recipe>();
     for (Subject subject : subjects) {
+      // A recipe cannot name a file's own column whose heading is also the name of a variable.
+      if (subject.kind() == Subject.Kind.UNKNOWN && !request.subjects().contains(subject)) {
+        return List.of();
+      }
       Recipe recipe = of(request, subject);
       Subject built = request(recipe, TimeRange.ALL).subjects().get(0);
       if (!built.label().equals(subject.label())
