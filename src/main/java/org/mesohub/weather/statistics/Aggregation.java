@@ -227,8 +227,8 @@ public final class Aggregation {
       end();
     }
     List<Partition> all = partitions();
-    var rows = new ArrayList<StatisticsRow>();
-    while (rows.size() < count) {
+    var parts = new ArrayList<SeriesResults>();
+    for (int left = count; left > 0; left -= parts.get(parts.size() - 1).size()) {
       Partition first = null;
       for (Partition partition : all) {
         if (partition.needsRows()) {
@@ -239,9 +239,9 @@ public final class Aggregation {
       if (first == null) {
         break;
       }
-      first.takeStation(rows, count);
+      parts.add(first.take(left));
     }
-    return rows;
+    return SeriesResults.asRows(parts);
   }
 
   private void end() {

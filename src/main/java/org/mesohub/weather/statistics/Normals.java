@@ -2,12 +2,13 @@ package org.mesohub.weather.statistics;
 
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.weather.statistics.series.Digits;
 import org.mesohub.weather.statistics.time.Periods;
@@ -64,13 +65,21 @@ final class Normals {
   /**
    * @param rows all periods of one series, empty ones too, with the values of {@link #inputs}
    */
-  static List<StatisticsRow> of(Iterator<StatisticsRow> rows, double minCoverage) {
+  static List<StatisticsRow> of(Supplier<@Nullable SeriesResults> rows, double minCoverage) {
     var byLabel = new HashMap<String, Normals>();
-    rows.forEachRemaining(
-        row -> {
-          String label = Periods.withoutYear(row.period());
-          byLabel.computeIfAbsent(label, absent -> new Normals(row)).add(row, minCoverage);
-        });
+    for (SeriesResults part; (part = rows.get()) != null; ) {
+      PeriodResults periods = part.periods();
+      var values = new double[periods.width()];
+      for (int row = part.from(); row < part.to(); row++) {
+        String label = Periods.withoutYear(periods.label(row));
+        Normals own = byLabel.get(label);
+        if (own == null) {
+          own = new Normals(part.row(row));
+          byLabel.put(label, own);
+        }
+        own.add(periods, row, periods.values(row, values), minCoverage);
+      }
+    }
     return byLabel.entrySet().stream()
         .filter(entry -> hasExtreme(entry.getValue().min, entry.getValue().max))
         .sorted(Map.Entry.comparingByKey(LABEL_ORDER))
@@ -78,32 +87,31 @@ final class Normals {
         .toList();
   }
 
-  private void add(StatisticsRow row, double minCoverage) {
+  private void add(PeriodResults part, int row, double[] values, double minCoverage) {
     periods++;
-    end = row.range().toMicros();
-    double[] values = row.values();
+    end = part.to(row);
     double total = values[width + 4];
-    boolean complete = row.coverage() >= minCoverage;
+    boolean complete = part.coverage(row) >= minCoverage;
     if (Double.isNaN(total)
         ? hasExtreme(values[width], values[width + 2])
         : !Double.isNaN(values[width])) {
       records(values[width], values[width + 1], values[width + 2], values[width + 3]);
     } else if (!Double.isNaN(total)) {
       // An incomplete total can be the greatest, but not the least.
-      double start = (double) row.range().fromMicros();
+      double start = (double) part.from(row);
       records(complete ? total : Double.NaN, start, total, start);
     } else {
       return;
     }
-    if (!row.basis().equals(lastBasis)) {
-      lastBasis = row.basis();
-      String basis = BasisWords.unadjusted(row.basis());
+    if (!part.basis(row).equals(lastBasis)) {
+      lastBasis = part.basis(row);
+      String basis = BasisWords.unadjusted(part.basis(row));
       bases.addAll(List.of(basis.split(" ", -1)));
-      adjusted |= !basis.equals(row.basis());
+      adjusted |= !basis.equals(part.basis(row));
     }
     if (complete) {
       years++;
-      coverage += row.coverage();
+      coverage += part.coverage(row);
       for (int i = 0; i < width; i++) {
         if (!Double.isNaN(values[i])) {
           sums[i] += values[i];

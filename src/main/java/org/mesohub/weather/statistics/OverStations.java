@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.Compass;
 import org.mesohub.observation.StationKey;
@@ -40,36 +41,41 @@ public final class OverStations implements Stage {
     final Pool pool;
     final String period;
     String zone;
-    TimeRange range;
+    long from;
+    long to;
     String basis;
     double coverage;
     int stations;
 
-    Group(StatisticsRow first) {
+    /** The group of the next period of the last series that had this one. */
+    @Nullable Group next;
+
+    Group(SeriesResults first, int row) {
       boolean isDirection =
           first.variable().contains("_from_direction")
               || Compass.isDirection(Column.decimal(first.variable(), 0, first.unit()));
       pool = new Pool(pooled, false, isDirection);
-      period = first.period();
+      period = first.periods().label(row);
       zone = first.zone();
-      range = first.range();
-      basis = first.basis();
+      from = first.periods().from(row);
+      to = first.periods().to(row);
+      basis = first.periods().basis(row);
     }
 
-    void add(StatisticsRow row) {
-      pool.add(row.values());
-      zone = zone.equals(row.zone()) ? zone : "";
-      if (!range.equals(row.range())) {
-        range =
-            new TimeRange(
-                Math.min(range.fromMicros(), row.range().fromMicros()),
-                Math.max(range.toMicros(), row.range().toMicros()));
+    void add(SeriesResults rows, int row, double[] values) {
+      PeriodResults periods = rows.periods();
+      pool.add(values);
+      if (!zone.equals(rows.zone())) {
+        zone = "";
       }
-      if (!row.basis().isEmpty() && !basis.equals(row.basis())) {
-        String[] words = (basis + " " + row.basis()).strip().split(" ", -1);
+      from = Math.min(from, periods.from(row));
+      to = Math.max(to, periods.to(row));
+      String own = periods.basis(row);
+      if (!own.isEmpty() && !basis.equals(own)) {
+        String[] words = (basis + " " + own).strip().split(" ", -1);
         basis = String.join(" ", Stream.of(words).distinct().toList());
       }
-      coverage += row.coverage();
+      coverage += periods.coverage(row);
       stations++;
     }
 
@@ -80,7 +86,7 @@ public final class OverStations implements Stage {
           new StationKey(of.network, ""),
           period,
           zone,
-          range,
+          new TimeRange(from, to),
           of.variable,
           of.unit,
           values,
@@ -98,7 +104,7 @@ public final class OverStations implements Stage {
     this.order =
         request.isNormals() || request.timing().isDailyCycle()
             ? Comparator.comparing(group -> group.period, Normals.LABEL_ORDER)
-            : Comparator.comparingLong(group -> group.range.fromMicros());
+            : Comparator.comparingLong(group -> group.from);
     StatisticsRequest.refuse(
         !byNetwork && !by.equals("all"), "by: '" + by + "' is not station, network or all");
     StatisticsRequest.refuse(
@@ -126,48 +132,49 @@ public final class OverStations implements Stage {
 
   @Override
   public Iterator<StatisticsRow> add(List<StatisticsRow> rows) {
-    for (int from = 0, to; from < rows.size(); from = to) {
-      to = from + 1;
-      while (to < rows.size() && isOneSeries(rows.get(from), rows.get(to))) {
-        to++;
-      }
-      addSeries(rows.subList(from, to));
-    }
+    SeriesResults.of(rows).forEach(this::addSeries);
     return rows.isEmpty() ? result() : Collections.emptyIterator();
   }
 
-  private static boolean isOneSeries(StatisticsRow a, StatisticsRow b) {
-    return a.station().network().equals(b.station().network())
-        && a.variable().equals(b.variable())
-        && a.unit().equals(b.unit());
-  }
-
-  private void addSeries(List<StatisticsRow> rows) {
-    Map<Object, Group> own = null;
-    for (StatisticsRow row : rows) {
-      if (!hasValue(row)) {
+  private void addSeries(SeriesResults rows) {
+    var key = new Series(byNetwork ? rows.station().network() : "", rows.variable(), rows.unit());
+    PeriodResults periods = rows.periods();
+    var values = new double[periods.width()];
+    Group before = null;
+    for (int row = rows.from(); row < rows.to(); row++) {
+      if (!hasValue(periods.values(row, values))) {
         continue;
       }
-      if (own == null) {
-        var key = new Series(byNetwork ? row.station().network() : "", row.variable(), row.unit());
-        own = series.computeIfAbsent(key, absent -> new HashMap<>());
+      Group group = before == null || byInstant ? null : before.next;
+      if (group == null || !group.period.equals(periods.label(row))) {
+        group = group(key, rows, row);
+        if (before != null) {
+          before.next = group;
+        }
       }
-      // Stations in different zones share their hours, but have days of their own.
-      Object period = byInstant ? row.range() : row.period();
-      Group group = own.get(period);
-      if (group == null) {
-        group = new Group(row);
-        own.put(period, group);
-        groups++;
-      }
-      group.add(row);
+      group.add(rows, row, values);
+      before = group;
     }
   }
 
-  private boolean hasValue(StatisticsRow row) {
+  private Group group(Series key, SeriesResults rows, int row) {
+    PeriodResults periods = rows.periods();
+    // Stations in different zones share their hours, but have days of their own.
+    Object period =
+        byInstant ? new TimeRange(periods.from(row), periods.to(row)) : periods.label(row);
+    return series
+        .computeIfAbsent(key, absent -> new HashMap<>())
+        .computeIfAbsent(
+            period,
+            absent -> {
+              groups++;
+              return new Group(rows, row);
+            });
+  }
+
+  private boolean hasValue(double[] values) {
     for (int i = 0; i < pooled.size(); i++) {
-      if (!Double.isNaN(row.values()[i])
-          && (onlyCounts || pooled.get(i).measure() != Measure.COUNT)) {
+      if (!Double.isNaN(values[i]) && (onlyCounts || pooled.get(i).measure() != Measure.COUNT)) {
         return true;
       }
     }

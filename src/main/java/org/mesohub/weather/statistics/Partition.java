@@ -29,7 +29,6 @@ import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.Unadjustable;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.weather.statistics.series.DailyCycle;
-import org.mesohub.weather.statistics.series.PeriodResult;
 import org.mesohub.weather.statistics.series.PeriodStore;
 import org.mesohub.weather.statistics.series.Series;
 import org.mesohub.weather.statistics.series.SeriesInput;
@@ -75,10 +74,11 @@ final class Partition {
   private final List<Run> assigned = new ArrayList<>();
   private final List<Runnable> skips = new ArrayList<>();
   private final List<StationKey> expected = new ArrayList<>();
-  private final Deque<Supplier<Iterator<StatisticsRow>>> pending = new ArrayDeque<>();
-  private final Deque<StatisticsRow> computed = new ArrayDeque<>();
+  private final Deque<Supplier<Supplier<@Nullable SeriesResults>>> pending = new ArrayDeque<>();
+  private final Deque<SeriesResults> computed = new ArrayDeque<>();
   private Iterator<StationKey> remaining = Collections.emptyIterator();
-  private Iterator<StatisticsRow> current = Collections.emptyIterator();
+  private Supplier<@Nullable SeriesResults> current = () -> null;
+  private int computedRows;
 
   /** Those of the stations without facts. */
   private @Nullable Periods unlisted;
@@ -350,11 +350,13 @@ final class Partition {
     return computed.isEmpty() && !exhausted;
   }
 
-  /** Computes result rows until it holds {@code count}, or all that are left. */
+  /** Computes result rows until it holds at least {@code count}, or all that are left. */
   void computeRows(int count) {
-    while (computed.size() < count && !exhausted) {
-      if (current.hasNext()) {
-        computed.add(current.next());
+    while (computedRows < count && !exhausted) {
+      SeriesResults next = current.get();
+      if (next != null) {
+        computed.add(next);
+        computedRows += next.size();
       } else if (!pending.isEmpty()) {
         current = pending.remove().get();
       } else if (remaining.hasNext()) {
@@ -372,14 +374,15 @@ final class Partition {
             || computed.element().station().compareTo(other.computed.element().station()) < 0);
   }
 
-  /** Moves the computed rows of the next station to a list, until that has {@code count}. */
-  void takeStation(List<StatisticsRow> rows, int count) {
-    StationKey station = computed.element().station();
-    do {
-      rows.add(computed.remove());
-    } while (rows.size() < count
-        && !computed.isEmpty()
-        && computed.element().station().equals(station));
+  /** Removes the next computed rows of one series, at most {@code count}. */
+  SeriesResults take(int count) {
+    SeriesResults rows = computed.remove();
+    if (rows.size() > count) {
+      computed.addFirst(rows.between(rows.from() + count, rows.to()));
+      rows = rows.between(rows.from(), rows.from() + count);
+    }
+    computedRows -= rows.size();
+    return rows;
   }
 
   /** Whether a station is listed even if it has no values in the range. */
@@ -412,7 +415,7 @@ final class Partition {
     }
   }
 
-  private Supplier<@Nullable PeriodResult> results(
+  private Supplier<@Nullable PeriodResults> results(
       StationKey station, int input, Series series, @Nullable Series[] all) {
     var ended = new LinkedHashMap<Supplement, @Nullable Series>();
     IntStream.Builder feeding = IntStream.builder().add(input);
@@ -422,7 +425,7 @@ final class Partition {
         feeding.add(visible + i);
       }
     }
-    Supplier<@Nullable PeriodResult> results =
+    Supplier<@Nullable PeriodResults> results =
         ended.isEmpty()
             ? series.finish()
             : Supplement.complete(
@@ -438,17 +441,17 @@ final class Partition {
       return results;
     }
     return () -> {
-      PeriodResult one = results.get();
-      if (one == null) {
-        return null;
+      PeriodResults part = results.get();
+      for (int row = 0; part != null && row < part.size(); row++) {
+        String basis = part.basis(row);
+        basis = assumesZone ? (basis + " " + StationZones.ASSUMED).strip() : basis;
+        boolean isAdjusted = false;
+        for (int i : fed) {
+          isAdjusted |= adjusted.has(station, i, part.period(row));
+        }
+        part.setBasis(row, isAdjusted ? BasisWords.adjusted(basis) : basis);
       }
-      String basis = assumesZone ? (one.basis() + " " + StationZones.ASSUMED).strip() : one.basis();
-
-      boolean isAdjusted = false;
-      for (int i : fed) {
-        isAdjusted |= adjusted.has(station, i, one.period());
-      }
-      return one.withBasis(isAdjusted ? BasisWords.adjusted(basis) : basis);
+      return part;
     };
   }
 
@@ -461,9 +464,11 @@ final class Partition {
         .count();
   }
 
-  private Iterator<StatisticsRow> rows(
-      StationKey station, String variable, String unit, Supplier<@Nullable PeriodResult> results) {
+  private Supplier<@Nullable SeriesResults> rows(
+      StationKey station, String variable, String unit, Supplier<@Nullable PeriodResults> results) {
     var rows = new PeriodRows(request, station, periods(station), variable, unit, results);
-    return request.isNormals() ? Normals.of(rows, request.minCoverage()).iterator() : rows;
+    return request.isNormals()
+        ? new ArrayDeque<>(SeriesResults.of(Normals.of(rows, request.minCoverage())))::poll
+        : rows;
   }
 }

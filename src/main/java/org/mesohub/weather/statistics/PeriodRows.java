@@ -1,27 +1,30 @@
 package org.mesohub.weather.statistics;
 
-import java.util.Arrays;
-import java.util.Iterator;
-import java.util.NoSuchElementException;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.weather.statistics.series.PeriodResult;
 import org.mesohub.weather.statistics.time.Periods;
 
-/** The result rows of one series, in time order. */
-final class PeriodRows implements Iterator<StatisticsRow> {
+/**
+ * Supplies the result rows of one series in time order, then null: the periods that the request
+ * lists, with their labels.
+ */
+final class PeriodRows implements Supplier<@Nullable SeriesResults> {
   private final StationKey station;
   private final Periods periods;
   private final String variable;
   private final String unit;
-  private final Supplier<@Nullable PeriodResult> results;
+  private final Supplier<@Nullable PeriodResults> results;
+
+  /** The values of an empty period. */
   private final double[] nothing;
+
   private final boolean listsEmpty;
   private final double minCoverage;
-  private @Nullable PeriodResult ahead;
+
+  /** Null if every result is listed as it is. */
+  private final @Nullable PeriodCursor ahead;
 
   /** Where the next period begins, if empty ones are listed. */
   private long time;
@@ -32,77 +35,70 @@ final class PeriodRows implements Iterator<StatisticsRow> {
       Periods periods,
       String variable,
       String unit,
-      Supplier<@Nullable PeriodResult> results) {
+      Supplier<@Nullable PeriodResults> results) {
     this.station = station;
     this.periods = periods;
     this.variable = variable;
     this.unit = unit;
     this.results = results;
-    this.nothing = new double[request.computed().size()];
-    Arrays.setAll(
-        nothing, i -> request.computed().get(i).measure() == Measure.COUNT ? 0 : Double.NaN);
+    this.nothing = Statistic.ofNothing(request.computed());
     this.listsEmpty = request.listsEmpty() || request.isNormals();
     this.minCoverage = request.isNormals() ? 0 : request.minCoverage();
     this.time = periods.hasStart() ? periods.range().fromMicros() : Long.MAX_VALUE;
-    advance();
-  }
-
-  private void advance() {
-    do {
-      ahead = results.get();
-    } while (ahead != null && !listsEmpty && ahead.coverage() < minCoverage);
+    this.ahead = listsEmpty || minCoverage > 0 ? new PeriodCursor(results) : null;
   }
 
   @Override
-  public boolean hasNext() {
-    return ahead != null || (listsEmpty && periods.hasEnd() && time < periods.range().toMicros());
-  }
-
-  @Override
-  public StatisticsRow next() {
-    if (!hasNext()) {
-      throw new NoSuchElementException();
+  public @Nullable SeriesResults get() {
+    PeriodResults part = ahead == null ? results.get() : listed(ahead);
+    if (part == null || part.size() == 0) {
+      return null;
     }
-    PeriodResult result = ahead;
-    if (result == null || (listsEmpty && time < result.period().fromMicros())) {
-      TimeRange empty = periods.at(time);
-      return row(empty, empty, "", nothing, 0, "");
+    for (int row = 0; row < part.size(); row++) {
+      if (part.label(row).isEmpty()) {
+        part.setLabel(row, periods.label(part.period(row)));
+      }
     }
-    advance();
-    double[] values =
-        result.coverage() < minCoverage ? countOnly(result.values()) : result.values();
-    return row(
-        result.period(),
-        result.bounds(),
-        result.label(),
-        values,
-        result.coverage(),
-        result.basis());
+    return new SeriesResults(station, periods.zone().getId(), variable, unit, part, 0, part.size());
   }
 
-  private double[] countOnly(double[] values) {
-    return IntStream.range(0, values.length)
-        .mapToDouble(i -> nothing[i] == 0 ? values[i] : Double.NaN)
-        .toArray();
+  private PeriodResults listed(PeriodCursor next) {
+    var listed = new PeriodResults(nothing.length, next.left());
+    while (listed.size() < PeriodResults.PART_ROWS) {
+      if (listsEmpty && time < emptyUntil(next)) {
+        TimeRange empty = periods.at(time);
+        listed.setValues(listed.add(empty.fromMicros(), empty.toMicros()), nothing);
+        time = empty.toMicros();
+      } else if (next.hasRow()) {
+        add(next.part(), next.row(), listed);
+        next.advance();
+      } else {
+        break;
+      }
+    }
+    return listed;
   }
 
-  private StatisticsRow row(
-      TimeRange period,
-      TimeRange bounds,
-      String label,
-      double[] values,
-      double coverage,
-      String basis) {
-    time = period.toMicros();
-    return new StatisticsRow(
-        station,
-        label.isEmpty() ? periods.label(period) : label,
-        periods.zone().getId(),
-        bounds,
-        variable,
-        unit,
-        values,
-        coverage,
-        basis);
+  /** The time up to which periods have no result. */
+  private long emptyUntil(PeriodCursor next) {
+    if (next.hasRow()) {
+      return next.part().period(next.row()).fromMicros();
+    }
+    return periods.hasEnd() ? periods.range().toMicros() : Long.MIN_VALUE;
+  }
+
+  /** A period with too little coverage has only its counts, and is listed only with empty ones. */
+  private void add(PeriodResults part, int row, PeriodResults listed) {
+    time = part.period(row).toMicros();
+    if (!(part.coverage(row) < minCoverage)) {
+      listed.addCopy(part, row);
+    } else if (listsEmpty) {
+      int added = listed.addLike(part, row);
+      for (int statistic = 0; statistic < nothing.length; statistic++) {
+        if (nothing[statistic] == 0) {
+          listed.setValue(added, statistic, part.value(row, statistic));
+        }
+      }
+    }
   }
 }

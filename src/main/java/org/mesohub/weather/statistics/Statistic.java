@@ -82,4 +82,13 @@ public record Statistic(String name, Measure measure, double argument) {
     throw new InvalidQueryException(
         "stat: '%s' is not a statistic; use %s".formatted(text, Measure.NAMES));
   }
+
+  /** The values of some statistics in a period without data. */
+  public static double[] ofNothing(List<Statistic> statistics) {
+    var values = new double[statistics.size()];
+    for (int i = 0; i < values.length; i++) {
+      values[i] = statistics.get(i).measure == Measure.COUNT ? 0 : Double.NaN;
+    }
+    return values;
+  }
 }

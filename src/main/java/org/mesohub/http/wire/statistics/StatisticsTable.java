@@ -1,20 +1,23 @@
 package org.mesohub.http.wire.statistics;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
-import java.util.function.ToLongFunction;
 import org.mesohub.http.wire.table.Cells;
 import org.mesohub.http.wire.table.Rows;
 import org.mesohub.http.wire.table.TableColumn;
 import org.mesohub.http.wire.table.TypedTable;
 import org.mesohub.observation.ValueKind;
+import org.mesohub.weather.statistics.SeriesResults;
 import org.mesohub.weather.statistics.Statistic;
 import org.mesohub.weather.statistics.StatisticsRow;
 import org.mesohub.weather.statistics.index.IndexColumn;
 
 /** Statistics as a table, with the same columns in every format and on the command line. */
 public final class StatisticsTable {
+  private static final int COVERAGE = -1;
+
   private final List<Field> fields = new ArrayList<>();
 
   /** A column of statistics. */
@@ -24,37 +27,75 @@ public final class StatisticsTable {
     }
   }
 
-  private record Field(TableColumn column, Function<StatisticsRow[], Cells> cells) {}
+  private record Field(TableColumn column, Function<Page, Cells> cells) {}
 
-  /**
-   * The text columns. A switch is inlined into the loop over the rows, unlike a function for each.
-   */
-  private enum Text {
-    NETWORK,
-    STATION,
-    PERIOD,
-    VARIABLE,
-    UNIT,
-    BASIS,
-    ZONE;
+  /** Some rows, whose columns are joined from those of their series. */
+  private record Page(List<SeriesResults> parts, int size) {
+    /** A text that all rows of a series share. */
+    Cells texts(Function<SeriesResults, String> text) {
+      var all = new String[size];
+      int at = 0;
+      for (SeriesResults part : parts) {
+        Arrays.fill(all, at, at + part.size(), text.apply(part));
+        at += part.size();
+      }
+      return Cells.texts(size, row -> all[row]);
+    }
 
-    String of(StatisticsRow row) {
-      return switch (this) {
-        case NETWORK -> row.station().network();
-        case STATION -> row.station().station();
-        case PERIOD -> row.period();
-        case VARIABLE -> row.variable();
-        case UNIT -> row.unit();
-        case BASIS -> row.basis();
-        case ZONE -> row.zone();
-      };
+    /** The label of each period, or else its basis. */
+    Cells periodTexts(boolean isLabel) {
+      var all = new String[size];
+      int at = 0;
+      for (SeriesResults part : parts) {
+        for (int row = part.from(); row < part.to(); row++) {
+          all[at++] = isLabel ? part.periods().label(row) : part.periods().basis(row);
+        }
+      }
+      return Cells.texts(size, row -> all[row]);
+    }
+
+    /** The values of a statistic, or with {@link #COVERAGE} the coverages. */
+    double[] values(int statistic) {
+      var all = new double[size];
+      int at = 0;
+      for (SeriesResults part : parts) {
+        if (statistic == COVERAGE) {
+          part.periods().copyCoverages(part.from(), part.to(), all, at);
+        } else {
+          part.periods().copyValues(statistic, part.from(), part.to(), all, at);
+        }
+        at += part.size();
+      }
+      return all;
+    }
+
+    /** The values of a statistic that is a time. */
+    long[] times(int statistic) {
+      double[] values = values(statistic);
+      var micros = new long[size];
+      for (int row = 0; row < size; row++) {
+        micros[row] = Double.isNaN(values[row]) ? Cells.Times.MISSING : (long) values[row];
+      }
+      return micros;
+    }
+
+    /** The start of each period, or else its end. */
+    long[] bounds(boolean isStart) {
+      var micros = new long[size];
+      int at = 0;
+      for (SeriesResults part : parts) {
+        for (int row = part.from(); row < part.to(); row++) {
+          micros[at++] = isStart ? part.periods().from(row) : part.periods().to(row);
+        }
+      }
+      return micros;
     }
   }
 
   private StatisticsTable() {
-    text("network", Text.NETWORK);
-    text("station", Text.STATION);
-    text("period", Text.PERIOD);
+    text("network", rows -> rows.station().network());
+    text("station", rows -> rows.station().station());
+    add("period", ValueKind.TEXT, page -> page.periodTexts(true));
   }
 
   /** The table of the indices if there are any, else of the statistics. */
@@ -76,7 +117,10 @@ public final class StatisticsTable {
         table.add(
             index.name(),
             ValueKind.TEXT,
-            rows -> Cells.texts(rows.length, row -> index.dateText(rows[row].values()[at])));
+            page -> {
+              double[] dates = page.values(at);
+              return Cells.texts(page.size, row -> index.dateText(dates[row]));
+            });
       }
     }
     table.addTrailing();
@@ -85,14 +129,12 @@ public final class StatisticsTable {
 
   public StatisticsTable(List<Heading> statistics) {
     this();
-    text("variable", Text.VARIABLE);
-    text("unit", Text.UNIT);
+    text("variable", SeriesResults::variable);
+    text("unit", SeriesResults::unit);
     for (int i = 0; i < statistics.size(); i++) {
       int at = i;
       if (statistics.get(i).isTime) {
-        time(
-            statistics.get(i).name,
-            row -> Double.isNaN(row.values()[at]) ? Cells.Times.MISSING : (long) row.values()[at]);
+        time(statistics.get(i).name, page -> page.times(at));
       } else if (!Statistic.isExplanation(statistics.get(i).name)) {
         number(statistics.get(i).name, at);
       }
@@ -108,14 +150,11 @@ public final class StatisticsTable {
   }
 
   private void addTrailing() {
-    add(
-        "coverage",
-        ValueKind.DECIMAL,
-        rows -> Cells.numbers(rows.length, row -> rows[row].coverage()));
-    text("basis", Text.BASIS);
-    time("start", row -> row.range().fromMicros());
-    time("end", row -> row.range().toMicros());
-    text("zone", Text.ZONE);
+    number("coverage", COVERAGE);
+    add("basis", ValueKind.TEXT, page -> page.periodTexts(false));
+    time("start", page -> page.bounds(true));
+    time("end", page -> page.bounds(false));
+    text("zone", SeriesResults::zone);
   }
 
   public List<TableColumn> columns() {
@@ -123,32 +162,32 @@ public final class StatisticsTable {
   }
 
   public Rows rows(List<StatisticsRow> rows) {
-    StatisticsRow[] all = rows.toArray(StatisticsRow[]::new);
+    var all = new Page(SeriesResults.of(rows), rows.size());
     return new Rows(rows.size(), fields.stream().map(field -> field.cells.apply(all)).toList());
   }
 
-  private void add(String name, ValueKind kind, Function<StatisticsRow[], Cells> cells) {
+  private void add(String name, ValueKind kind, Function<Page, Cells> cells) {
     fields.add(new Field(TypedTable.column(name, kind), cells));
   }
 
-  private void text(String name, Text text) {
-    add(name, ValueKind.TEXT, rows -> Cells.texts(rows.length, row -> text.of(rows[row])));
+  private void text(String name, Function<SeriesResults, String> text) {
+    add(name, ValueKind.TEXT, page -> page.texts(text));
   }
 
   private void number(String name, int at) {
-    add(name, ValueKind.DECIMAL, rows -> Cells.numbers(rows.length, row -> rows[row].values()[at]));
+    add(
+        name,
+        ValueKind.DECIMAL,
+        page -> {
+          double[] values = page.values(at);
+          return Cells.numbers(page.size, row -> values[row]);
+        });
   }
 
-  private void time(String name, ToLongFunction<StatisticsRow> value) {
+  private void time(String name, Function<Page, long[]> micros) {
     fields.add(
         new Field(
             new TableColumn(name, TableColumn.Source.TIME, null, "UTC"),
-            rows -> {
-              var micros = new long[rows.length];
-              for (int row = 0; row < rows.length; row++) {
-                micros[row] = value.applyAsLong(rows[row]);
-              }
-              return new Cells.Times(micros);
-            }));
+            page -> new Cells.Times(micros.apply(page))));
   }
 }

@@ -74,8 +74,9 @@ final class Daily {
 
   long marks(Span days) {
     long all = 0;
-    for (int day = days.from(); day < days.to(); day++) {
-      all |= marks(day);
+    int end = Math.min(marks.length, days.to() - span.from());
+    for (int at = Math.max(0, days.from() - span.from()); at < end; at++) {
+      all |= marks[at];
     }
     return all;
   }
@@ -104,9 +105,10 @@ final class Daily {
   }
 
   int missing(Span days) {
-    int missing = 0;
-    for (int day = days.from(); day < days.to(); day++) {
-      missing += has(day) ? 0 : 1;
+    int missing = Math.max(0, days.length());
+    int end = Math.min(values.length, days.to() - span.from());
+    for (int at = Math.max(0, days.from() - span.from()); at < end; at++) {
+      missing -= Double.isNaN(values[at]) ? 0 : 1;
     }
     return missing;
   }

@@ -295,18 +295,20 @@ final class Evaporation {
     int sum = days.request.position(Measure.SUM);
     int mean = days.request.position(Measure.MEAN);
     StationDays.Reading wholeSum =
-        (track, entry) -> isWhole(track, entry) ? track.value(entry, sum) : Double.NaN;
+        track -> track.map(entry -> isWhole(track, entry) ? track.value(entry, sum) : Double.NaN);
     Daily totals = days.read(INTEGRAL, "J/m2", any -> true, wholeSum);
     Daily fluxes =
         days.read(
             PlainNames.RADIATION,
             "W/m2",
             any -> true,
-            (track, entry) ->
-                isWhole(track, entry)
-                    ? track.value(entry, mean)
-                        * (restsAtNight(track, entry) ? track.coverage(entry) : 1)
-                    : Double.NaN);
+            track ->
+                track.map(
+                    entry ->
+                        isWhole(track, entry)
+                            ? track.value(entry, mean)
+                                * (restsAtNight(track, entry) ? track.coverage(entry) : 1)
+                            : Double.NaN));
     Daily sunshine = days.read(SUNSHINE, "s", any -> !isHourly, wholeSum);
     var result = new Daily(days.span());
     for (int step = result.span.from(); step < result.span.to(); step++) {

@@ -12,6 +12,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.StationKey;
 import org.mesohub.storage.scan.StationTimeline;
+import org.mesohub.weather.statistics.SeriesResults;
 import org.mesohub.weather.statistics.Stage;
 import org.mesohub.weather.statistics.StatisticsRow;
 import org.mesohub.weather.statistics.Workers;
@@ -47,19 +48,19 @@ final class IndexStage implements Stage {
   @Override
   public Iterator<StatisticsRow> add(List<StatisticsRow> rows) {
     closedBytes = 0;
-    for (StatisticsRow row : rows) {
+    for (SeriesResults series : SeriesResults.of(rows)) {
       StationDays days = current;
-      if (days == null || !days.key.equals(row.station())) {
+      if (days == null || !days.key.equals(series.station())) {
         closeStation();
         days =
             new StationDays(
-                row.station(),
+                series.station(),
                 request,
-                timelines.getOrDefault(row.station(), StationTimeline.NONE),
-                request.timing.in(ZoneId.of(row.zone())));
+                timelines.getOrDefault(series.station(), StationTimeline.NONE),
+                request.timing.in(ZoneId.of(series.zone())));
         current = days;
       }
-      days.add(row);
+      days.add(series);
     }
     if (rows.isEmpty()) {
       closeStation();

@@ -2,14 +2,15 @@ package org.mesohub.weather.statistics.index;
 
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntToDoubleFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeExpression;
 import org.mesohub.observation.VariableDictionary;
 import org.mesohub.weather.statistics.BasisWords;
-import org.mesohub.weather.statistics.StatisticsRow;
+import org.mesohub.weather.statistics.SeriesResults;
 import org.mesohub.weather.statistics.Subject;
 
 /** The daily or hourly statistics of one series, as the aggregation returned them. */
@@ -54,20 +55,21 @@ final class InputSeries {
 
   final int sensor;
 
-  private final int width;
-  private int[] steps = new int[64];
+  /** The rows that it was given. */
+  private final List<SeriesResults> parts = new ArrayList<>();
 
-  /** For each entry its statistics, then its coverage. */
-  private double[] cells;
+  private int[] steps = {};
 
-  private final List<String> bases = new ArrayList<>();
-  private final BitSet doubtful = new BitSet();
+  /** By statistic, and then the coverage; each is joined from the parts when it is first read. */
+  private final double[] @Nullable [] columns;
+
+  private final List<Run> runs = new ArrayList<>();
   private int size;
 
   /**
    * @param requested the variables of the request, whose names may end like an interval or a sensor
    */
-  InputSeries(StatisticsRow first, List<String> requested) {
+  InputSeries(SeriesResults first, List<String> requested) {
     name = first.variable();
     unit = first.unit();
     Matcher parts = NAME.matcher(name);
@@ -78,23 +80,19 @@ final class InputSeries {
     isSummary = Subject.ofElement(variable).isPresent();
     level = identity.level;
     sensor = identity.sensor;
-    width = first.values().length + 1;
-    cells = new double[steps.length * width];
+    columns = new double[first.periods().width() + 1][];
   }
 
-  void add(int step, StatisticsRow row) {
-    if (size == steps.length) {
-      steps = Arrays.copyOf(steps, 2 * size);
-      cells = Arrays.copyOf(cells, 2 * size * width);
+  /**
+   * @param more the day or hour of each of the rows
+   */
+  void add(SeriesResults rows, int[] more) {
+    if (size + more.length > steps.length) {
+      steps = Arrays.copyOf(steps, Math.max(2 * size, size + more.length));
     }
-    steps[size] = step;
-    System.arraycopy(row.values(), 0, cells, size * width, width - 1);
-    cells[++size * width - 1] = row.coverage();
-    boolean repeats = size > 1 && bases.get(size - 2).equals(row.basis());
-    bases.add(repeats ? bases.get(size - 2) : row.basis());
-    if (repeats ? doubtful.get(size - 2) : BasisWords.isDoubtful(row.basis())) {
-      doubtful.set(size - 1);
-    }
+    System.arraycopy(more, 0, steps, size, more.length);
+    size += more.length;
+    parts.add(rows);
   }
 
   int size() {
@@ -105,23 +103,87 @@ final class InputSeries {
     return steps[entry];
   }
 
+  /** A statistic of every entry. Only after the last {@link #add}, and not to be changed. */
+  double[] values(int statistic) {
+    double[] column = columns[statistic];
+    if (column == null) {
+      column = new double[size];
+      int at = 0;
+      for (SeriesResults part : parts) {
+        if (statistic == columns.length - 1) {
+          part.periods().copyCoverages(part.from(), part.to(), column, at);
+        } else {
+          part.periods().copyValues(statistic, part.from(), part.to(), column, at);
+        }
+        at += part.size();
+      }
+      columns[statistic] = column;
+    }
+    return column;
+  }
+
   double value(int entry, int statistic) {
-    return cells[entry * width + statistic];
+    return values(statistic)[entry];
   }
 
   double coverage(int entry) {
-    return value(entry, width - 1);
+    return value(entry, columns.length - 1);
   }
 
-  String basis(int entry) {
-    return bases.get(entry);
+  /** A number for each entry. */
+  double[] map(IntToDoubleFunction ofEntry) {
+    var numbers = new double[size];
+    Arrays.setAll(numbers, ofEntry);
+    return numbers;
   }
 
-  boolean isDoubtful(int entry) {
-    return doubtful.get(entry);
+  /** The {@link #values} of the entries that have some coverage and are not in doubt; else NaN. */
+  double[] complete(int statistic, double coverageMin) {
+    double[] values = values(statistic);
+    double[] coverages = values(columns.length - 1);
+    var complete = new double[size];
+    for (int entry = 0; entry < size; entry++) {
+      complete[entry] = coverages[entry] >= coverageMin ? values[entry] : Double.NaN;
+    }
+    for (Run run : runs()) {
+      if (BasisWords.isDoubtful(run.basis)) {
+        Arrays.fill(complete, run.from, run.to, Double.NaN);
+      }
+    }
+    return complete;
   }
 
+  /** The entries {@code from} to {@code to - 1}, which have one basis. */
+  record Run(String basis, int from, int to) {}
+
+  /** All entries, in order. Only after the last {@link #add}. */
+  List<Run> runs() {
+    if (runs.isEmpty()) {
+      int at = 0;
+      for (SeriesResults part : parts) {
+        addRuns(part, at - part.from());
+        at += part.size();
+      }
+    }
+    return runs;
+  }
+
+  /**
+   * @param offset from a row of the part to its entry
+   */
+  private void addRuns(SeriesResults part, int offset) {
+    for (int row = part.from(), end; row < part.to(); row = end) {
+      String basis = part.periods().basis(row);
+      end = row + 1;
+      while (end < part.to() && basis.equals(part.periods().basis(end))) {
+        end++;
+      }
+      runs.add(new Run(basis, offset + row, offset + end));
+    }
+  }
+
+  /** With its parts, and the columns that will be joined. */
   long bytes() {
-    return (long) Double.BYTES * (cells.length + steps.length);
+    return (long) Double.BYTES * size * (2 * columns.length + 4);
   }
 }

@@ -18,8 +18,9 @@ import org.mesohub.storage.scan.InvalidQueryException;
 import org.mesohub.storage.scan.StationTimeline;
 import org.mesohub.weather.statistics.BasisWords;
 import org.mesohub.weather.statistics.Measure;
+import org.mesohub.weather.statistics.PeriodResults;
+import org.mesohub.weather.statistics.SeriesResults;
 import org.mesohub.weather.statistics.StationZones;
-import org.mesohub.weather.statistics.StatisticsRow;
 import org.mesohub.weather.statistics.series.Digits;
 import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
@@ -38,9 +39,9 @@ final class StationDays {
           "derived",
           "adjusted");
 
-  /** The value of an entry of a series, in the series' unit; NaN to leave the day to others. */
+  /** The value of each entry of a series, in the series' unit; NaN to leave the day to others. */
   interface Reading {
-    double of(InputSeries track, int entry);
+    double[] of(InputSeries track);
   }
 
   final StationKey key;
@@ -83,23 +84,28 @@ final class StationDays {
   }
 
   /** Rows come series by series. That of a day in progress is left out. */
-  void add(StatisticsRow row) {
-    if (row.range().toMicros() > request.nowMicros) {
+  void add(SeriesResults rows) {
+    PeriodResults results = rows.periods();
+    int end = rows.to();
+    while (end > rows.from() && results.to(end - 1) > request.nowMicros) {
+      end--;
+    }
+    if (end == rows.from()) {
       return;
     }
     InputSeries track = tracks.isEmpty() ? null : tracks.get(tracks.size() - 1);
-    if (track == null || !track.name.equals(row.variable()) || !track.unit.equals(row.unit())) {
-      track = new InputSeries(row, request.variables);
+    if (track == null || !track.name.equals(rows.variable()) || !track.unit.equals(rows.unit())) {
+      track = new InputSeries(rows, request.variables);
       tracks.add(track);
     }
-    int step =
-        step(
-            request.isHourly
-                ? row.range().fromMicros()
-                : Micros.anchor(row.range().fromMicros(), row.range().toMicros()));
-    track.add(step, row);
-    first = Math.min(first, step);
-    last = Math.max(last, step);
+    var steps = new int[end - rows.from()];
+    for (int i = 0, row = rows.from(); row < end; i++, row++) {
+      long from = results.from(row);
+      steps[i] = step(request.isHourly ? from : Micros.anchor(from, results.to(row)));
+      first = Math.min(first, steps[i]);
+      last = Math.max(last, steps[i]);
+    }
+    track.add(rows.between(rows.from(), end), steps);
     if (last - first >= STEPS_MAX) {
       throw InvalidQueryException.tooLarge(
           "station %s has values over more than %s; narrow the range with from and to"
@@ -145,36 +151,49 @@ final class StationDays {
   Daily read(String variable, String unit, Predicate<InputSeries> usable, Measure measure) {
     int position = request.position(measure);
     double needed = request.coverageMin(measure);
-    Daily complete =
-        read(
-            variable,
-            unit,
-            usable,
-            (track, entry) ->
-                track.coverage(entry) >= needed && !track.isDoubtful(entry)
-                    ? track.value(entry, position)
-                    : Double.NaN);
+    Daily complete = read(variable, unit, usable, track -> track.complete(position, needed));
     if (measure != Measure.MEAN) {
-      int longSum = measure == Measure.SUM ? request.position(Measure.LONG_SUM) : -1;
       fill(
           complete.withBounds(measure == Measure.MIN ? -1 : 1),
           variable,
           unit,
           usable,
-          (track, entry) -> {
-            int day = track.step(entry);
-            if (longSum >= 0 && !Double.isNaN(track.value(entry, longSum))) {
-              addLongAmount(complete.measured(), track, entry, unit);
+          track -> {
+            addThinDays(complete, track, measure);
+            if (measure == Measure.SUM) {
+              addLongAmounts(complete.measured(), track, unit);
             }
-            if (!complete.measured().has(day)
-                && isThin(track, entry, measure)
-                && !Double.isNaN(track.value(entry, position))) {
-              complete.thinDays.set(day - first);
-            }
-            return track.value(entry, position);
+            return track.values(position);
           });
     }
     return complete;
+  }
+
+  private void addThinDays(Daily complete, InputSeries track, Measure measure) {
+    double[] values = track.values(request.position(measure));
+    for (int entry = 0; entry < values.length; entry++) {
+      int day = track.step(entry);
+      if (!complete.measured().has(day)
+          && !Double.isNaN(values[entry])
+          && isThin(track, entry, measure)) {
+        complete.thinDays.set(day - first);
+      }
+    }
+  }
+
+  private void addLongAmounts(Daily into, InputSeries track, String unit) {
+    int position = request.position(Measure.LONG_SUM);
+    if (position < 0) {
+      return;
+    }
+    double[] sums = track.values(position);
+    for (InputSeries.Run run : track.runs()) {
+      for (int entry = run.from(); entry < run.to(); entry++) {
+        if (!Double.isNaN(sums[entry])) {
+          addLongAmount(into, track, entry, unit, marks(track, run.basis()));
+        }
+      }
+    }
   }
 
   private double value(InputSeries track, int entry, Measure measure) {
@@ -192,7 +211,7 @@ final class StationDays {
     return track.coverage(entry) * (1 + overhang) + overhang < 0.5;
   }
 
-  private void addLongAmount(Daily into, InputSeries track, int entry, String unit) {
+  private void addLongAmount(Daily into, InputSeries track, int entry, String unit, long marks) {
     double sum = value(track, entry, Measure.LONG_SUM);
     long start = (long) value(track, entry, Measure.LONG_START);
     long end = (long) value(track, entry, Measure.LONG_END);
@@ -202,7 +221,6 @@ final class StationDays {
     long to = isWholeDays ? Micros.anchor(end - Micros.DAY, end) : end - Micros.LAG;
     double value = unit.isEmpty() ? sum : Units.convert(sum, track.unit, unit);
     var days = new Span(step(from), step(to) + 1);
-    long marks = marks(track, track.basis(entry));
     into.longAmounts.put(track.step(entry), new Daily.LongAmount(value, days, end - start, marks));
   }
 
@@ -229,20 +247,28 @@ final class StationDays {
     for (InputSeries track : used) {
       Units.Conversion conversion =
           Units.conversion(track.unit, unit.isEmpty() ? track.unit : unit);
+      double[] values = reading.of(track);
       var byBasis = new HashMap<String, Long>();
-      String basis = null;
-      long marks = 0;
-      for (int entry = 0; entry < track.size(); entry++) {
-        if (!track.basis(entry).equals(basis)) {
-          basis = track.basis(entry);
-          marks = byBasis.computeIfAbsent(basis, absent -> marks(track, absent));
-        }
-        double value = reading.of(track, entry);
-        value = conversion.isIdentity() ? value : Digits.round(conversion.apply(value));
-        into.offer(track.step(entry), value, marks);
+      for (InputSeries.Run run : track.runs()) {
+        long marks = byBasis.computeIfAbsent(run.basis(), basis -> marks(track, basis));
+        offer(into, track, run, values, conversion, marks);
       }
     }
     return into;
+  }
+
+  private static void offer(
+      Daily into,
+      InputSeries track,
+      InputSeries.Run run,
+      double[] values,
+      Units.Conversion conversion,
+      long marks) {
+    for (int entry = run.from(); entry < run.to(); entry++) {
+      double value =
+          conversion.isIdentity() ? values[entry] : Digits.round(conversion.apply(values[entry]));
+      into.offer(track.step(entry), value, marks);
+    }
   }
 
   /**

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import org.mesohub.storage.scan.StationTimeline;
+import org.mesohub.weather.statistics.SeriesResults;
 import org.mesohub.weather.statistics.StatisticsRow;
 
 /**
@@ -27,7 +28,7 @@ public final class StationIndices {
             request,
             StationTimeline.NONE,
             request.timing.in(ZoneId.of(first.zone())));
-    statistics.forEach(days::add);
+    SeriesResults.of(statistics).forEach(days::add);
   }
 
   /**

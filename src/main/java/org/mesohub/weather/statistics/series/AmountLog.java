@@ -1,6 +1,5 @@
 package org.mesohub.weather.statistics.series;
 
-import java.util.Arrays;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.TimeRange;
@@ -12,19 +11,18 @@ import org.mesohub.weather.statistics.precipitation.Amounts;
  * weather, are stored as one run.
  */
 final class AmountLog implements Amounts {
-  private static final int RUNS_MAX = 16;
-  static final int BYTES = 32 * RUNS_MAX;
-  private static final TimeRange UNUSED = new TimeRange(0, 0);
+  static final int BYTES = 200;
 
   private final int kind;
   private final PeriodStore.Log log;
 
-  /** For each run: its start, the length of its amounts, and their number. */
-  private final long[] runs = new long[3 * RUNS_MAX];
+  /** The open run. */
+  private long runStart;
 
-  private final double[] values = new double[RUNS_MAX];
-  private int size;
-  private long lastEnd;
+  private long runEnd;
+  private long length;
+  private long count;
+  private double depth;
 
   AmountLog(int kind, PeriodStore.Log log) {
     this.kind = kind;
@@ -33,53 +31,44 @@ final class AmountLog implements Amounts {
 
   @Override
   public void add(long start, long end, double millimetres) {
-    if (size > 0
-        && start == lastEnd
-        && end - start == runs[3 * size - 2]
-        && millimetres == values[size - 1]) {
-      runs[3 * size - 1]++;
-    } else {
-      if (size == RUNS_MAX) {
-        flush();
-      }
-      runs[3 * size] = start;
-      runs[3 * size + 1] = end - start;
-      runs[3 * size + 2] = 1;
-      values[size++] = millimetres;
+    if (count == 0 || start != runEnd || end - start != length || millimetres != depth) {
+      endRun();
+      runStart = start;
+      length = end - start;
+      depth = millimetres;
     }
-    lastEnd = end;
+    count++;
+    runEnd = end;
   }
 
-  private void flush() {
-    log.append(
-        new Summary(
-            UNUSED, 0, 0, false, Arrays.copyOf(runs, 3 * size), Arrays.copyOf(values, size)));
-    size = 0;
+  private void endRun() {
+    if (count > 0) {
+      PeriodEntry run = log.begin(new TimeRange(runStart, runEnd), runStart, runEnd);
+      run.accept(length);
+      run.accept(count);
+      run.add(depth);
+      log.end();
+    }
+    count = 0;
   }
 
   /** Supplies the amounts in order, then null. Once, after the last {@link #add}. */
   Supplier<@Nullable Amount> read() {
-    flush();
-    Supplier<@Nullable Summary> blocks = log.read();
+    endRun();
+    Supplier<@Nullable PeriodEntry> runs = log.read();
     return new Supplier<@Nullable Amount>() {
-      private @Nullable Summary block = blocks.get();
-      private int run;
+      private @Nullable PeriodEntry run = runs.get();
       private long done;
 
       @Override
       public @Nullable Amount get() {
-        while (block != null && run == block.values().length) {
-          block = blocks.get();
-          run = 0;
-        }
-        if (block == null) {
+        if (run == null) {
           return null;
         }
-        long length = block.timing()[3 * run + 1];
-        long start = block.timing()[3 * run] + done * length;
-        var amount = new Amount(start, start + length, block.values()[run], kind, null);
-        if (++done == block.timing()[3 * run + 2]) {
-          run++;
+        long start = run.first() + done * run.word(0);
+        var amount = new Amount(start, start + run.word(0), run.number(2), kind, null);
+        if (++done == run.word(1)) {
+          run = runs.get();
           done = 0;
         }
         return amount;

@@ -12,6 +12,7 @@ import org.mesohub.observation.Trace;
 import org.mesohub.observation.Units;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.weather.statistics.Measure;
+import org.mesohub.weather.statistics.PeriodResults;
 import org.mesohub.weather.statistics.Statistic;
 import org.mesohub.weather.statistics.precipitation.Amount;
 import org.mesohub.weather.statistics.precipitation.Amounts;
@@ -52,7 +53,7 @@ public final class AmountSeries implements Series {
     this.periods = periods;
     this.store = store;
     this.log = store.new Log();
-    this.totals = new PeriodTotals(kinds, periods, input.request, log::append);
+    this.totals = new PeriodTotals(kinds, periods, input.request, log);
     this.hasOwnDays = input.request.hasOwnDays(periods);
     this.byDays = input.isStorable() ? new AmountDays(kinds, periods, input.finished) : null;
   }
@@ -146,13 +147,12 @@ public final class AmountSeries implements Series {
   }
 
   @Override
-  public Supplier<@Nullable PeriodResult> finish() {
-    Supplier<@Nullable Summary> finished = log.read();
+  public Supplier<@Nullable PeriodResults> finish() {
     Units.Conversion conversion = Units.conversion(input.subject().amountUnit(), unit());
-    return () -> {
-      Summary next = finished.get();
-      return next == null ? null : result(new PeriodTotals.Total(next), conversion);
-    };
+    Measure[] measures =
+        input.request.computed().stream().map(Statistic::measure).toArray(Measure[]::new);
+    return log.results(
+        measures.length, (entry, out) -> add(new PeriodTotal(entry), measures, conversion, out));
   }
 
   /** Whether all its amounts are too long for the periods; valid after {@link #end}. */
@@ -176,35 +176,34 @@ public final class AmountSeries implements Series {
     return doubts.noticed();
   }
 
-  private PeriodResult result(PeriodTotals.Total total, Units.Conversion conversion) {
-    Summary summary = total.summary();
-    TimeRange period = periods.closed(summary.period(), summary.first(), summary.last());
-    Maximum report = amounts == null ? null : amounts.greatestReport(summary.period());
-    List<Statistic> statistics = input.request.computed();
-    List<Doubt> doubtful = doubts.of(total.kind(), summary.period());
-    var values = new double[statistics.size()];
-    for (int i = 0; i < values.length; i++) {
-      Measure measure = statistics.get(i).measure();
-      values[i] =
-          measure.is(Measure.Trait.DOUBT)
-              ? PeriodDoubts.value(measure, doubtful, conversion)
-              : value(measure, total, report, conversion);
+  private void add(
+      PeriodTotal total, Measure[] measures, Units.Conversion conversion, PeriodResults out) {
+    PeriodEntry entry = total.entry();
+    TimeRange period = periods.closed(entry.period(), entry.first(), entry.last());
+    Maximum report = amounts == null ? null : amounts.greatestReport(entry.period());
+    List<Doubt> doubtful = doubts.of(total.kind(), entry.period());
+    int row = out.add(period.fromMicros(), period.toMicros());
+    for (int i = 0; i < measures.length; i++) {
+      out.setValue(
+          row,
+          i,
+          measures[i].is(Measure.Trait.DOUBT)
+              ? PeriodDoubts.value(measures[i], doubtful, conversion)
+              : value(measures[i], total, report, conversion));
     }
     TimeRange bounds = hasOwnDays ? total.inOwnDays(period, periods) : period;
-    TimeRange asked = bounds.equals(period) ? period.intersect(periods.range()) : bounds;
-    String basis =
-        doubtful.isEmpty()
-            ? input.kindName(total.kind())
-            : input.kindName(total.kind()) + PeriodDoubts.words(doubtful);
-    return new PeriodResult(
-        period, values, total.coverage(bounds, asked, periods), basis, "", bounds);
+    if (bounds.equals(period)) {
+      out.setCoverage(row, total.coverage(period, period.intersect(periods.range()), periods));
+    } else {
+      out.setBounds(row, bounds);
+      out.setCoverage(row, total.coverage(bounds, bounds, periods));
+    }
+    String kind = input.kindName(total.kind());
+    out.setBasis(row, doubtful.isEmpty() ? kind : kind + PeriodDoubts.words(doubtful));
   }
 
   private double value(
-      Measure measure,
-      PeriodTotals.Total total,
-      @Nullable Maximum report,
-      Units.Conversion conversion) {
+      Measure measure, PeriodTotal total, @Nullable Maximum report, Units.Conversion conversion) {
     if (input.needsReportMaxima() && AmountInput.isMaximum(measure)) {
       return report == null ? Double.NaN : value(measure, report, conversion);
     }

@@ -1,6 +1,5 @@
 package org.mesohub.weather.statistics.series;
 
-import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -9,6 +8,8 @@ import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.storage.scan.derived.HeldMean;
+import org.mesohub.weather.statistics.PeriodCursor;
+import org.mesohub.weather.statistics.PeriodResults;
 import org.mesohub.weather.statistics.Pool;
 import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
@@ -51,8 +52,10 @@ public abstract class DailyCycle implements Series {
     return hourly == null ? null : new Amounts((AmountInput) input, hourly, whole.get());
   }
 
-  /** The result of an hour of the day; null if it has none. After {@link #complete}. */
-  abstract @Nullable PeriodResult result(int hour);
+  /**
+   * One row with the result of an hour of the day; null if it has none. After {@link #complete}.
+   */
+  abstract @Nullable PeriodResults result(int hour);
 
   void complete() {}
 
@@ -69,19 +72,22 @@ public abstract class DailyCycle implements Series {
   }
 
   @Override
-  public final Supplier<@Nullable PeriodResult> finish() {
+  public final Supplier<@Nullable PeriodResults> finish() {
     complete();
-    var results = new ArrayDeque<PeriodResult>();
     TimeRange range = whole.closed(whole.range(), first, last);
+    PeriodResults results = null;
     for (int hour = 0; hour < HOURS; hour++) {
-      PeriodResult one = covered[hour] > 0 ? result(hour) : null;
+      PeriodResults one = covered[hour] > 0 ? result(hour) : null;
       if (one != null) {
-        double share = Digits.share(covered[hour] / occurrences(range, hour));
-        String label = (hour < 10 ? "0" : "") + hour + ":00";
-        results.add(new PeriodResult(range, one.values(), share, one.basis(), label, range));
+        results = results == null ? new PeriodResults(one.width(), HOURS) : results;
+        int row = results.add(range.fromMicros(), range.toMicros());
+        results.setValues(row, one.values(0, new double[one.width()]));
+        results.setCoverage(row, Digits.share(covered[hour] / occurrences(range, hour)));
+        results.setBasis(row, one.basis(0));
+        results.setLabel(row, (hour < 10 ? "0" : "") + hour + ":00");
       }
     }
-    return results::poll;
+    return PeriodResults.once(results);
   }
 
   private long occurrences(TimeRange range, int hour) {
@@ -158,7 +164,7 @@ public abstract class DailyCycle implements Series {
     }
 
     @Override
-    @Nullable PeriodResult result(int hour) {
+    @Nullable PeriodResults result(int hour) {
       return series[hour].finish().get();
     }
 
@@ -196,18 +202,21 @@ public abstract class DailyCycle implements Series {
 
     @Override
     void complete() {
-      Supplier<@Nullable PeriodResult> totals = hourly.finish();
-      for (PeriodResult one = totals.get(); one != null; one = totals.get()) {
-        int hour = cover(one.period(), one.coverage());
-        pools[hour].add(one.values());
-        bases[hour] = one.basis();
+      for (var totals = new PeriodCursor(hourly.finish()); totals.hasRow(); totals.advance()) {
+        PeriodResults part = totals.part();
+        int hour = cover(part.period(totals.row()), part.coverage(totals.row()));
+        pools[hour].add(part.values(totals.row(), new double[part.width()]));
+        bases[hour] = part.basis(totals.row());
       }
     }
 
     @Override
-    PeriodResult result(int hour) {
-      return new PeriodResult(
-          whole.range(), pools[hour].result(), 0, Objects.requireNonNull(bases[hour]));
+    PeriodResults result(int hour) {
+      double[] values = pools[hour].result();
+      var result = new PeriodResults(values.length, 1);
+      result.setValues(result.add(first, last), values);
+      result.setBasis(0, Objects.requireNonNull(bases[hour]));
+      return result;
     }
 
     @Override

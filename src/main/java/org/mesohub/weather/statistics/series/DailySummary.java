@@ -583,7 +583,8 @@ final class DailySummary {
                   periods.recordedInterval(tally.last),
                   gaps.cadence(() -> DayTally.gaps(around(source)).cadence()));
       double coverage =
-          ValueSeries.coverage(periods, range, tally.first, tally.last, gaps, cadence);
+          ValueSeries.coverage(
+              periods, range, tally.first, tally.last, gaps.uncovered(cadence), cadence);
       if (sign != 0
           && sources.get(source).sign == 0
           && needsFrequentSamples

@@ -3,6 +3,7 @@ package org.mesohub.weather.statistics.series;
 import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.weather.statistics.PeriodResults;
 import org.mesohub.weather.statistics.time.Micros;
 import org.mesohub.weather.statistics.time.Periods;
 
@@ -66,7 +67,7 @@ final class DatedSeries implements Series {
   }
 
   @Override
-  public Supplier<@Nullable PeriodResult> finish() {
+  public Supplier<@Nullable PeriodResults> finish() {
     return byDate != null && certain ? byDate.finish() : byTime.finish();
   }
 }

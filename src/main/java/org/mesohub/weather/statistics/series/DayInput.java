@@ -137,8 +137,8 @@ final class DayInput implements StorableInput {
         column.level().isEmpty() ? 0 : Math.abs(Double.parseDouble(column.level()) - 2));
   }
 
-  /** The series of some {@link DailySummary.Value#sources}. */
-  String names(long bits) {
+  /** The series of some {@link DailySummary.Value#sources}, and whether any value is derived. */
+  String basis(long bits) {
     if (bits != lastBits) {
       lastBits = bits;
       lastNames = bases.computeIfAbsent(bits, this::join);
@@ -151,7 +151,7 @@ final class DayInput implements StorableInput {
         .filter(source -> (bits >>> source & 1) != 0)
         .mapToObj(sourceNames::get)
         .sorted()
-        .collect(Collectors.joining(" "));
+        .collect(Collectors.joining(" ", "", (bits & SummaryDays.DERIVED) == 0 ? "" : " derived"));
   }
 
   @Override

@@ -9,6 +9,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.DayBlock;
 import org.mesohub.storage.scan.DaySet;
 import org.mesohub.storage.scan.derived.Derived;
+import org.mesohub.weather.statistics.PeriodResults;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.days.DayColumn;
 import org.mesohub.weather.statistics.days.DayTable;
@@ -130,7 +131,7 @@ final class DaySeries implements Series {
   }
 
   @Override
-  public Supplier<@Nullable PeriodResult> finish() {
-    return statistics(unit())::next;
+  public Supplier<@Nullable PeriodResults> finish() {
+    return statistics(unit()).results(false);
   }
 }

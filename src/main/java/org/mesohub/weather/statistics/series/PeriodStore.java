@@ -5,10 +5,14 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.observation.TimeRange;
+import org.mesohub.weather.statistics.PeriodResults;
 
 /**
  * The finished periods of all series, in one buffer each. When these are full they are appended to
@@ -64,18 +68,26 @@ public final class PeriodStore {
   /** The periods of one series. */
   final class Log {
     private @Nullable ByteBuffer buffer;
-    private SummaryDeltas writer = new SummaryDeltas();
+    private PeriodEntry writer = new PeriodEntry();
     private Extent spilled = Extent.NONE;
 
-    void append(Summary summary) {
-      ByteBuffer out = reserve(SummaryDeltas.bytesMax(summary));
+    private int periods;
+
+    /** As {@link PeriodEntry#begin}. The entry takes its words, and then {@link #end} follows. */
+    PeriodEntry begin(TimeRange period, long first, long last) {
       bytes -= writer.bytes();
-      writer.write(summary, out);
+      writer.begin(period, first, last);
+      return writer;
+    }
+
+    void end() {
+      writer.write(reserve(writer.bytesMax()));
+      periods++;
       bytes += writer.bytes();
       spillIfFull();
     }
 
-    /** Appends an entry of at most some bytes, to a log that has no summaries. */
+    /** Appends an entry of at most some bytes, to a log that has no periods. */
     void append(int bytesMax, Consumer<ByteBuffer> entry) {
       entry.accept(reserve(bytesMax));
       spillIfFull();
@@ -107,13 +119,36 @@ public final class PeriodStore {
       ByteBuffer released = buffer;
       buffer = null;
       bytes -= released == null ? 0 : released.capacity() + writer.bytes();
-      writer = new SummaryDeltas();
+      writer = new PeriodEntry();
       return released;
     }
 
-    /** Supplies the periods in order, then null. Once, after the last {@link #append}. */
-    Supplier<@Nullable Summary> read() {
-      return read(() -> new SummaryDeltas()::read);
+    /**
+     * Supplies the periods in order, then null. Each is valid until the next. Once, after the last
+     * was appended.
+     */
+    Supplier<@Nullable PeriodEntry> read() {
+      return read(() -> new PeriodEntry()::read);
+    }
+
+    /**
+     * As {@link #read()}, in parts of results.
+     *
+     * @param width the number of statistics
+     * @param add appends the result of a period
+     */
+    Supplier<@Nullable PeriodResults> results(
+        int width, BiConsumer<PeriodEntry, PeriodResults> add) {
+      Supplier<@Nullable PeriodEntry> entries = read();
+      return () -> {
+        int rows = Math.min(periods, PeriodResults.PART_ROWS);
+        periods -= rows;
+        PeriodResults part = rows == 0 ? null : new PeriodResults(width, rows);
+        for (int row = 0; part != null && row < rows; row++) {
+          add.accept(Objects.requireNonNull(entries.get()), part);
+        }
+        return part;
+      };
     }
 
     /**

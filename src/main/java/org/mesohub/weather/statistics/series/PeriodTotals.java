@@ -2,16 +2,13 @@ package org.mesohub.weather.statistics.series;
 
 import java.util.Arrays;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.observation.Column;
 import org.mesohub.observation.TimeRange;
-import org.mesohub.observation.Units;
 import org.mesohub.weather.statistics.Measure;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.days.DayColumn;
 import org.mesohub.weather.statistics.days.DayTable;
-import org.mesohub.weather.statistics.days.Evidence;
 import org.mesohub.weather.statistics.precipitation.Amount;
 import org.mesohub.weather.statistics.precipitation.Amounts;
 import org.mesohub.weather.statistics.precipitation.RegularRun;
@@ -26,7 +23,7 @@ final class PeriodTotals implements AmountSink {
 
   private final List<Column> kinds;
   private final Periods periods;
-  private final Consumer<Summary> out;
+  private final PeriodStore.Log out;
   private final @Nullable LongestRun run;
   private final boolean keepsLong;
 
@@ -69,98 +66,8 @@ final class PeriodTotals implements AmountSink {
   /** The first wet step of a counter in the range that is too long for the periods. */
   private @Nullable Amount leftOver;
 
-  /** A finished period. Depths are in millimetres, and NaN stands for unknown. */
-  record Total(Summary summary) {
-    long count() {
-      return summary.timing()[0];
-    }
-
-    /** The kind of report that contributes most. */
-    int kind() {
-      return (int) summary.timing()[1];
-    }
-
-    double millimetres() {
-      return summary.values()[0];
-    }
-
-    /** A statistic of the period, from the positions at which {@link #close} stores it. */
-    double value(Measure measure, Units.Conversion conversion) {
-      if (count() == 0 && measure != Measure.COUNT && !measure.is(Measure.Trait.LONG)) {
-        return Double.NaN;
-      }
-      return switch (measure) {
-        case LONG_SUM -> Digits.round(conversion.apply(summary.values()[5]));
-        case LONG_START -> summary.values()[6];
-        case LONG_END -> summary.values()[7];
-        case SUM -> Digits.round(conversion.apply(millimetres()));
-        case TRACE -> summary.values()[1];
-        case DAYS -> summary.values()[2];
-        case MAX -> Digits.round(conversion.apply(summary.values()[3]));
-        case MAX_TIME -> summary.values()[4];
-        case COUNT -> (double) count();
-        case FIRST_TIME -> (double) summary.first();
-        case LAST_TIME -> (double) summary.last();
-        case RUN_START -> (double) summary.timing()[5];
-        case RUN_END -> (double) summary.timing()[6];
-        default -> Double.NaN;
-      };
-    }
-
-    /**
-     * The period in the days of a gauge that is read once a day. A period of other amounts, or one
-     * that the range cuts within a day, stays as it is.
-     */
-    TimeRange inOwnDays(TimeRange period, Periods periods) {
-      if (summary.timing()[4] == 0 || count() == 0) {
-        return period;
-      }
-      long first = summary.first();
-      long last = summary.last();
-      long before = first - periods.day(Micros.anchor(first, first + Micros.DAY)).fromMicros();
-      long after = last - periods.day(Micros.anchor(last - Micros.DAY, last)).toMicros();
-      TimeRange asked = period.intersect(periods.range());
-      boolean movesStart = periods.beginsDay(asked.fromMicros());
-      boolean movesEnd = periods.beginsDay(asked.toMicros());
-      if (Math.max(Math.abs(before), Math.abs(after)) <= Micros.LAG
-          || (!movesStart && periods.hasStart())
-          || (!movesEnd && periods.hasEnd())) {
-        return period;
-      }
-      return new TimeRange(
-          period.fromMicros() + (movesStart ? before : 0),
-          period.toMicros() + (movesEnd ? after : 0));
-    }
-
-    /**
-     * Time in the total that was not asked for counts against it.
-     *
-     * @param asked the part of the period that was
-     */
-    double coverage(TimeRange period, TimeRange asked, Periods periods) {
-      long before = asked.fromMicros() - summary.first();
-      long after = summary.last() - asked.toMicros();
-      long overhang =
-          overhang(before, asked.fromMicros(), periods)
-              + overhang(after, asked.toMicros(), periods);
-      long elapsed = periods.elapsed(period, summary.last(), summary.timing()[3]);
-      return Digits.share(
-          (double) (summary.timing()[2] - overhang) / (double) (elapsed + overhang));
-    }
-
-    /** Hourly amounts need not end on the hour, and a day may be one of standard time. */
-    private long overhang(long micros, long bound, Periods periods) {
-      boolean fits =
-          micros <= Micros.LAG
-              && (micros <= Evidence.EDGE
-                  || summary.timing()[3] <= Micros.LAG
-                  || periods.beginsDay(bound));
-      return fits ? 0 : micros;
-    }
-  }
-
   PeriodTotals(
-      List<Column> kinds, Periods periods, StatisticsRequest request, Consumer<Summary> out) {
+      List<Column> kinds, Periods periods, StatisticsRequest request, PeriodStore.Log out) {
     this.keepsLong = request.has(one -> one.is(Measure.Trait.LONG));
     this.run = request.has(Measure::isRun) ? new LongestRun() : null;
     this.periods = periods;
@@ -387,27 +294,7 @@ final class PeriodTotals implements AmountSink {
       int order = Double.compare(wetByKind[other], wetByKind[kind]);
       kind = order > 0 || (order == 0 && timeByKind[other] > timeByKind[kind]) ? other : kind;
     }
-    out.accept(
-        new Summary(
-            period,
-            first,
-            last,
-            false,
-            run == null
-                ? new long[] {count, kind, covered, lastLength, isReadDaily ? 1 : 0}
-                : new long[] {
-                  count, kind, covered, lastLength, isReadDaily ? 1 : 0, run.start(), run.end()
-                },
-            new double[] {
-              millimetres,
-              trace && millimetres == 0 ? 1 : 0,
-              daily ? wetDays : Double.NaN,
-              daily ? wettest : Double.NaN,
-              daily && wettest > 0 ? (double) wettestStart : Double.NaN,
-              tooLong == null ? Double.NaN : tooLong.millimetres(),
-              tooLong == null ? Double.NaN : (double) tooLong.start(),
-              tooLong == null ? Double.NaN : (double) tooLong.end()
-            }));
+    write(kind);
     if (run != null) {
       run.clear();
     }
@@ -423,5 +310,26 @@ final class PeriodTotals implements AmountSink {
     tooLong = null;
     daily = true;
     isReadDaily = true;
+  }
+
+  /** In the order in which {@link PeriodTotal} reads. */
+  private void write(int kind) {
+    PeriodEntry entry = out.begin(period, first, last);
+    entry.accept(count);
+    entry.accept(kind);
+    entry.accept(covered);
+    entry.accept(lastLength);
+    entry.accept(isReadDaily ? 1 : 0);
+    entry.accept(run == null ? 0 : run.start());
+    entry.accept(run == null ? 0 : run.end());
+    entry.add(millimetres);
+    entry.add(trace && millimetres == 0 ? 1 : 0);
+    entry.add(daily ? wetDays : Double.NaN);
+    entry.add(daily ? wettest : Double.NaN);
+    entry.add(daily && wettest > 0 ? (double) wettestStart : Double.NaN);
+    entry.add(tooLong == null ? Double.NaN : tooLong.millimetres());
+    entry.add(tooLong == null ? Double.NaN : (double) tooLong.start());
+    entry.add(tooLong == null ? Double.NaN : (double) tooLong.end());
+    out.end();
   }
 }

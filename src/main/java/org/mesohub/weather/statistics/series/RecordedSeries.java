@@ -3,6 +3,7 @@ package org.mesohub.weather.statistics.series;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.storage.scan.DayBlock;
+import org.mesohub.weather.statistics.PeriodResults;
 import org.mesohub.weather.statistics.days.DayTable;
 
 /** A series that keeps its finished days for a stored table, and has no results. */
@@ -13,7 +14,7 @@ abstract class RecordedSeries implements Series {
   abstract @Nullable DayBlock block();
 
   @Override
-  public final Supplier<@Nullable PeriodResult> finish() {
+  public final Supplier<@Nullable PeriodResults> finish() {
     throw new IllegalStateException("a recorded series has a block instead of results");
   }
 

@@ -17,8 +17,8 @@ final class ReportMaxima {
   private TimeRange period = new TimeRange(0, Long.MIN_VALUE);
   private double max = Double.NaN;
   private long maxTime;
-  private @Nullable Supplier<@Nullable Summary> finished;
-  private @Nullable Summary ahead;
+  private @Nullable Supplier<@Nullable PeriodEntry> finished;
+  private @Nullable PeriodEntry ahead;
 
   ReportMaxima(long intervalMicros, Periods periods, PeriodStore.Log log) {
     this.interval = intervalMicros;
@@ -43,7 +43,8 @@ final class ReportMaxima {
 
   private void close() {
     if (!Double.isNaN(max)) {
-      log.append(new Summary(period, maxTime, maxTime, false, new long[0], new double[] {max}));
+      log.begin(period, maxTime, maxTime).add(max);
+      log.end();
     }
     max = Double.NaN;
   }
@@ -60,6 +61,6 @@ final class ReportMaxima {
     }
     return ahead == null || !ahead.period().equals(wanted)
         ? null
-        : new Maximum(ahead.values()[0], ahead.first(), interval);
+        : new Maximum(ahead.number(0), ahead.first(), interval);
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.weather.statistics.series;
 
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.weather.statistics.days.DayColumn;
 import org.mesohub.weather.statistics.days.DayTable;
@@ -137,14 +138,14 @@ final class ReportTimes {
     return last;
   }
 
-  /** Ends the period and returns its gaps. */
-  long[] drain() {
+  /** Ends the period and passes on its gaps, as {@link Gaps#drainTo}. */
+  void drainTo(LongConsumer out) {
     endRun();
     count = 0;
     if (run != null) {
       run.clear();
     }
-    return ofPeriod.drain();
+    ofPeriod.drainTo(out);
   }
 
   /**

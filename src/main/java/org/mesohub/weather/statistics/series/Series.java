@@ -2,6 +2,7 @@ package org.mesohub.weather.statistics.series;
 
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.weather.statistics.PeriodResults;
 
 /** One variable at one station. */
 public interface Series {
@@ -27,6 +28,9 @@ public interface Series {
   /** Processes the rows that are held back. Once, after the last row of all stations. */
   default void end() {}
 
-  /** Supplies the periods that have values, in time order, then null. Once, after {@link #end}. */
-  Supplier<@Nullable PeriodResult> finish();
+  /**
+   * Supplies the periods that have values, in time order and in parts that are not empty, then
+   * null. Once, after {@link #end}.
+   */
+  Supplier<@Nullable PeriodResults> finish();
 }

@@ -11,6 +11,8 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.Units;
 import org.mesohub.storage.scan.Channels;
 import org.mesohub.weather.statistics.Measure;
+import org.mesohub.weather.statistics.PeriodCursor;
+import org.mesohub.weather.statistics.PeriodResults;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Subject;
 import org.mesohub.weather.statistics.time.Periods;
@@ -73,23 +75,26 @@ public record Supplement(SeriesInput input, SeriesInput plain, int sign) {
    * @param unit of the results
    * @param addsPeriods whether a period without samples gets a result too
    */
-  public static Supplier<@Nullable PeriodResult> complete(
+  public static Supplier<@Nullable PeriodResults> complete(
       Map<Supplement, @Nullable Series> ended,
-      Supplier<@Nullable PeriodResult> results,
+      Supplier<@Nullable PeriodResults> results,
       String unit,
       Periods periods,
       boolean addsPeriods) {
     var sources = new ArrayList<ExtremesMerge.Source>();
-    Supplier<@Nullable PeriodResult> completed = results;
+    Supplier<@Nullable PeriodResults> completed = results;
     for (Map.Entry<Supplement, @Nullable Series> entry : ended.entrySet()) {
       Supplement one = entry.getKey();
       Series series = entry.getValue();
       if (one.sign != 0 && series != null) {
         sources.add(
             series instanceof DaySeries days
-                ? new ExtremesMerge.Source(one.sign, days.statistics(unit)::nextReported, null)
+                ? new ExtremesMerge.Source(
+                    one.sign, new PeriodCursor(days.statistics(unit).results(true)), null)
                 : new ExtremesMerge.Source(
-                    one.sign, series.finish(), Units.conversion(series.unit(), unit)));
+                    one.sign,
+                    new PeriodCursor(series.finish()),
+                    Units.conversion(series.unit(), unit)));
       }
     }
     if (!sources.isEmpty()) {
@@ -105,9 +110,9 @@ public record Supplement(SeriesInput input, SeriesInput plain, int sign) {
     return completed;
   }
 
-  private Supplier<@Nullable PeriodResult> withDegreeDays(
+  private Supplier<@Nullable PeriodResults> withDegreeDays(
       @Nullable Series series,
-      Supplier<@Nullable PeriodResult> results,
+      Supplier<@Nullable PeriodResults> results,
       String unit,
       Periods periods) {
     DayStatistics days =
@@ -115,8 +120,11 @@ public record Supplement(SeriesInput input, SeriesInput plain, int sign) {
             ? new DayStatistics((DayInput) input, periods, unit, () -> null)
             : ((DaySeries) series).statistics(unit);
     return () -> {
-      PeriodResult next = results.get();
-      return next == null ? null : days.withDegreeDays(next);
+      PeriodResults next = results.get();
+      if (next != null) {
+        days.addDegreeDays(next);
+      }
+      return next;
     };
   }
 }

@@ -1,7 +1,6 @@
 package org.mesohub.weather.statistics.series;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.IntPredicate;
@@ -14,6 +13,7 @@ import org.mesohub.observation.TimeRange;
 import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.storage.scan.derived.HeldMean;
 import org.mesohub.weather.statistics.Measure;
+import org.mesohub.weather.statistics.PeriodResults;
 import org.mesohub.weather.statistics.Statistic;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.Subject;
@@ -26,6 +26,16 @@ import org.mesohub.weather.statistics.time.Periods;
 /** A series of sampled values. It is aggregated in its stored unit, and results are converted. */
 final class ValueSeries implements Series {
   private static final int BYTES = 900;
+
+  /** The positions in a {@link PeriodEntry}; the statistics and then the gaps follow. */
+  private static final int IS_DERIVED = 0;
+
+  private static final int BASIS = 1;
+
+  /** The share of the reports' values that are present. */
+  private static final int PRESENT = 2;
+
+  private static final int VALUES = 3;
 
   private final ValueInput input;
   private final ValuePlan plan;
@@ -253,7 +263,7 @@ final class ValueSeries implements Series {
         next = row + 1;
         times.add(table, row, next);
         hold(table, row, next);
-        times.drain();
+        times.drainTo(gap -> {});
         continue;
       }
       if (instants[row] >= period.toMicros()) {
@@ -408,23 +418,25 @@ final class ValueSeries implements Series {
       return;
     }
     List<Statistic> statistics = input.request.computed();
-    // The statistics, the share of the reports' values that are present, and the basis.
-    var values = new double[statistics.size() + 2];
-    double present = (double) times.count();
     if (summaries != null) {
       summaries.applyTo(scalars);
-      present = (double) summaries.fewest(statistics, times.count());
-      values[statistics.size() + 1] = summaries.basisCode(statistics);
     }
+    PeriodEntry entry = log.begin(period, times.first(), times.last());
+    entry.accept(derived ? 1 : 0);
+    entry.accept(summaries == null ? 0 : summaries.basisCode(statistics));
+    entry.add(
+        summaries == null
+            ? 1
+            : (double) summaries.fewest(statistics, times.count()) / (double) times.count());
     for (int i = 0, next = 0; i < statistics.size(); i++) {
       Measure measure = statistics.get(i).measure();
       boolean hasOwn = measure.accumulator(plan.kind) != null;
       double value = hasOwn ? accumulators[next++].finish() : value(statistics.get(i));
       boolean isMean = measure == Measure.MEAN || measure == Measure.TIME_WEIGHTED_MEAN;
-      values[i] = Digits.round(isMean && !Double.isNaN(heldMean) ? heldMean : value);
+      entry.add(Digits.round(isMean && !Double.isNaN(heldMean) ? heldMean : value));
     }
-    values[statistics.size()] = present / (double) times.count();
-    log.append(new Summary(period, times.first(), times.last(), derived, times.drain(), values));
+    times.drainTo(entry);
+    log.end();
     if (summaries != null) {
       summaries.clear();
     }
@@ -492,37 +504,51 @@ final class ValueSeries implements Series {
   }
 
   @Override
-  public Supplier<@Nullable PeriodResult> finish() {
+  public Supplier<@Nullable PeriodResults> finish() {
     if (byDays != null) {
       byDays.finish(input.finished);
       addFinished();
     }
     close();
-    Supplier<@Nullable Summary> finished = log.read();
-    return () -> {
-      Summary next = finished.get();
-      return next == null ? null : result(next);
-    };
+    return log.results(input.request.computed().size(), new Results()::add);
   }
 
-  private PeriodResult result(Summary summary) {
-    var gaps = new Gaps(summary.timing());
-    long cadence = times.cadence(gaps, periods.recordedInterval(summary.last()));
-    TimeRange closed = periods.closed(summary.period(), summary.first(), summary.last() + cadence);
-    double coverage = coverage(periods, closed, summary.first(), summary.last(), gaps, cadence);
-    int width = summary.values().length - 2;
-    String basis = SummaryExtremes.basis((int) summary.values()[width + 1]);
-    return new PeriodResult(
-        closed,
-        Arrays.copyOf(summary.values(), width),
-        Digits.share(coverage * summary.values()[width]),
-        summary.derived() ? ("derived " + basis).strip() : basis);
+  /** Gives the finished periods their coverage, which needs the cadence of the whole series. */
+  private final class Results {
+    /** Of the latest period; most have the gaps of the one before. */
+    private long recorded;
+
+    private long cadence;
+    private long uncovered;
+
+    void add(PeriodEntry entry, PeriodResults out) {
+      long interval = periods.recordedInterval(entry.last());
+      if (interval != recorded || !entry.repeatsFrom(VALUES + out.width())) {
+        var gaps = new Gaps(entry.wordsFrom(VALUES + out.width()));
+        recorded = interval;
+        cadence = times.cadence(gaps, interval);
+        uncovered = gaps.uncovered(cadence);
+      }
+      TimeRange closed = periods.closed(entry.period(), entry.first(), entry.last() + cadence);
+      int row = out.add(closed.fromMicros(), closed.toMicros());
+      for (int statistic = 0; statistic < out.width(); statistic++) {
+        out.setValue(row, statistic, entry.number(VALUES + statistic));
+      }
+      double covered = coverage(periods, closed, entry.first(), entry.last(), uncovered, cadence);
+      out.setCoverage(row, Digits.share(covered * entry.number(PRESENT)));
+      String basis = SummaryExtremes.basis((int) entry.word(BASIS));
+      out.setBasis(row, entry.word(IS_DERIVED) == 0 ? basis : ("derived " + basis).strip());
+    }
   }
 
-  /** The share of a period that the values from one time to another cover. */
+  /**
+   * The share of a period that the values from one time to another cover.
+   *
+   * @param uncovered as {@link Gaps#uncovered}
+   */
   static double coverage(
-      Periods periods, TimeRange period, long first, long last, Gaps gaps, long cadence) {
-    long covered = last - first + cadence - gaps.uncovered(cadence);
+      Periods periods, TimeRange period, long first, long last, long uncovered, long cadence) {
+    long covered = last - first + cadence - uncovered;
     long length = periods.elapsed(period, last + cadence, 0);
     // Less than half an interval is jitter or a clock change, and no missing report.
     return 2 * (length - covered) < cadence ? 1 : (double) covered / length;

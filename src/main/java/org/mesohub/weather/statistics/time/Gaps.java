@@ -1,6 +1,7 @@
 package org.mesohub.weather.statistics.time;
 
 import java.util.Arrays;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.LongUnaryOperator;
 
@@ -89,6 +90,14 @@ public final class Gaps {
     long[] content = Arrays.copyOf(pairs, size);
     size = 0;
     return content;
+  }
+
+  /** As {@link #drain}, to a consumer. */
+  public void drainTo(LongConsumer out) {
+    for (int at = 0; at < size; at++) {
+      out.accept(pairs[at]);
+    }
+    size = 0;
   }
 
   /** The reporting interval of a whole series; an hour if its gaps show none. */

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.StringJoiner;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.mesohub.observation.Column;
@@ -146,13 +147,18 @@ class AmountSeriesTest {
           ((AmountSeries) series).isTooCoarse(),
           Stream.generate(series.finish())
               .takeWhile(Objects::nonNull)
-              .map(
-                  one ->
-                      List.of(
-                          one.period(),
-                          Arrays.stream(one.values()).boxed().toList(),
-                          one.coverage(),
-                          one.basis()))
+              .flatMap(
+                  part ->
+                      IntStream.range(0, part.size())
+                          .mapToObj(
+                              row ->
+                                  List.of(
+                                      part.period(row),
+                                      Arrays.stream(part.values(row, new double[part.width()]))
+                                          .boxed()
+                                          .toList(),
+                                      part.coverage(row),
+                                      part.basis(row))))
               .toList());
     }
   }
