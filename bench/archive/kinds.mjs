@@ -62,11 +62,11 @@ function rain(s, read) {
  * @param {string} variables
  * @param {...string} rest constraints and functions
  */
-function erddap({ stations, from, to }, variables, ...rest) {
+function erddap({ stations, from, to, checked }, variables, ...rest) {
   const parts = [variables];
   if (stations.length > 0) parts.push(`station=${stations.length > 1 ? "~" : ""}"${stations.join("|")}"`);
   if (from !== undefined && to !== undefined) parts.push(`time>=${iso(from)}`, `time<${iso(to)}`);
-  return { dataset: "observations", type: variables ? "csv0" : "csv", query: [...parts, ...rest].join("&") };
+  return { dataset: "observations", type: variables ? "csv0" : "csv", query: [...parts, ...rest, ...(checked ? [] : [".qc=keep"])].join("&") };
 }
 
 /** @type {(ask: Kind["ask"], traits?: Partial<Kind>) => Kind} */
@@ -128,8 +128,20 @@ const ERDDAP = {
   }), SUMMARY),
 };
 
-/** @type {(s: Subject, variable: string, stat?: string) => Request["parameters"]} */
-const stats = (s, variable, stat) => ({ format: "csv", var: variable, stat, every: s.every, units: "metric", qc: s.checked ? undefined : "keep", ...selection(s) });
+/**
+ * The SQL has the days of UTC, which are also those of a station without a position.
+ * @type {(s: Subject, variable: string, stat?: string) => Request["parameters"]}
+ */
+const stats = (s, variable, stat) => ({
+  format: "csv",
+  var: variable,
+  stat,
+  every: s.every,
+  zone: s.data.centre && "UTC",
+  units: "metric",
+  qc: s.checked ? undefined : "keep",
+  ...selection(s),
+});
 
 /** @type {(s: Subject, ...names: string[]) => import("./responses.mjs").Reader} */
 const statsColumns = (s, ...names) => columns("station", s.every === "season" ? "start" : "period", ...names);

@@ -133,8 +133,11 @@ for (const [name, some] of Object.entries({ listed, random: generated, compared,
 const warmRatios = ratios(outcomes, "warm");
 printFigure(`highest warm ratio; ${warmRatios.filter((value) => value > 3).length} of ${warmRatios.length} are above 3`, Math.max(...warmRatios), 3);
 const daily = ratios(outcomes.filter(({ query }) => query.dailyOfAll), "warm");
-printFigure(`the ${daily.length} questions by day or longer, of all stations: warm ratio, geometric mean`, geometricMean(daily), 0.3);
+printFigure(`the ${daily.length} questions by day or longer, of all stations: warm ratio, geometric mean`, geometricMean(daily), 0.2);
 printFigure("the highest of those", Math.max(...daily));
+const products = ratios(outcomes.filter(({ query }) => /^\/(indices|report|v2\/stations\/(statistics|precip))/.test(query.route)), "warm");
+printFigure(`the ${products.length} indices, reports, and statistics and totals of /v2: warm ratio, geometric mean`, geometricMean(products));
+printFigure("the highest of those", Math.max(...products), 1.5);
 printFigure("slowest first question of one station, ms", Math.max(...outcomes.filter(({ query }) => query.single).map((one) => one.firstMillis)), 300);
 /** @type {number[]} */
 const live = JSON.parse(read("results", "live.json") || "[]");

@@ -108,7 +108,7 @@ final class MoveIndex {
       last = known = resolved(last, at, Long.MAX_VALUE, stored);
     }
     Selection named = described.withAllIds(selection);
-    List<StationKey> selected = known.keys.stream().filter(named::covers).toList();
+    List<StationKey> selected = known.keys.stream().filter(named.covering()).toList();
     List<StationKey> missing =
         selected.stream().filter(key -> !known.stations.containsKey(key)).toList();
     if (!missing.isEmpty()) {

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -421,6 +422,7 @@ public final class StationDirectory {
                         ? Stream.of(name)
                         : Stream.of(List.of(name), rows.of(name), described.networks().of(name))
                             .flatMap(List::stream)));
+    Predicate<StationKey> isMeant = meant.covering();
     Map<StationKey, StationInfo> infos = new TreeMap<>();
     var names = new HashMap<List<String>, List<String>>();
     var bytes = new AtomicLong();
@@ -440,13 +442,13 @@ public final class StationDirectory {
         };
     seen.forEach(
         (key, summary) -> {
-          if (meant.covers(key)) {
+          if (isMeant.test(key)) {
             add.accept(info(key, summary, described, added, now, names));
           }
         });
     for (StationKey listed : described.keys()) {
       StationKey key = described.current(described.listedAs(described.current(listed), rows));
-      if (meant.covers(key)
+      if (isMeant.test(key)
           && !infos.containsKey(key)
           && !seen.containsKey(key)
           && described.matches(listed.network(), rows).stream()

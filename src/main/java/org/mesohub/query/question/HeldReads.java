@@ -80,7 +80,9 @@ final class HeldReads {
 
   /** Whether a query selects a station whose values hold. */
   static Future<Boolean> selectsAny(ReadContext context, Query query) {
-    return context.held().map(held -> held.keySet().stream().anyMatch(query.selection()::covers));
+    return context
+        .held()
+        .map(held -> held.keySet().stream().anyMatch(query.selection().covering()));
   }
 
   /**

@@ -196,7 +196,8 @@ public final class StatisticsQuery implements StatisticsAnswer {
               plan.context().notices().addAll(notices());
             }
             return take.apply(page);
-          });
+          },
+          stage != null);
     }
 
     @Override

@@ -18,6 +18,7 @@ import org.mesohub.storage.scan.AnswerBatch;
 import org.mesohub.storage.scan.BatchConsumer;
 import org.mesohub.storage.scan.DaySummaries;
 import org.mesohub.weather.statistics.Aggregation;
+import org.mesohub.weather.statistics.Stage;
 import org.mesohub.weather.statistics.StationFacts;
 import org.mesohub.weather.statistics.StatisticsRequest;
 import org.mesohub.weather.statistics.StatisticsRow;
@@ -30,6 +31,9 @@ public final class StatisticsStream {
   private static final int PAGE_VALUES = 131_072;
 
   private static final int KEY_VALUES = 32;
+
+  /** The same for the pages of a stage, which stay columns and become no text. */
+  private static final int STAGED_KEY_VALUES = 4;
 
   /** More threads would wait for the scan. */
   private static final int THREADS = Math.min(4, Runtime.getRuntime().availableProcessors());
@@ -61,12 +65,15 @@ public final class StatisticsStream {
   /**
    * Encodes the next rows on a worker, while another computes those after them; at the end there
    * are none.
+   *
+   * @param isStaged whether they go to a {@link Stage}
    */
-  public <T> Future<T> next(Function<List<StatisticsRow>, T> encode) {
+  public <T> Future<T> next(Function<List<StatisticsRow>, T> encode, boolean isStaged) {
     Future<Aggregation> all =
         aggregated == null ? read.begin().compose(this::aggregate) : aggregated;
     aggregated = all;
-    int count = PAGE_VALUES / (KEY_VALUES + request.columns().size());
+    int count =
+        PAGE_VALUES / ((isStaged ? STAGED_KEY_VALUES : KEY_VALUES) + request.columns().size());
     return (page == null ? compute(all, count) : page)
         .compose(
             rows -> {

@@ -1,9 +1,11 @@
 package org.mesohub.storage.scan;
 
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,6 +39,16 @@ public record Selection(
   public boolean covers(StationKey key) {
     return (networks.isEmpty() || networks.contains(key.network()))
         && (stations.isEmpty() || stations.stream().anyMatch(s -> s.matches(key)));
+  }
+
+  /** As {@link #covers}, for many stations: its cost does not grow with the named ones. */
+  public Predicate<StationKey> covering() {
+    Set<StationSelector> named = new HashSet<>(stations);
+    return key ->
+        (networks.isEmpty() || networks.contains(key.network()))
+            && (named.isEmpty()
+                || named.contains(new StationSelector(key.network(), key.station()))
+                || named.contains(new StationSelector("", key.station())));
   }
 
   /** Its networks, or else those of its stations if each names one; empty for any network. */

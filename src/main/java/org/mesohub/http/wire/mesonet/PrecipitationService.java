@@ -2,6 +2,7 @@ package org.mesohub.http.wire.mesonet;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -138,6 +139,7 @@ record PrecipitationService(
       MesonetRequest request, Site site, List<Figures> all, Map<Sensor, List<Figures>> sensors) {
     var flat = new JsonMembers();
     var list = new ArrayList<JsonMembers>();
+    var types = new HashMap<String, String>();
     int found = 0;
     for (int i = 0; i < windows.size(); i++) {
       PrecipitationWindow window = windows.get(i);
@@ -147,7 +149,8 @@ record PrecipitationService(
         long number = window.number(total.row().range().fromMicros());
         JsonMembers json = mode.isEmpty() ? flat : entry(window, number);
         String suffix = mode.isEmpty() ? "_" + found : "";
-        put(json, suffix, request.times(), site, total, window.interval(number));
+        String type = types.computeIfAbsent(total.row().basis(), any -> reportType(total, site));
+        put(json, suffix, request.times(), site, total, type, window.interval(number));
         list.add(json);
       }
       if (totals.isEmpty()) {
@@ -216,6 +219,7 @@ record PrecipitationService(
       TimeText times,
       Site site,
       Figures total,
+      String type,
       TimeRange interval) {
     boolean old = mode.isEmpty();
     json.number((old ? "total_precip_value" : "total") + suffix, total.get("sum"));
@@ -225,11 +229,7 @@ record PrecipitationService(
     json.json(
         (old ? "ob_end_time" : "last_report") + suffix,
         JsonMembers.time(times, site, total.get("last_time")));
-    json.text(
-        "report_type" + suffix,
-        StationFigures.column(kind(total), site)
-            .map(PrecipitationService::reportType)
-            .orElse(kind(total)));
+    json.text("report_type" + suffix, type);
     json.json("count" + suffix, (long) total.get("count"));
     json.number("coverage" + suffix, total.coverageOf(interval));
     if (!Double.isNaN(total.get("doubt"))) {
@@ -238,6 +238,12 @@ record PrecipitationService(
     if (total.is("adjusted")) {
       json.json("adjusted" + suffix, true);
     }
+  }
+
+  private static String reportType(Figures total, Site site) {
+    return StationFigures.column(kind(total), site)
+        .map(PrecipitationService::reportType)
+        .orElse(kind(total));
   }
 
   private static String reportType(Column kind) {

@@ -17,7 +17,6 @@ import org.mesohub.storage.scan.filter.RowPredicate;
 import org.mesohub.storage.scan.filter.ZoneMap;
 import org.mesohub.storage.scan.result.ColumnarRows;
 import org.mesohub.storage.scan.result.Review;
-import org.mesohub.storage.scan.result.ValueChecks;
 import org.mesohub.storage.scan.tile.Tile;
 import org.mesohub.storage.scan.tile.TileBlock;
 
@@ -115,14 +114,6 @@ final class SeriesBlock implements ColumnarRows, ZoneMap {
     return review.rules().isEmpty()
         ? RuleCoverage.NONE
         : review.rules().cover(key(), timeMicros()).withContext(review.context(), this::column);
-  }
-
-  /** The cells of a decimal column after a review; null if all are absent. */
-  ColumnVector.@Nullable Decimals reviewed(Column column, Review review, RuleCoverage coverage) {
-    ColumnVector stored = column(column);
-    return stored == null
-        ? null
-        : (ColumnVector.Decimals) ValueChecks.reviewed(review, coverage, this, stored, rows());
   }
 
   @Override

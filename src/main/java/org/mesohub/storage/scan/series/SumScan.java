@@ -10,7 +10,6 @@ import org.mesohub.observation.Column;
 import org.mesohub.observation.ColumnVector;
 import org.mesohub.observation.ObservationBatch;
 import org.mesohub.observation.rules.RuleCoverage;
-import org.mesohub.storage.scan.Quality;
 import org.mesohub.storage.scan.ScanHint;
 import org.mesohub.storage.scan.decode.ScanTask;
 import org.mesohub.storage.scan.filter.RowPredicate;
@@ -21,6 +20,7 @@ import org.mesohub.storage.scan.result.PartialSums;
 import org.mesohub.storage.scan.result.Review;
 import org.mesohub.storage.scan.result.SelectionVector;
 import org.mesohub.storage.scan.result.SumRows;
+import org.mesohub.storage.scan.result.ValueChecks;
 import org.mesohub.storage.scan.result.Vectors;
 
 /**
@@ -146,12 +146,11 @@ final class SumScan implements HitCursor {
       Column shown = plan.hint.quantities().get(i);
       // Trailing zeros would change how an adjusted or converted value is rounded.
       ColumnVector values =
-          stored.unit().equals(shown.unit())
-                  && !coverage.covers(stored)
-                  && plan.review.quality() != Quality.REMOVE
+          stored.unit().equals(shown.unit()) && !coverage.covers(stored)
               ? block.numbers(stored)
-              : block.reviewed(stored, plan.review, coverage);
+              : block.column(stored);
       if (values != null) {
+        values = ValueChecks.reviewed(plan.review, coverage, block, values, block.rows());
         values =
             picks == null
                 ? conversions[i].apply(values, block.rows())

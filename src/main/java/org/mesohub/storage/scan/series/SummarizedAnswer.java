@@ -3,6 +3,7 @@ package org.mesohub.storage.scan.series;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.HashSet;
@@ -12,7 +13,6 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
-import java.util.function.IntPredicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -34,7 +34,9 @@ import org.mesohub.storage.scan.DaySummaries;
 import org.mesohub.storage.scan.Query;
 import org.mesohub.storage.scan.QueryEdits;
 import org.mesohub.storage.scan.Selection;
+import org.mesohub.storage.scan.aggregate.RunBounds;
 import org.mesohub.storage.scan.plan.KeyScope;
+import org.mesohub.storage.scan.result.SelectionVector;
 import org.mesohub.storage.scan.series.SummaryKeeper.Span;
 import org.mesohub.storage.scan.tile.SummaryFile;
 
@@ -43,7 +45,7 @@ import org.mesohub.storage.scan.tile.SummaryFile;
  * ones, and returns only the other rows. Together they are in time order for each station.
  */
 public final class SummarizedAnswer implements Answer {
-  /** More stations are found by a scan of all. */
+  /** More stations are found by a scan of all, and are worth a build. */
   private static final int NAMED_MAX = 256;
 
   private record OpenSet(SummarySet set, SummaryFile file) {}
@@ -100,7 +102,8 @@ public final class SummarizedAnswer implements Answer {
       return;
     }
 
-    if (query.selection().stations().isEmpty()) {
+    int named = query.selection().stations().size();
+    if (named == 0 || named > NAMED_MAX) {
       keeper.request(at, recipes, days);
     }
     long time = range.fromMicros();
@@ -282,11 +285,18 @@ public final class SummarizedAnswer implements Answer {
   private @Nullable AnswerBatch needed(AnswerBatch batch) {
     ObservationBatch rows = batch.rows();
     long[] from = rows.stations().stream().mapToLong(rowsFrom).toArray();
-    IntPredicate isNeeded = row -> rows.timeMicros()[row] >= from[rows.station()[row]];
-    if (IntStream.range(0, rows.rows()).allMatch(isNeeded)) {
+    long[] times = rows.timeMicros();
+    var isNeeded = new boolean[rows.rows()];
+    for (int row = 0, end; row < isNeeded.length; row = end) {
+      end = RunBounds.end(rows.station(), row, isNeeded.length);
+      long first = from[rows.station()[row]];
+      int start = first == Long.MIN_VALUE ? row : RunBounds.after(times, row, end, first - 1);
+      Arrays.fill(isNeeded, start, end, true);
+    }
+    int[] picks = SelectionVector.of(isNeeded, isNeeded.length);
+    if (picks == null || picks.length == isNeeded.length) {
       return batch;
     }
-    int[] picks = IntStream.range(0, rows.rows()).filter(isNeeded).toArray();
     return picks.length == 0 ? null : batch.gather(picks);
   }
 

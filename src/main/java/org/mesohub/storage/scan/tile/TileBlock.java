@@ -215,17 +215,33 @@ public final class TileBlock {
     }
   }
 
-  /** One pass per digit and no branch, because trailing zeros are unpredictable. */
+  /**
+   * Trailing zeros are unpredictable, so it marks the values that have one without a branch, and
+   * then visits only those.
+   */
   private void trim(int from, int to, long[] values, byte[] states) {
-    for (int digit = 0; digit < scale; digit++) {
-      for (int row = from; row < to; row++) {
-        long rest = values[row];
-        long tenth = rest / 10;
-        long isZero = (Math.abs(rest - 10 * tenth) - 1) >> (Long.SIZE - 1);
-        values[row] = rest + ((tenth - rest) & isZero);
-        states[row] += (byte) isZero;
+    for (int first = from; first < to && scale > 0; first += Long.SIZE) {
+      int count = Math.min(Long.SIZE, to - first);
+      for (long left = endingInZero(values, first, count); left != 0; left &= left - 1) {
+        int row = first + Long.numberOfTrailingZeros(left);
+        long rest = values[row] / 10;
+        int digits = rest == 0 ? 0 : scale - 1;
+        for (; digits > 0 && rest % 10 == 0; digits--) {
+          rest /= 10;
+        }
+        values[row] = rest;
+        states[row] = (byte) digits;
       }
     }
+  }
+
+  /** A bit for each of some values. */
+  private static long endingInZero(long[] values, int first, int count) {
+    long bits = 0;
+    for (int i = 0; i < count; i++) {
+      bits |= ((Math.abs(values[first + i] % 10) - 1) >>> (Long.SIZE - 1)) << i;
+    }
+    return bits;
   }
 
   /** Null unless the states differ within spans. */

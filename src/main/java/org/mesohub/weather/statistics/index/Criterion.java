@@ -13,7 +13,18 @@ import org.jspecify.annotations.Nullable;
 record Criterion(String sign, double threshold, boolean isPercentile) {
   /** Neither number may be NaN. */
   boolean holds(double value, double limit) {
-    return value == limit ? sign.length() == 2 : (value < limit) == (sign.charAt(0) == '<');
+    return holds(side(), sign.length() == 2, value, limit);
+  }
+
+  /**
+   * @param side 1 if the value must be above the limit, -1 if below
+   */
+  static boolean holds(int side, boolean orEqual, double value, double limit) {
+    return value == limit ? orEqual : (value < limit) == (side < 0);
+  }
+
+  private int side() {
+    return sign.charAt(0) == '<' ? -1 : 1;
   }
 
   /**
@@ -62,12 +73,6 @@ record Criterion(String sign, double threshold, boolean isPercentile) {
 
   /** All days are unknown if the limit is NaN. */
   Daily against(Daily values, double limit) {
-    var hits = new Daily(values.span);
-    for (int day = hits.span.from(); day < hits.span.to() && !Double.isNaN(limit); day++) {
-      if (values.has(day)) {
-        hits.offer(day, holds(values.get(day), limit) ? 1 : 0, 0);
-      }
-    }
-    return hits;
+    return values.compared(side(), sign.length() == 2, limit);
   }
 }

@@ -67,6 +67,22 @@ final class Daily {
     return day >= span.from() && thinDays.get(day - span.from());
   }
 
+  boolean hasThinDay(Span days) {
+    int first = thinDays.nextSetBit(Math.max(0, days.from() - span.from()));
+    return first >= 0 && span.from() + first < days.to();
+  }
+
+  /** As {@link Criterion#against}. */
+  Daily compared(int side, boolean orEqual, double limit) {
+    var hits = new Daily(span);
+    for (int at = 0; at < values.length && !Double.isNaN(limit); at++) {
+      if (!Double.isNaN(values[at])) {
+        hits.values[at] = Criterion.holds(side, orEqual, values[at], limit) ? 1 : 0;
+      }
+    }
+    return hits;
+  }
+
   long marks(int day) {
     int at = day - span.from();
     return at >= 0 && at < marks.length ? marks[at] : 0;

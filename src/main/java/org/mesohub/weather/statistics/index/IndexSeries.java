@@ -138,7 +138,7 @@ final class IndexSeries {
 
   /** The days of a period that are not missing. A single day shows whatever was measured. */
   private Daily observed(Span days, List<Daily.LongAmount> amounts) {
-    if (amounts.isEmpty() && (days.length() == 1 || element().thinDays.isEmpty())) {
+    if (amounts.isEmpty() && (days.length() == 1 || !element().hasThinDay(days))) {
       return present;
     }
     var observed = new Daily(days);

@@ -11,14 +11,22 @@ final class DayGroups {
   int size;
 
   /** By period, its first day and the one after its last. */
-  int[] from = new int[1];
+  private int[] from;
 
-  int[] to = new int[1];
+  private int[] to;
+
+  /**
+   * @param capacity the expected number of periods
+   */
+  DayGroups(int capacity) {
+    from = new int[capacity];
+    to = new int[capacity];
+  }
 
   void add(int first, int end) {
     if (size == from.length) {
-      from = Arrays.copyOf(from, 4 * size);
-      to = Arrays.copyOf(to, 4 * size);
+      from = Arrays.copyOf(from, 2 * size + 1);
+      to = Arrays.copyOf(to, 2 * size + 1);
     }
     from[size] = first;
     to[size++] = end;

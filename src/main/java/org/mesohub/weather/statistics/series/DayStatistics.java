@@ -74,7 +74,7 @@ final class DayStatistics {
     long periodDays = Math.max(1, periods.usualMicros() / Micros.DAY);
     int expected = (int) Math.min(days.size, days.size / periodDays + 2);
     var out = new PeriodResults(statistics.length, expected);
-    var groups = new DayGroups();
+    var groups = new DayGroups(expected);
     var totals = new Totals();
     while (next < days.size) {
       int first = next;
@@ -92,7 +92,7 @@ final class DayStatistics {
 
   /** Gives its degree days to the next results of another series. */
   void addDegreeDays(PeriodResults plain) {
-    var groups = new DayGroups();
+    var groups = new DayGroups(plain.size());
     var totals = new Totals();
     for (int row = 0; row < plain.size(); row++) {
       TimeRange period = periods.at(plain.period(row).fromMicros());
