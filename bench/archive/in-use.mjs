@@ -129,7 +129,7 @@ list.forEach(([name], index) => console.log(`| ${name} | ${fresh[index].toFixed(
 console.log(`
 | measure | value | target |
 |---|---|---|
-| in use ÷ fresh, geometric mean | ${geometricMean(ratios).toFixed(2)} | ≤ 1.3 |
+| in use ÷ fresh, geometric mean | ${geometricMean(ratios).toFixed(2)} | ≤ 1.2 |
 | the highest of those | ${Math.max(...ratios).toFixed(2)} | ≤ 2.5 |
 | ${VISITORS} visitors beside the feed, requests/s | ${rate.toFixed(0)} | ≥ 500 |
 | their p99, ms | ${quantile(durations, 0.99).toFixed(0)} | ≤ 200 |
