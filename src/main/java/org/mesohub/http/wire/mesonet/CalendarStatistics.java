@@ -1,5 +1,7 @@
 package org.mesohub.http.wire.mesonet;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.time.DateTimeException;
 import java.time.LocalDate;
 import java.time.ZoneId;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.JsonText;
 import org.mesohub.http.wire.Params;
 import org.mesohub.http.wire.Site;
 import org.mesohub.observation.TimeRange;
@@ -111,27 +114,38 @@ record CalendarStatistics(
   @Override
   public @Nullable String members(
       MesonetRequest request, Site site, List<Figures> all, Map<Sensor, List<Figures>> sensors) {
-    var json = new JsonMembers();
-    sensors.forEach(
-        (sensor, own) ->
-            json.json(sensor.series(), JsonMembers.array(own.stream().map(this::json))));
-    return json.isEmpty() ? null : "\"STATISTICS\":" + json;
+    if (sensors.isEmpty()) {
+      return null;
+    }
+    return "\"STATISTICS\":"
+        + JsonText.object(
+            json -> {
+              for (Map.Entry<Sensor, List<Figures>> sensor : sensors.entrySet()) {
+                json.writeArrayFieldStart(sensor.getKey().series());
+                for (Figures result : sensor.getValue()) {
+                  write(json, result);
+                }
+                json.writeEndArray();
+              }
+            });
   }
 
-  private JsonMembers json(Figures result) {
-    var time = new JsonMembers();
-    time.text("type", period);
-    time.text("value", result.row().period());
-    time.text("timezone", Times.name(ZoneId.of(result.row().zone())));
-    var json = new JsonMembers();
-    json.json("time_period", time);
+  private void write(JsonGenerator json, Figures result) throws IOException {
+    json.writeStartObject();
+    json.writeObjectFieldStart("time_period");
+    json.writeStringField("type", period);
+    json.writeStringField("value", result.row().period());
+    json.writeStringField("timezone", Times.name(ZoneId.of(result.row().zone())));
+    json.writeEndObject();
     for (String name : shown) {
-      double value = result.get(name);
-      json.json(
-          name, name.equals("count") ? Long.toString((long) value) : JsonMembers.number(value));
+      if (name.equals("count")) {
+        json.writeNumberField(name, (long) result.get(name));
+      } else {
+        JsonValues.number(json, name, result.get(name));
+      }
     }
-    json.number("coverage", result.row().coverage());
-    return json;
+    JsonValues.number(json, "coverage", result.row().coverage());
+    json.writeEndObject();
   }
 
   @Override

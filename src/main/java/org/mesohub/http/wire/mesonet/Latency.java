@@ -1,5 +1,7 @@
 package org.mesohub.http.wire.mesonet;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Comparator;
@@ -53,31 +55,41 @@ record Latency(TimeRange range, @Nullable StatisticFields statistics) implements
       return null;
     }
     StationColumns minutes = minutes(series.inputs());
-    var json = new JsonMembers();
-    json.json(
-        "date_time",
-        JsonMembers.array(
-            Arrays.stream(minutes.time)
-                .mapToObj(time -> JsonText.quote(request.times().text(time, site)))));
-    json.json(
-        "values",
-        JsonMembers.array(
-            IntStream.range(0, minutes.rows)
-                .mapToObj(
-                    row ->
-                        minutes.states[0][row] < 0
-                            ? "null"
-                            : Long.toString(minutes.unscaled[0][row]))));
-    return "\"LATENCY\":"
-        + json
-        + (statistics == null
-            ? ""
-            : ",\"STATISTICS\":" + summary(statistics, request.times(), site, minutes));
+    return JsonText.members(
+        json -> {
+          json.writeObjectFieldStart("LATENCY");
+          write(json, request.times(), site, minutes);
+          json.writeEndObject();
+          if (statistics != null) {
+            json.writeObjectFieldStart("STATISTICS");
+            writeSummary(json, statistics, request.times(), site, minutes);
+            json.writeEndObject();
+          }
+        });
+  }
+
+  private static void write(JsonGenerator json, TimeText times, Site site, StationColumns minutes)
+      throws IOException {
+    json.writeArrayFieldStart("date_time");
+    for (long time : minutes.time) {
+      json.writeString(times.text(time, site));
+    }
+    json.writeEndArray();
+    json.writeArrayFieldStart("values");
+    for (int row = 0; row < minutes.rows; row++) {
+      if (minutes.states[0][row] < 0) {
+        json.writeNull();
+      } else {
+        json.writeNumber(minutes.unscaled[0][row]);
+      }
+    }
+    json.writeEndArray();
   }
 
   /** Latencies are no stored variable, so no question for statistics has them. */
-  private static JsonMembers summary(
-      StatisticFields fields, TimeText times, Site site, StationColumns minutes) {
+  private static void writeSummary(
+      JsonGenerator json, StatisticFields fields, TimeText times, Site site, StationColumns minutes)
+      throws IOException {
     long[] delays = minutes.unscaled[0];
     List<Integer> rows =
         IntStream.range(0, minutes.rows)
@@ -85,14 +97,15 @@ record Latency(TimeRange range, @Nullable StatisticFields statistics) implements
             .boxed()
             .toList();
     if (rows.isEmpty()) {
-      return new JsonMembers();
+      return;
     }
     Comparator<Integer> byDelay = Comparator.comparingLong(row -> delays[row]);
     double[] sorted = rows.stream().mapToDouble(row -> (double) delays[row]).sorted().toArray();
     int count = sorted.length;
     double mean = Arrays.stream(sorted).sum() / count;
     double variance = Arrays.stream(sorted).map(one -> (one - mean) * (one - mean)).sum() / count;
-    return fields.json(
+    fields.write(
+        json,
         times,
         site,
         name ->

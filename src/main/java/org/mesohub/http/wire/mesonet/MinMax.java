@@ -1,5 +1,7 @@
 package org.mesohub.http.wire.mesonet;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.time.LocalDate;
 import java.util.HashSet;
 import java.util.List;
@@ -61,22 +63,26 @@ record MinMax(int days, long nowMicros, String dayZone, String timeZone) impleme
     return false;
   }
 
-  private JsonMembers json(TimeText times, Site site, List<Figures> periods) {
-    var json = new JsonMembers();
-    json.json(
-        "dates",
-        JsonMembers.array(periods.stream().map(day -> JsonText.quote(day.row().period()))));
-    json.text("datetime_timezone", timeZone);
-    for (String name : List.of("min", "max")) {
-      json.json(
-          "value_" + name + "_" + dayZone,
-          JsonMembers.array(periods.stream().map(day -> JsonMembers.number(day.get(name)))));
-      json.json(
-          "datetime_" + name + "_" + dayZone,
-          JsonMembers.array(
-              periods.stream().map(day -> JsonMembers.time(times, site, day.get(name + "_time")))));
+  private void write(JsonGenerator json, TimeText times, Site site, List<Figures> periods)
+      throws IOException {
+    json.writeArrayFieldStart("dates");
+    for (Figures day : periods) {
+      json.writeString(day.row().period());
     }
-    return json;
+    json.writeEndArray();
+    json.writeStringField("datetime_timezone", timeZone);
+    for (String name : List.of("min", "max")) {
+      json.writeArrayFieldStart("value_" + name + "_" + dayZone);
+      for (Figures day : periods) {
+        JsonValues.number(json, day.get(name));
+      }
+      json.writeEndArray();
+      json.writeArrayFieldStart("datetime_" + name + "_" + dayZone);
+      for (Figures day : periods) {
+        json.writeString(JsonValues.time(times, site, day.get(name + "_time")));
+      }
+      json.writeEndArray();
+    }
   }
 
   /** The station's member. Sensors keep the numbers that they have among the latest values. */
@@ -85,20 +91,24 @@ record MinMax(int days, long nowMicros, String dayZone, String timeZone) impleme
     var times = new TimeText(request.times().pattern(), timeZone.equals("local"));
     var taken = new HashSet<String>();
     latest.forEach(sensor -> taken.add(sensor.value()));
-    var json = new JsonMembers();
-    extremes.forEach(
-        (sensor, periods) -> {
-          if (periods.get(0).isDirection()) {
-            return;
-          }
-          Sensor named =
-              latest.stream()
-                  .filter(one -> one.derived() == sensor.derived() && one.isOf(sensor.column()))
-                  .findFirst()
-                  .orElseGet(() -> unused(sensor, taken));
-          json.json(named.value(), json(times, site, periods));
-        });
-    return "\"MINMAX\":" + json;
+    return "\"MINMAX\":"
+        + JsonText.object(
+            json -> {
+              for (Map.Entry<Sensor, List<Figures>> sensor : extremes.entrySet()) {
+                if (!sensor.getValue().get(0).isDirection()) {
+                  json.writeObjectFieldStart(named(sensor.getKey(), latest, taken).value());
+                  write(json, times, site, sensor.getValue());
+                  json.writeEndObject();
+                }
+              }
+            });
+  }
+
+  private static Sensor named(Sensor sensor, List<Sensor> latest, Set<String> taken) {
+    return latest.stream()
+        .filter(one -> one.derived() == sensor.derived() && one.isOf(sensor.column()))
+        .findFirst()
+        .orElseGet(() -> unused(sensor, taken));
   }
 
   private static Sensor unused(Sensor sensor, Set<String> taken) {

@@ -1,14 +1,16 @@
 package org.mesohub.http.wire.mesonet;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.JsonText;
 import org.mesohub.http.wire.Params;
 import org.mesohub.http.wire.Site;
 import org.mesohub.observation.Column;
@@ -137,30 +139,54 @@ record PrecipitationService(
   @Override
   public @Nullable String members(
       MesonetRequest request, Site site, List<Figures> all, Map<Sensor, List<Figures>> sensors) {
-    var flat = new JsonMembers();
-    var list = new ArrayList<JsonMembers>();
-    var types = new HashMap<String, String>();
-    int found = 0;
+    List<List<Figures>> totals =
+        IntStream.range(0, windows.size()).mapToObj(window -> totalsOf(window, all)).toList();
+    if (totals.stream().allMatch(List::isEmpty)) {
+      return null;
+    }
+    var writer = new TotalWriter(request.times(), site);
+    return "\"OBSERVATIONS\":"
+        + JsonText.object(
+            json -> {
+              if (mode.isEmpty()) {
+                writer.writeNumbered(json, windows.get(0), totals.get(0));
+              } else {
+                writeList(json, writer, totals);
+              }
+            });
+  }
+
+  /**
+   * @param totals by window
+   */
+  private void writeList(JsonGenerator json, TotalWriter writer, List<List<Figures>> totals)
+      throws IOException {
+    json.writeArrayFieldStart("precipitation");
     for (int i = 0; i < windows.size(); i++) {
       PrecipitationWindow window = windows.get(i);
-      List<Figures> totals = totalsOf(i, all);
-      for (Figures total : totals) {
-        found++;
-        long number = window.number(total.row().range().fromMicros());
-        JsonMembers json = mode.isEmpty() ? flat : entry(window, number);
-        String suffix = mode.isEmpty() ? "_" + found : "";
-        String type = types.computeIfAbsent(total.row().basis(), any -> reportType(total, site));
-        put(json, suffix, request.times(), site, total, type, window.interval(number));
-        list.add(json);
+      for (Figures total : totals.get(i)) {
+        beginEntry(json, window, window.number(total.row().range().fromMicros()));
+        writer.write(json, window, total);
+        json.writeEndObject();
       }
-      if (totals.isEmpty()) {
-        list.add(unknown(window));
+      // Clients find the windows of the mode `last` by position, so none is left out.
+      if (totals.get(i).isEmpty()) {
+        beginEntry(json, window, 1);
+        TotalWriter.writeUnknown(json);
+        json.writeEndObject();
       }
     }
-    if (!mode.isEmpty()) {
-      flat.json("precipitation", JsonMembers.array(list.stream()));
+    json.writeEndArray();
+  }
+
+  private void beginEntry(JsonGenerator json, PrecipitationWindow window, long number)
+      throws IOException {
+    json.writeStartObject();
+    if (mode.equals("intervals")) {
+      json.writeNumberField("interval", number);
+    } else if (mode.equals("last")) {
+      json.writeNumberField("accum_hours", (window.end() - window.start()) / Times.HOUR);
     }
-    return found == 0 ? null : "\"OBSERVATIONS\":" + flat;
   }
 
   /** Those of one window, by kind of report and then by interval. */
@@ -174,8 +200,8 @@ record PrecipitationService(
           .filter(
               one ->
                   !name.equals(PlainNames.PRECIPITATION)
-                      || kind(one).equals(name)
-                      || !KINDS.contains(kind(one)))
+                      || TotalWriter.kind(one).equals(name)
+                      || !KINDS.contains(TotalWriter.kind(one)))
           .sorted(Comparator.comparingLong(one -> one.row().range().fromMicros()))
           .forEachOrdered(
               one ->
@@ -186,72 +212,6 @@ record PrecipitationService(
       totals.addAll(intervals.values());
     }
     return totals;
-  }
-
-  /** The kind of report that contributes most to a total. */
-  private static String kind(Figures total) {
-    return total.row().basis().split(" ", 2)[0];
-  }
-
-  private JsonMembers entry(PrecipitationWindow window, long number) {
-    var json = new JsonMembers();
-    if (mode.equals("intervals")) {
-      json.json("interval", number);
-    } else if (mode.equals("last")) {
-      json.json("accum_hours", (window.end() - window.start()) / Times.HOUR);
-    }
-    return json;
-  }
-
-  /** Clients find the windows of {@code last} by position, so none is left out. */
-  private JsonMembers unknown(PrecipitationWindow window) {
-    JsonMembers json = entry(window, 1);
-    List.of("total", "first_report", "last_report", "report_type")
-        .forEach(name -> json.json(name, "null"));
-    json.json("count", 0);
-    json.number("coverage", 0);
-    return json;
-  }
-
-  private void put(
-      JsonMembers json,
-      String suffix,
-      TimeText times,
-      Site site,
-      Figures total,
-      String type,
-      TimeRange interval) {
-    boolean old = mode.isEmpty();
-    json.number((old ? "total_precip_value" : "total") + suffix, total.get("sum"));
-    json.json(
-        (old ? "ob_start_time" : "first_report") + suffix,
-        JsonMembers.time(times, site, total.get("first_time")));
-    json.json(
-        (old ? "ob_end_time" : "last_report") + suffix,
-        JsonMembers.time(times, site, total.get("last_time")));
-    json.text("report_type" + suffix, type);
-    json.json("count" + suffix, (long) total.get("count"));
-    json.number("coverage" + suffix, total.coverageOf(interval));
-    if (!Double.isNaN(total.get("doubt"))) {
-      json.number("doubt" + suffix, total.get("doubt"));
-    }
-    if (total.is("adjusted")) {
-      json.json("adjusted" + suffix, true);
-    }
-  }
-
-  private static String reportType(Figures total, Site site) {
-    return StationFigures.column(kind(total), site)
-        .map(PrecipitationService::reportType)
-        .orElse(kind(total));
-  }
-
-  private static String reportType(Column kind) {
-    return switch (kind.variable()) {
-      case PlainNames.SINCE_0000_UTC -> "precip_accum_since_00utc";
-      case PlainNames.SINCE_LOCAL_MIDNIGHT -> "precip_accum_since_local_midnight";
-      default -> Sensor.name(kind);
-    };
   }
 
   @Override

@@ -5,8 +5,8 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Set;
-import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.JsonText;
 import org.mesohub.http.wire.Params;
 import org.mesohub.http.wire.Site;
 import org.mesohub.http.wire.mesonet.Checks.Check;
@@ -47,20 +47,23 @@ record QcSegments(TimeRange range, Set<Check> flags, boolean inside) implements 
       long first = series.time[series.nearest(i, read.fromMicros())];
       long last = series.time[series.nearest(i, read.toMicros())];
       for (Segment segment : segments(findings, series, i)) {
-        var json = new JsonMembers();
-        json.text("sensor", sensor.name() + "_qc_" + sensor.number());
-        json.json("qc_flag", segment.flag.id);
-        json.text("start", request.times().text(segment.start, site));
-        json.text("end", request.times().text(segment.end, site));
-        json.json("is_open", segment.end == last);
-        json.json(
-            "is_truncated",
+        boolean isTruncated =
             (segment.start == first && site.firstMicros() < read.fromMicros())
-                || (segment.end == last && site.lastMicros() >= read.toMicros()));
-        found.add(json.toString());
+                || (segment.end == last && site.lastMicros() >= read.toMicros());
+        found.add(
+            JsonText.object(
+                json -> {
+                  json.writeStringField("sensor", sensor.name() + "_qc_" + sensor.number());
+                  json.writeFieldName("qc_flag");
+                  json.writeNumber(segment.flag.id);
+                  json.writeStringField("start", request.times().text(segment.start, site));
+                  json.writeStringField("end", request.times().text(segment.end, site));
+                  json.writeBooleanField("is_open", segment.end == last);
+                  json.writeBooleanField("is_truncated", isTruncated);
+                }));
       }
     }
-    return found.isEmpty() ? null : "\"QC\":" + JsonMembers.array(found.stream());
+    return found.isEmpty() ? null : "\"QC\":[" + String.join(",", found) + "]";
   }
 
   /** Calms explain a resting vane. */
@@ -126,14 +129,8 @@ record QcSegments(TimeRange range, Set<Check> flags, boolean inside) implements 
 
   @Override
   public String legend() {
-    return names("QC_SHORTNAMES", flag -> flag.shortName)
-        + names("QC_NAMES", flag -> flag.longName)
-        + names("QC_SOURCENAMES", flag -> flag.sourceName);
-  }
-
-  private String names(String member, Function<Check, String> name) {
-    var json = new JsonMembers();
-    flags.forEach(flag -> json.text(flag.id, name.apply(flag)));
-    return ",\"" + member + "\":" + json;
+    return QualitySummary.names("QC_SHORTNAMES", flags, flag -> flag.shortName)
+        + QualitySummary.names("QC_NAMES", flags, flag -> flag.longName)
+        + QualitySummary.names("QC_SOURCENAMES", flags, flag -> flag.sourceName);
   }
 }

@@ -1,5 +1,6 @@
 package org.mesohub.http.wire.mesonet;
 
+import java.util.Collection;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.function.Function;
@@ -67,16 +68,21 @@ final class QualitySummary {
             + "\"PERCENT_OF_TOTAL_OBSERVATIONS_FLAGGED\":"
             + Math.round(10_000.0 * flagged / Math.max(1, observations)) / 100.0);
     if (checks.told() && !failed.isEmpty()) {
-      names(out, "QC_NAMES", check -> check.longName);
-      names(out, "QC_SHORTNAMES", check -> check.shortName);
-      names(out, "QC_SOURCENAMES", check -> check.sourceName);
+      out.append(names("QC_NAMES", failed, check -> check.longName));
+      out.append(names("QC_SHORTNAMES", failed, check -> check.shortName));
+      out.append(names("QC_SOURCENAMES", failed, check -> check.sourceName));
     }
     out.append('}');
   }
 
-  private void names(ByteBuilder out, String member, Function<Check, String> name) {
-    var json = new JsonMembers();
-    failed.forEach(check -> json.text(check.id, name.apply(check)));
-    out.append(",\"" + member + "\":" + json);
+  /** A member, after a comma, that has a name for the id of each check. */
+  static String names(String member, Collection<Check> checks, Function<Check, String> name) {
+    return ",\"%s\":".formatted(member)
+        + JsonText.object(
+            json -> {
+              for (Check check : checks) {
+                json.writeStringField(check.id, name.apply(check));
+              }
+            });
   }
 }

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
+import org.mesohub.format.JsonText;
 import org.mesohub.http.wire.Site;
 import org.mesohub.observation.TimeRange;
 
@@ -35,18 +36,23 @@ record RangeStatistics(TimeRange range, @Nullable Climatology season, StatisticF
   @Override
   public @Nullable String members(
       MesonetRequest request, Site site, List<Figures> all, Map<Sensor, List<Figures>> sensors) {
-    var json = new JsonMembers();
-    sensors.forEach(
-        (sensor, own) -> {
-          Figures whole = own.get(0);
-          json.json(
-              sensor.series(),
-              fields.json(
-                  request.times(),
-                  site,
-                  name -> name.equals("std") ? whole.populationDeviation() : whole.get(name)));
-        });
-    return json.isEmpty() ? null : "\"STATISTICS\":" + json;
+    if (sensors.isEmpty()) {
+      return null;
+    }
+    return "\"STATISTICS\":"
+        + JsonText.object(
+            json -> {
+              for (Map.Entry<Sensor, List<Figures>> sensor : sensors.entrySet()) {
+                Figures whole = sensor.getValue().get(0);
+                json.writeObjectFieldStart(sensor.getKey().series());
+                fields.write(
+                    json,
+                    request.times(),
+                    site,
+                    name -> name.equals("std") ? whole.populationDeviation() : whole.get(name));
+                json.writeEndObject();
+              }
+            });
   }
 
   @Override

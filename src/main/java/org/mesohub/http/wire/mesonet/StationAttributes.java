@@ -90,7 +90,10 @@ final class StationAttributes {
     List<Period> sitings = Sitings.changes(found.site());
     if (!sitings.isEmpty() && !Collections.disjoint(attributes, OF_SITINGS)) {
       out.append("," + JsonText.quote(spelled("SITING")) + ":");
-      out.append(JsonMembers.array(sitings.stream().map(one -> json(one, found.site()))));
+      out.append(
+          sitings.stream()
+              .map(one -> json(one, found.site()))
+              .collect(Collectors.joining(",", "[", "]")));
     }
   }
 

@@ -1,5 +1,7 @@
 package org.mesohub.http.wire.mesonet;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import java.io.IOException;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -52,24 +54,27 @@ record StatisticFields(Set<String> wanted) {
   }
 
   /**
+   * Writes the members of an object.
+   *
    * @param values by the name of a statistic; {@code std} is divided by n
    */
-  JsonMembers json(TimeText times, Site site, ToDoubleFunction<String> values) {
-    var json = new JsonMembers();
+  void write(JsonGenerator json, TimeText times, Site site, ToDoubleFunction<String> values)
+      throws IOException {
     for (String name : ALL.stream().filter(wanted::contains).toList()) {
       double value = values.applyAsDouble(name);
       switch (name) {
-        case "min" -> json.number("minimum", value);
-        case "max" -> json.number("maximum", value);
-        case "mean" -> json.number("average", value);
-        case "median" -> json.number("median", value);
-        case "std" -> json.number("standard_deviation", value);
-        case "count" -> json.json("count", (long) value);
-        default -> json.json(name.replace("_", ""), JsonMembers.time(times, site, value));
+        case "min" -> JsonValues.number(json, "minimum", value);
+        case "max" -> JsonValues.number(json, "maximum", value);
+        case "mean" -> JsonValues.number(json, "average", value);
+        case "median" -> JsonValues.number(json, "median", value);
+        case "std" -> JsonValues.number(json, "standard_deviation", value);
+        case "count" -> json.writeNumberField("count", (long) value);
+        default ->
+            json.writeStringField(name.replace("_", ""), JsonValues.time(times, site, value));
       }
     }
-    json.json("start", JsonMembers.time(times, site, values.applyAsDouble("first_time")));
-    json.json("end", JsonMembers.time(times, site, values.applyAsDouble("last_time")));
-    return json;
+    json.writeStringField(
+        "start", JsonValues.time(times, site, values.applyAsDouble("first_time")));
+    json.writeStringField("end", JsonValues.time(times, site, values.applyAsDouble("last_time")));
   }
 }
