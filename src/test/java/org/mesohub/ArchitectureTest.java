@@ -83,7 +83,7 @@ class ArchitectureTest {
       api: proto heap observation station format segment placement catalog scan store statistics overview routing;
       api.settings: proto hash concurrent tls observation station format catalog raft routing api;
       api.admission: heap api;
-      api.access: hash observation station rules segment catalog scan store overview routing api;
+      api.access: hash net observation station rules segment catalog scan store overview routing api;
       api.config: proto hash heap disk tls observation station format placement catalog scan raft statistics api;
       query.local: heap concurrent disk observation station rules segment catalog scan store raft statistics api admission;
       query.cache: hash heap concurrent observation scan routing api;
@@ -95,9 +95,9 @@ class ArchitectureTest {
       query.alerts: proto hash concurrent net observation station catalog scan raft statistics overview routing api settings access
           config context question;
       http.wire: hash observation station rules format segment scan check statistics overview report;
-      http: proto hash heap concurrent observation station format catalog scan store statistics overview report routing api
+      http: proto hash heap concurrent net observation station format catalog scan store statistics overview report routing api
           admission access cache context question monitor wire;
-      grpc: proto hash heap concurrent tls observation station rules format segment placement catalog scan store check statistics
+      grpc: proto hash heap concurrent tls net observation station rules format segment placement catalog scan store check statistics
           overview report routing api settings admission access config local cache context question monitor wire http;
       input.ingest: proto hash heap concurrent observation station rules format segment catalog scan store raft api settings
           admission local;

@@ -35,6 +35,7 @@ import org.mesohub.http.statistics.CheckRoutes;
 import org.mesohub.http.statistics.ReportRoutes;
 import org.mesohub.http.statistics.StatisticsRoutes;
 import org.mesohub.http.statistics.WorkbookRoute;
+import org.mesohub.support.net.WebAddress;
 
 /** Builds the router of a node: the data interfaces, their index, health and metrics. */
 public final class HttpRoutes {
@@ -120,6 +121,7 @@ public final class HttpRoutes {
       @Nullable MetadataCaches caches) {
     var routes = new HttpRoutes(vertx, readiness, registry);
     Router router = Router.router(vertx);
+    router.route().handler(HttpRoutes::escape);
     if (registry != null) {
       router.route().handler(rc -> time(registry, rc));
     }
@@ -166,6 +168,16 @@ public final class HttpRoutes {
     String fatal = readiness.fatal();
     var body = new JsonObject().put("live", fatal == null);
     json(rc, fatal == null ? 200 : 503, fatal == null ? body : body.put("reason", fatal));
+  }
+
+  /** Gives all routes the same URL whether or not its client has escaped the letters of it. */
+  private static void escape(RoutingContext rc) {
+    String escaped = WebAddress.escapeBytes(rc.request().uri());
+    if (escaped.equals(rc.request().uri())) {
+      rc.next();
+    } else {
+      rc.reroute(escaped);
+    }
   }
 
   /** Counts and times a request by interface and status. */

@@ -34,15 +34,17 @@ final class BindAddress {
     try {
       InetAddress own = InetAddress.getByName(host);
       if (configured != null) {
-        if (!isLocal(InetAddress.getByName(configured))) {
+        InetAddress chosen = InetAddress.getByName(configured);
+        if (!isLocal(chosen)) {
           throw new IllegalStateException(
               "cluster.bind: %s is not an address of this machine; correct or remove it"
                   .formatted(configured));
         }
-        return new Bind(configured);
+        return new Bind(chosen.getHostAddress(), configured);
       }
       if (own.isLoopbackAddress() ? isSingleMachine(members, own) : isLocal(own)) {
-        return new Bind(host);
+        // The bus binds before it has the system's resolver, and its own lacks names such as mDNS.
+        return new Bind(own.getHostAddress(), host);
       }
       String reason =
           "this member's host %s (%s) is not an external address of this machine"

@@ -30,7 +30,8 @@ class BindAddressTest {
   @ParameterizedTest
   @ValueSource(strings = {"127.0.0.1", "127.0.1.1", "localhost"})
   void aLoopbackHostStaysOnLoopback(String host) {
-    assertThat(BindAddress.choose(members(host), null, true)).isEqualTo(new Bind(host));
+    assertThat(BindAddress.choose(members(host), null, true))
+        .isEqualTo(new Bind(host.replace("localhost", "127.0.0.1"), host));
     assertThatThrownBy(() -> BindAddress.choose(members(host, PUBLIC), null, true))
         .hasMessageContaining("set a host that the other members can reach");
   }
@@ -38,7 +39,7 @@ class BindAddressTest {
   @Test
   void membersOnOneMachineBindTheirOwnAddresses() {
     assertThat(BindAddress.choose(members(OWN_NAME, "127.0.1.2"), null, true))
-        .isEqualTo(new Bind(OWN_NAME));
+        .isEqualTo(new Bind("127.0.1.1", OWN_NAME));
   }
 
   @Test

@@ -1,13 +1,10 @@
 package org.mesohub.api.access;
 
-import io.netty.handler.ipfilter.IpFilterRuleType;
-import io.netty.handler.ipfilter.IpSubnetFilterRule;
 import io.netty.util.NetUtil;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
+import org.mesohub.support.net.AddressRanges;
 
 /** Finds a client's address behind reverse proxies. Immutable. */
 public final class TrustedProxies {
@@ -16,22 +13,13 @@ public final class TrustedProxies {
   /** Some load balancers append the client's port. */
   private static final Pattern WITH_PORT = Pattern.compile("^([0-9.]+|\\[.*]):[0-9]+$");
 
-  private final List<IpSubnetFilterRule> ranges;
+  private final AddressRanges ranges;
 
   /**
    * @param ranges IP addresses, each with an optional prefix length
    */
   public TrustedProxies(List<String> ranges) {
-    this.ranges = ranges.stream().map(TrustedProxies::range).toList();
-  }
-
-  private static IpSubnetFilterRule range(String text) {
-    String[] parts = text.split("/", 2);
-    InetAddress address =
-        Objects.requireNonNull(NetUtil.createInetAddressFromIpAddressString(parts[0]), text);
-    int prefix =
-        parts.length == 1 ? Byte.SIZE * address.getAddress().length : Integer.parseInt(parts[1]);
-    return new IpSubnetFilterRule(address, prefix, IpFilterRuleType.ACCEPT);
+    this.ranges = new AddressRanges(ranges);
   }
 
   /**
@@ -57,9 +45,6 @@ public final class TrustedProxies {
 
   /** Whether an IP address is that of a trusted proxy. */
   public boolean isTrusted(String text) {
-    InetAddress address =
-        ranges.isEmpty() ? null : NetUtil.createInetAddressFromIpAddressString(text);
-    return address != null
-        && ranges.stream().anyMatch(range -> range.matches(new InetSocketAddress(address, 0)));
+    return ranges.contains(text);
   }
 }

@@ -25,6 +25,7 @@ import org.mesohub.http.PartialPolicy;
 import org.mesohub.http.PublicUrl;
 import org.mesohub.http.Responses;
 import org.mesohub.storage.placement.Member;
+import org.mesohub.support.net.WebAddress;
 
 /**
  * Proxies plain HTTP data requests to the leader, whose state is current, while this node does not
@@ -71,7 +72,7 @@ public record HttpLeaderProxy(
     }
     request.pause();
     client
-        .open(follower, window, request.method(), request.uri())
+        .open(follower, window, request.method(), WebAddress.escapeBytes(request.uri()))
         .compose(out -> send(request, out.putHeader(ProxyHeaders.CREDENTIAL, reader.credential())))
         .onComplete(
             reply -> {
@@ -107,7 +108,7 @@ public record HttpLeaderProxy(
       return;
     }
     client
-        .open(leader, window, request.method(), request.uri())
+        .open(leader, window, request.method(), WebAddress.escapeBytes(request.uri()))
         .onFailure(e -> refuse(request, "the leader cannot be reached; try again in a second"))
         .onSuccess(
             out ->

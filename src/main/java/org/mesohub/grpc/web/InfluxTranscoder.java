@@ -26,6 +26,7 @@ import org.mesohub.grpc.call.ConnectionTracker;
 import org.mesohub.grpc.wire.RequestCodec;
 import org.mesohub.http.Credentials;
 import org.mesohub.proto.v1.PutHeader;
+import org.mesohub.support.net.WebAddress;
 
 /**
  * Serves InfluxDB's write API, versions 1 and 2. Like an upload, a write is transcoded to a native
@@ -217,7 +218,7 @@ public record InfluxTranscoder(
             QueryStringDecoder.builder()
                 .hasPath(false)
                 .semicolonIsNormalChar(true)
-                .build(Objects.requireNonNullElse(text, ""))
+                .build(WebAddress.escapeBytes(Objects.requireNonNullElse(text, "")))
                 .parameters());
       } catch (IllegalArgumentException e) {
         throw invalid("a parameter is not percent-encoded: write a percent sign as %25");

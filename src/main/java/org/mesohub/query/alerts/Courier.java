@@ -13,6 +13,7 @@ import io.vertx.core.http.HttpClientResponse;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.core.net.PemTrustOptions;
+import io.vertx.core.net.ProxyOptions;
 import io.vertx.ext.mail.LoginOption;
 import io.vertx.ext.mail.MailClient;
 import io.vertx.ext.mail.MailConfig;
@@ -28,6 +29,7 @@ import java.util.Date;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Function;
@@ -106,14 +108,26 @@ record Courier(Vertx vertx, MessageText text, @Nullable MailServer server, Proxi
     if (url.getUserInfo() != null) {
       options.putHeader("Authorization", "Basic " + credentials(url));
     }
-    WebAddress.tryParse(url.toASCIIString())
-        .flatMap(proxies::optionsFor)
-        .ifPresent(options::setProxyOptions);
+    Optional<ProxyOptions> proxy =
+        WebAddress.tryParse(url.toASCIIString()).flatMap(proxies::optionsFor);
+    proxy.ifPresent(options::setProxyOptions);
     HttpClient client = vertx.createHttpClient();
     return Futures.attempt(() -> client.request(options))
         .compose(request -> request.send(content.body()).compose(response -> read(response, url)))
         .timeout(TIMEOUT_S, SECONDS)
-        .andThen(done -> client.close());
+        .andThen(done -> client.close())
+        .otherwise(failure -> describe(failure, null))
+        .map(result -> proxy.map(via -> naming(via, result)).orElse(result));
+  }
+
+  /** A failure may be the proxy's own. */
+  private static Result naming(ProxyOptions proxy, Result result) {
+    String through =
+        " (sent through the proxy %s:%d; list a local receiver in no_proxy)"
+            .formatted(proxy.getHost(), proxy.getPort());
+    return result.failure().isEmpty()
+        ? result
+        : new Result(result.failure() + through, result.refused(), result.pauseS());
   }
 
   private static String credentials(URI url) {

@@ -1,7 +1,7 @@
 package org.mesohub.support.net;
 
 import io.vertx.core.net.ProxyOptions;
-import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -53,8 +53,11 @@ public record Proxies(Map<String, String> environment) {
 
   private boolean isExempt(WebAddress target) {
     String host = target.host();
+    List<String> entries =
+        List.of(variable("no_proxy").orElse("").toLowerCase(Locale.ROOT).split("[,\\s]+"));
     return host.matches("localhost|127(\\.[0-9]+){3}|\\[::1\\]")
-        || Arrays.stream(variable("no_proxy").orElse("").toLowerCase(Locale.ROOT).split("[,\\s]+"))
+        || new AddressRanges(entries).contains(host)
+        || entries.stream()
             .map(entry -> entry.replaceFirst("^\\*?\\.", ""))
             .map(entry -> entry.replaceFirst(":" + target.port() + "$", ""))
             .anyMatch(entry -> entry.equals("*") || ("." + host).endsWith("." + entry));

@@ -23,6 +23,8 @@ public final class WebAddress {
   /** Characters that people type in queries and that must be percent-encoded. */
   private static final String UNSAFE = "\"<>[\\]^`{|}";
 
+  private static final Pattern NON_ASCII = Pattern.compile("[\\x80-\\xFF]");
+
   private static final int NAME_CHARS_MAX = 64;
   private static final int PORT_MAX = 65_535;
 
@@ -82,6 +84,15 @@ public final class WebAddress {
       }
     }
     return encoded.toString();
+  }
+
+  /**
+   * Percent-encodes the bytes beyond ASCII, which some programs send as they are.
+   *
+   * @param sent a request's target or a header, with one character for each byte
+   */
+  public static String escapeBytes(String sent) {
+    return NON_ASCII.matcher(sent).replaceAll(b -> "%%%02X".formatted((int) b.group().charAt(0)));
   }
 
   private static String decode(String text) {

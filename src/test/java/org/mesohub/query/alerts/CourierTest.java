@@ -187,7 +187,8 @@ class CourierTest {
     environment.put("all_proxy", "me:pass@127.0.0.1:" + port);
 
     assertThat(send("webhook: 'http://chat.invalid/hook'", null, 1)).isEqualTo(Result.of(""));
-    assertThat(send("webhook: 'https://chat.invalid/hook'", null, 1).failure()).contains("403");
+    assertThat(send("webhook: 'https://chat.invalid/hook'", null, 1).failure())
+        .contains("403", "through the proxy 127.0.0.1:" + port);
     assertThat(received)
         .containsExactly(
             "POST http://chat.invalid/hook Basic bWU6cGFzcw==",

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.format.ColumnWriters.Writer;
@@ -58,6 +59,9 @@ public final class LineProtocolReader extends LineReader {
   private static final int DIGITS_MAX = 17;
 
   private static final int NUMBER_CHARS_MAX = 64;
+
+  /** Valid in the protocol, such as a time in nanoseconds, but too long for a cell. */
+  private static final Pattern LONG_INTEGER = Pattern.compile("-?[1-9][0-9]{18,19}");
 
   /** A string that is still open after so many lines lacks its quote. */
   private static final int STRING_LINES_MAX = 64;
@@ -242,8 +246,7 @@ public final class LineProtocolReader extends LineReader {
           Column column = to.column();
           String reason = conflict(field, to, shape.series, earlier);
           if (reason == null) {
-            byte[] value = cell(Objects.requireNonNull(point.fields().get(field)), to);
-            reason = cells.put(cells.cell(field, column), value, 0, value.length);
+            reason = put(field, Objects.requireNonNull(point.fields().get(field)), to);
           }
           if (reason != null) {
             reasons.add(reason);
@@ -251,6 +254,20 @@ public final class LineProtocolReader extends LineReader {
         });
     filler.endRow(station, micros);
     return reasons;
+  }
+
+  /** Returns why the value was rejected; null if it was not. */
+  private @Nullable String put(String field, LinePoint.Value value, Destination to) {
+    byte[] text = cell(value, to);
+    if (text.length > DIGITS_MAX
+        && to.column().kind() != ValueKind.TEXT
+        && LONG_INTEGER.matcher(new String(text, UTF_8)).matches()) {
+      sink.warn(
+          "values of %s with more than 18 digits are not stored; send them in a larger unit"
+              .formatted(FieldText.quote(field)));
+      return null;
+    }
+    return cells.put(cells.cell(field, to.column()), text, 0, text.length);
   }
 
   /** A shape as the records of its station read it at a time. */

@@ -59,6 +59,15 @@ public class LineProtocolReaderTest {
   }
 
   @Test
+  void an_integer_of_19_digits_is_left_out_with_a_warning() {
+    Collected read = read("m,station=A sunrise=1570630329000000000i,y=1" + TIME);
+
+    assertThat(read.rows()).containsExactly(ROW + "y[]=1");
+    assertThat(read.rejects).isEmpty();
+    assertThat(read.warnings).anyMatch(text -> text.contains("'sunrise' with more than 18 digits"));
+  }
+
+  @Test
   void a_title_like_a_point_does_not_make_a_table_line_protocol() {
     assertThat(Collected.of("Station id=7\nstation,time,temp_C\nA,2023-11-14T22:13:20Z,1\n").rows())
         .containsExactly(ROW + "air_temperature[Cel]=1");
