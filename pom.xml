@@ -77,6 +77,8 @@
     <jhdf.version>0.13.0</jhdf.version>
     <commons-compress.version>1.28.0</commons-compress.version>
     <commons-lang.version>3.20.0</commons-lang.version>
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <httpclient.version>5.6.5</httpclient.version>
     <xz.version>1.12</xz.version>
     <fastexcel.version>0.20.2</fastexcel.version>
     <aalto.version>1.4.0</aalto.version>
@@ -492,6 +494,16 @@
       <version>${commons-compress.version}</version>
     </dependency>
     <dependency>
+      <groupId>org.apache.httpcomponents.client5</groupId>
+      <artifactId>httpclient5</artifactId>
+      <version>${httpclient.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.bouncycastle</groupId>
+      <artifactId>bcpkix-jdk18on</artifactId>
+      <version>${bouncycastle.version}</version>
+    </dependency>
+    <dependency>
       <groupId>org.tukaani</groupId>
       <artifactId>xz</artifactId>
       <version>${xz.version}</version>
@@ -897,6 +909,17 @@
                     <exclude>org/sqlite/native/*/ppc64/**</exclude>
                     <exclude>org/sqlite/native/*/riscv64/**</exclude>
                     <exclude>org/sqlite/native/*/x86/**</exclude>
+                  </excludes>
+                </filter>
+                <!-- It only encodes certificates, which the JDK signs. Netty would load its provider if it found that. -->
+                <filter>
+                  <artifact>org.bouncycastle:*</artifact>
+                  <excludes>
+                    <exclude>META-INF/services/**</exclude>
+                    <exclude>META-INF/versions/**</exclude>
+                    <exclude>org/bouncycastle/jcajce/provider/**</exclude>
+                    <exclude>org/bouncycastle/jce/provider/**</exclude>
+                    <exclude>org/bouncycastle/pqc/**</exclude>
                   </excludes>
                 </filter>
                 <!-- Collections that only Parquet's writers and indexes use. -->

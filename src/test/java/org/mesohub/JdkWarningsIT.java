@@ -62,6 +62,17 @@ class JdkWarningsIT {
     stop(node);
   }
 
+  /** The jar has only a part of Bouncy Castle, unlike the class path of other tests. */
+  @Test
+  void theBareJarMakesCertificates() throws Exception {
+    Path jdk = jdksByVersion().lastEntry().getValue();
+    succeed(jdk, bare(jdk) + " cert authority -o ca");
+    succeed(jdk, bare(jdk) + " cert node a --host a.invalid --host ::1 --authority ca -o nodes");
+
+    assertThat(succeed(jdk, "openssl verify -x509_strict -CAfile ca/authority.pem nodes/a.pem"))
+        .contains("nodes/a.pem: OK");
+  }
+
   @Tag("slow")
   @ParameterizedTest
   @MethodSource("jdks")

@@ -4,7 +4,6 @@ import java.io.ByteArrayInputStream;
 import java.math.BigInteger;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.KeyFactory;
 import java.security.KeyPair;
@@ -13,38 +12,45 @@ import java.security.MessageDigest;
 import java.security.PrivateKey;
 import java.security.PublicKey;
 import java.security.SecureRandom;
-import java.security.Signature;
 import java.security.cert.CertificateFactory;
 import java.security.cert.X509Certificate;
 import java.security.spec.ECGenParameterSpec;
 import java.security.spec.PKCS8EncodedKeySpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.Collection;
-import java.util.List;
+import java.util.Date;
 import java.util.regex.Pattern;
+import org.bouncycastle.asn1.DEROctetString;
+import org.bouncycastle.asn1.DERUTF8String;
+import org.bouncycastle.asn1.x500.X500Name;
+import org.bouncycastle.asn1.x500.X500NameBuilder;
+import org.bouncycastle.asn1.x500.style.BCStyle;
+import org.bouncycastle.asn1.x509.AuthorityKeyIdentifier;
+import org.bouncycastle.asn1.x509.BasicConstraints;
+import org.bouncycastle.asn1.x509.ExtendedKeyUsage;
+import org.bouncycastle.asn1.x509.Extension;
+import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
+import org.bouncycastle.asn1.x509.KeyPurposeId;
+import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.SubjectKeyIdentifier;
+import org.bouncycastle.cert.CertIOException;
+import org.bouncycastle.cert.X509v3CertificateBuilder;
+import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
+import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
+import org.bouncycastle.operator.ContentSigner;
+import org.bouncycastle.operator.OperatorCreationException;
+import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
 
 /**
  * A cluster's certificate authority: signs the certificates with which its nodes prove themselves
  * to each other. Certificates are of RFC 5280, keys EC P-256, signatures ECDSA with SHA-256.
- *
- * <p>They are encoded by {@link Der}, because Bouncy Castle would add 10 MB for one command.
  */
 public final class Authority {
-  private static final String ECDSA_WITH_SHA256 = "1.2.840.10045.4.3.2";
-  private static final String COMMON_NAME = "2.5.4.3";
-  private static final String SUBJECT_KEY = "2.5.29.14";
-  private static final String KEY_USAGE = "2.5.29.15";
-  private static final String ALTERNATIVE_NAMES = "2.5.29.17";
-  private static final String BASIC_CONSTRAINTS = "2.5.29.19";
-  private static final String AUTHORITY_KEY = "2.5.29.35";
-  private static final String EXTENDED_KEY_USAGE = "2.5.29.37";
-  private static final String SERVER_AUTH = "1.3.6.1.5.5.7.3.1";
-  private static final String CLIENT_AUTH = "1.3.6.1.5.5.7.3.2";
-  private static final int DNS_NAME = 2;
-  private static final int IP_ADDRESS = 7;
+  private static final int KEY_ID_BYTES = 20;
 
   /** Certificates hold from a day before: clocks of nodes differ. */
   private static final Duration EARLIER = Duration.ofDays(1);
@@ -69,25 +75,14 @@ public final class Authority {
   public static Authority create(String name, Instant now, Duration validity, SecureRandom random) {
     try {
       KeyPair keys = keys(random);
-      byte[] extensions =
-          Der.sequence(
-              extension(
-                  BASIC_CONSTRAINTS, true, Der.sequence(Der.yes(), Der.integer(BigInteger.ZERO))),
-              // keyCertSign, cRLSign
-              extension(KEY_USAGE, true, Der.bits(1, (byte) 0x06)),
-              extension(SUBJECT_KEY, false, Der.octets(keyId(keys.getPublic()))));
-      X509Certificate certificate =
-          sign(
-              name(name),
-              name(name),
-              keys.getPublic(),
-              extensions,
-              keys.getPrivate(),
-              now,
-              validity,
-              random);
-      return new Authority(new Certified(certificate, keys.getPrivate()), random);
-    } catch (GeneralSecurityException e) {
+      X509v3CertificateBuilder certificate =
+          unsigned(name(name), name(name), keys.getPublic(), now, validity, random)
+              .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+              .addExtension(
+                  Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+      return new Authority(
+          new Certified(sign(certificate, keys.getPrivate(), random), keys.getPrivate()), random);
+    } catch (GeneralSecurityException | CertIOException | OperatorCreationException e) {
       throw new IllegalStateException("every Java platform has EC keys", e);
     }
   }
@@ -130,36 +125,25 @@ public final class Authority {
     }
     try {
       KeyPair keys = keys(random);
-      List<byte[]> names = new ArrayList<>();
-      hosts.forEach(host -> names.add(alternativeName(host)));
-      byte[] extensions =
-          Der.sequence(
-              extension(BASIC_CONSTRAINTS, true, Der.sequence()),
-              // digitalSignature
-              extension(KEY_USAGE, true, Der.bits(7, (byte) 0x80)),
-              extension(
-                  EXTENDED_KEY_USAGE,
+      var names =
+          new GeneralNames(
+              hosts.stream().map(Authority::alternativeName).toArray(GeneralName[]::new));
+      var issuer = X500Name.getInstance(own.certificate().getSubjectX500Principal().getEncoded());
+      KeyPurposeId[] purposes = {KeyPurposeId.id_kp_serverAuth, KeyPurposeId.id_kp_clientAuth};
+      X509v3CertificateBuilder content =
+          unsigned(name(id), issuer, keys.getPublic(), now, validity, random)
+              .addExtension(Extension.basicConstraints, true, new BasicConstraints(false))
+              .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.digitalSignature))
+              .addExtension(Extension.extendedKeyUsage, false, new ExtendedKeyUsage(purposes))
+              .addExtension(Extension.subjectAlternativeName, false, names)
+              .addExtension(
+                  Extension.authorityKeyIdentifier,
                   false,
-                  Der.sequence(Der.oid(SERVER_AUTH), Der.oid(CLIENT_AUTH))),
-              extension(ALTERNATIVE_NAMES, false, Der.sequence(names.toArray(byte[][]::new))),
-              extension(SUBJECT_KEY, false, Der.octets(keyId(keys.getPublic()))),
-              extension(
-                  AUTHORITY_KEY,
-                  false,
-                  Der.sequence(Der.context(0, false, keyId(own.certificate().getPublicKey())))));
-      X509Certificate certificate =
-          sign(
-              name(id),
-              own.certificate().getSubjectX500Principal().getEncoded(),
-              keys.getPublic(),
-              extensions,
-              own.key(),
-              now,
-              validity,
-              random);
+                  new AuthorityKeyIdentifier(keyId(own.certificate().getPublicKey())));
+      X509Certificate certificate = sign(content, own.key(), random);
       certificate.verify(own.certificate().getPublicKey());
       return new Certified(certificate, keys.getPrivate());
-    } catch (GeneralSecurityException e) {
+    } catch (GeneralSecurityException | CertIOException | OperatorCreationException e) {
       throw new IllegalArgumentException(
           "the key does not belong to the certificate of the authority", e);
     }
@@ -171,32 +155,30 @@ public final class Authority {
     return generator.generateKeyPair();
   }
 
-  private static X509Certificate sign(
-      byte[] subject,
-      byte[] issuer,
-      PublicKey publicKey,
-      byte[] extensions,
-      PrivateKey signer,
+  private static X509v3CertificateBuilder unsigned(
+      X500Name subject,
+      X500Name issuer,
+      PublicKey key,
       Instant now,
       Duration validity,
       SecureRandom random)
-      throws GeneralSecurityException {
-    byte[] algorithm = Der.sequence(Der.oid(ECDSA_WITH_SHA256));
-    BigInteger serial = new BigInteger(127, random).setBit(126);
-    byte[] body =
-        Der.sequence(
-            Der.context(0, true, Der.integer(BigInteger.TWO)),
-            Der.integer(serial),
-            algorithm,
+      throws GeneralSecurityException, CertIOException {
+    return new JcaX509v3CertificateBuilder(
             issuer,
-            Der.sequence(Der.time(now.minus(EARLIER)), Der.time(now.plus(validity))),
+            new BigInteger(127, random).setBit(126),
+            Date.from(now.minus(EARLIER)),
+            Date.from(now.plus(validity)),
             subject,
-            publicKey.getEncoded(),
-            Der.context(3, true, extensions));
-    Signature signature = Signature.getInstance("SHA256withECDSA");
-    signature.initSign(signer, random);
-    signature.update(body);
-    return certificate(Der.sequence(body, algorithm, Der.bits(0, signature.sign())));
+            key)
+        .addExtension(Extension.subjectKeyIdentifier, false, new SubjectKeyIdentifier(keyId(key)));
+  }
+
+  private static X509Certificate sign(
+      X509v3CertificateBuilder content, PrivateKey key, SecureRandom random)
+      throws GeneralSecurityException, OperatorCreationException {
+    ContentSigner signer =
+        new JcaContentSignerBuilder("SHA256withECDSA").setSecureRandom(random).build(key);
+    return new JcaX509CertificateConverter().getCertificate(content.build(signer));
   }
 
   private static X509Certificate certificate(byte[] der) throws GeneralSecurityException {
@@ -204,27 +186,22 @@ public final class Authority {
         CertificateFactory.getInstance("X.509").generateCertificate(new ByteArrayInputStream(der));
   }
 
-  private static byte[] name(String commonName) {
-    return Der.sequence(Der.set(Der.sequence(Der.oid(COMMON_NAME), Der.text(commonName))));
-  }
-
-  private static byte[] extension(String oid, boolean critical, byte[] value) {
-    return critical
-        ? Der.sequence(Der.oid(oid), Der.yes(), Der.octets(value))
-        : Der.sequence(Der.oid(oid), Der.octets(value));
+  private static X500Name name(String commonName) {
+    return new X500NameBuilder().addRDN(BCStyle.CN, new DERUTF8String(commonName)).build();
   }
 
   /** RFC 7093, method 1: the first 160 bits of the SHA-256 of the key. */
   private static byte[] keyId(PublicKey key) throws GeneralSecurityException {
     byte[] hash = MessageDigest.getInstance("SHA-256").digest(key.getEncoded());
-    return java.util.Arrays.copyOf(hash, 20);
+    return Arrays.copyOf(hash, KEY_ID_BYTES);
   }
 
-  private static byte[] alternativeName(String host) {
+  private static GeneralName alternativeName(String host) {
     if (IP.matcher(host).matches()) {
       try {
         // An address in digits: nobody is asked for it.
-        return Der.context(IP_ADDRESS, false, InetAddress.getByName(host).getAddress());
+        return new GeneralName(
+            GeneralName.iPAddress, new DEROctetString(InetAddress.getByName(host).getAddress()));
       } catch (UnknownHostException e) {
         throw new IllegalArgumentException("'" + host + "' is not an IP address", e);
       }
@@ -232,7 +209,7 @@ public final class Authority {
     if (!HOST_NAME.matcher(host).matches()) {
       throw new IllegalArgumentException("'" + host + "' is neither a host name nor an IP address");
     }
-    return Der.context(DNS_NAME, false, host.getBytes(StandardCharsets.US_ASCII));
+    return new GeneralName(GeneralName.dNSName, host);
   }
 
   private static byte[] unpacked(String what, String pem) {

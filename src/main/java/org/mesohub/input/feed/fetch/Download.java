@@ -3,15 +3,17 @@ package org.mesohub.input.feed.fetch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.io.PushbackInputStream;
-import java.net.HttpURLConnection;
 import java.net.SocketTimeoutException;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.zip.GZIPInputStream;
-import java.util.zip.Inflater;
-import java.util.zip.InflaterInputStream;
+import org.apache.hc.client5.http.entity.DeflateInputStream;
+import org.apache.hc.client5.http.impl.classic.CloseableHttpClient;
+import org.apache.hc.core5.http.ConnectionClosedException;
+import org.apache.hc.core5.http.HttpEntity;
+import org.apache.hc.core5.http.TruncatedChunkException;
+import org.apache.hc.core5.io.CloseMode;
 import org.jspecify.annotations.Nullable;
 import org.mesohub.input.feed.BlockInputStream;
 import org.mesohub.support.net.FetchException;
@@ -24,19 +26,19 @@ import org.mesohub.support.net.FetchException;
 public final class Download extends BlockInputStream {
   private static final int BUFFER_BYTES = 64 << 10;
 
-  private final HttpURLConnection connection;
+  private final CloseableHttpClient client;
   private final Validators validators;
-  private final Inflater rawInflater = new Inflater(true);
   private final Transfer transfer;
   private final InputStream decoded;
 
-  Download(HttpURLConnection connection, Validators validators) throws IOException {
-    this.connection = connection;
+  /**
+   * @param client closed with this, which ends the connection
+   */
+  Download(CloseableHttpClient client, HttpEntity body, Validators validators) throws IOException {
+    this.client = client;
     this.validators = validators;
-    boolean chunked = connection.getHeaderField("Transfer-Encoding") != null;
-    this.transfer =
-        new Transfer(connection.getInputStream(), chunked ? -1 : connection.getContentLengthLong());
-    String header = Objects.toString(connection.getContentEncoding(), "");
+    this.transfer = new Transfer(body.getContent(), body.getContentLength());
+    String header = Objects.toString(body.getContentEncoding(), "");
     List<String> codings = List.of(header.toLowerCase(Locale.ROOT).strip().split("\\s*,\\s*"));
     InputStream in = transfer;
     try {
@@ -49,28 +51,17 @@ public final class Download extends BlockInputStream {
     this.decoded = in;
   }
 
-  private InputStream decode(String coding, InputStream in) throws IOException {
+  private static InputStream decode(String coding, InputStream in) throws IOException {
     return switch (coding) {
       // Some servers name the character set here.
       case "", "identity", "none", "utf-8" -> in;
       case "gzip", "x-gzip" -> new GZIPInputStream(in, BUFFER_BYTES);
-      case "deflate" -> inflate(new PushbackInputStream(in, 2));
+      case "deflate" -> new DeflateInputStream(in);
       default ->
           throw FetchException.permanent(
               "the response has Content-Encoding '%s', which was not requested; download and decode it first"
                   .formatted(Fetcher.printable(coding)));
     };
-  }
-
-  /** Servers send deflate with or without the zlib wrapper that HTTP prescribes. */
-  private InputStream inflate(PushbackInputStream in) throws IOException {
-    byte[] start = in.readNBytes(2);
-    in.unread(start);
-    boolean zlib =
-        start.length == 2
-            && (start[0] & 0x0F) == 8
-            && ((start[0] & 0xFF) << 8 | (start[1] & 0xFF)) % 31 == 0;
-    return zlib ? new InflaterInputStream(in) : new InflaterInputStream(in, rawInflater);
   }
 
   private static FetchException undecodable(IOException cause) {
@@ -99,8 +90,7 @@ public final class Download extends BlockInputStream {
 
   @Override
   public void close() {
-    connection.disconnect();
-    rawInflater.end();
+    client.close(CloseMode.IMMEDIATE);
   }
 
   /** The bytes as they are sent. Its failures are unchecked, so that no decoder swallows them. */
@@ -118,11 +108,10 @@ public final class Download extends BlockInputStream {
     public int read(byte[] into, int off, int len) {
       try {
         int n = in.read(into, off, len);
-        if (n < 0 && received < expected) {
-          throw interrupted("the connection was closed");
-        }
         received += Math.max(0, n);
         return n;
+      } catch (ConnectionClosedException | TruncatedChunkException e) {
+        throw interrupted("the connection was closed");
       } catch (SocketTimeoutException e) {
         throw interrupted("no data arrived within --timeout");
       } catch (IOException e) {

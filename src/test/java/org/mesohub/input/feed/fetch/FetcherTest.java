@@ -5,6 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.mesohub.input.feed.fetch.LocalServer.answer;
 
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.net.NetClient;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -246,17 +249,76 @@ class FetcherTest {
     assertThat(get("http://data.invalid/a.csv")).isEqualTo("http://data.invalid/a.csv");
   }
 
+  @Test
+  void aTunnelGetsTheLoginOfItsProxyAndTheServerDoesNot(@TempDir Path folder) throws Exception {
+    Instant now = Instant.now();
+    var authority = Authority.create("test", now, Duration.ofDays(1), new SecureRandom());
+    Path pem = Files.writeString(folder.resolve("ca.pem"), authority.certified().certificatePem());
+    Vertx vertx = Vertx.vertx();
+    try (var secure =
+        LocalServer.secure(authority.node("a", List.of("data.invalid"), now, Duration.ofDays(1)))) {
+      secure.handler = exchange -> answer(exchange, 200, "rows");
+      String proxy = "127.0.0.1:" + tunnelTo(vertx, WebAddress.parse(secure.url("/")).port());
+
+      fetcher = new Fetcher(TIMEOUT, Map.of("https_proxy", proxy), pem);
+      assertThat(failure("https://data.invalid/a.csv")).hasMessageContaining("user:password");
+      fetcher = new Fetcher(TIMEOUT, Map.of("https_proxy", "me:pw@" + proxy), pem);
+      assertThat(get("https://data.invalid/a.csv")).isEqualTo("rows");
+      assertThat(secure.requests.get(0)).doesNotContainKeys("Proxy-authorization", "Authorization");
+    } finally {
+      vertx.close().await();
+    }
+  }
+
+  /** Starts a proxy that demands a login, and returns its port. */
+  private static int tunnelTo(Vertx vertx, int port) {
+    NetClient client = vertx.createNetClient();
+    return vertx
+        .createHttpServer()
+        .requestHandler(
+            request -> {
+              if (!"Basic bWU6cHc=".equals(request.getHeader("Proxy-Authorization"))) {
+                request
+                    .response()
+                    .setStatusCode(407)
+                    .putHeader("Proxy-Authenticate", "Basic realm=\"x\"")
+                    .end();
+                return;
+              }
+              request.pause();
+              client
+                  .connect(port, "127.0.0.1")
+                  .compose(
+                      out ->
+                          request
+                              .toNetSocket()
+                              .compose(in -> Future.all(in.pipeTo(out), out.pipeTo(in))));
+            })
+        .listen(0, "127.0.0.1")
+        .await()
+        .actualPort();
+  }
+
   @ParameterizedTest
   @CsvSource({
     "https://data.invalid/,true",
     "http://data.invalid/,false",
     "https://www.farm.invalid/,false",
     "https://otherfarm.invalid/,true",
+    "https://192.0.2.7/,false",
+    "https://192.0.3.7/,true",
+    "https://[2001:db8::7]:8443/,false",
+    "https://[2001:db9::7]/,true",
     "https://localhost/,false"
   })
   void proxiesAreChosenBySchemeAndHost(String url, boolean proxied) {
     var proxies =
-        new Proxies(Map.of("HTTPS_PROXY", "proxy.invalid:3128", "no_proxy", "a, .farm.invalid"));
+        new Proxies(
+            Map.of(
+                "HTTPS_PROXY",
+                "proxy.invalid:3128",
+                "no_proxy",
+                "a, .farm.invalid,192.0.2.0/24,2001:db8::/32,192.0.3.0/99"));
     assertThat(proxies.of(WebAddress.parse(url)).isPresent()).isEqualTo(proxied);
   }
 
@@ -289,6 +351,20 @@ class FetcherTest {
     assertThat(getRaw(head + "\r\nrows")).isEqualTo("rows");
     assertThat(getRaw(chunks + "0\r\n\r\n")).isEqualTo("rows");
     assertThatThrownBy(() -> getRaw(chunks)).hasMessageContaining("ended after 4 bytes");
+  }
+
+  @Test
+  void anotherProtocolIsNamed() {
+    assertThatThrownBy(() -> getRaw("SSH-2.0-OpenSSH_9.2\r\n"))
+        .hasMessageContaining("the response is not HTTP");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"//a/b.csv", "/a?rate=5%25&b", "/a/../b.csv"})
+  void aPathIsSentAsItIsWritten(String path) throws IOException {
+    server.handler = exchange -> answer(exchange, 200, exchange.getRequestURI().toString());
+
+    assertThat(get(server.url(path))).isEqualTo(path);
   }
 
   @Test
