@@ -351,7 +351,8 @@ class OverviewIT {
     assertThat(column("network=outage", "today_rain")).containsExactly("0");
     String stats =
         "/stats.csv?network=outage&var=precipitation&stat=sum&from=2024-03-10&to=2024-03-11";
-    assertThat(http.get(stats, "authorization", OPS).expect(200).text()).contains(",mm,0.0,0.1667,");
+    assertThat(http.get(stats, "authorization", OPS).expect(200).text())
+        .contains(",mm,0.0,0.1667,");
     String totals = "/v2/stations/precip?network=outage&start=202403100000&end=202403101200";
     assertThat(http.get(totals, "authorization", OPS).expect(200).text())
         .contains("\"total_precip_value_1\":0.0", "the gauge rose by 2.0 mm");
