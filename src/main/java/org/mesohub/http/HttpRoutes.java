@@ -172,8 +172,10 @@ public final class HttpRoutes {
 
   /** Gives all routes the same URL whether or not its client has escaped the letters of it. */
   private static void escape(RoutingContext rc) {
-    String escaped = WebAddress.escapeBytes(rc.request().uri());
-    if (escaped.equals(rc.request().uri())) {
+    String query = rc.request().query();
+    String target = rc.request().path() + (query == null ? "" : "?" + query);
+    String escaped = WebAddress.escapeBytes(target);
+    if (escaped.equals(target)) {
       rc.next();
     } else {
       rc.reroute(escaped);

@@ -25,6 +25,7 @@ class UnescapedUrlIT {
               "/stats.csv?station=no/Tromsø&var=air_temperature&stat=mean&every=all",
               "/erddap/tabledap/observations.csv?air_temperature&station=%22Tromsø%22",
               "/v2/stations/latest?stid=Tromsø",
+              "http://localhost/v2/stations/latest?stid=Tromsø",
               "/edr/collections/insitu-observations/locations/Tromsø?datetime=2024-07-01T12:00:00Z")) {
         assertThat(get(node.port(), url)).as(url).startsWith("HTTP/1.1 200").contains("11.5");
       }
