@@ -18,7 +18,7 @@
   </licenses>
 
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <project.build.outputTimestamp>2025-01-01T00:00:00Z</project.build.outputTimestamp>
@@ -36,7 +36,7 @@
          Without it the code cache defaults to 48 MB. Each growth of the metaspace costs a full collection.
          Vert.x passes each TLS key through a key store in memory, whose encryption takes 10,000 rounds by default.
          MVStore's compaction has an assertion that does not hold: see ExtentMoveTest. -->
-    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+UseSerialGC -Dkeystore.pkcs12.keyPbeIterationCount=1 -da:org.h2.mvstore.RandomAccessStore -Djava.io.tmpdir=${test.tmpdir} ${test.timeout.option}</test.jvm.options>
+    <test.jvm.options>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:MetaspaceSize=256m -XX:+UseSerialGC --sun-misc-unsafe-memory-access=allow --enable-native-access=ALL-UNNAMED -Dkeystore.pkcs12.keyPbeIterationCount=1 -da:org.h2.mvstore.RandomAccessStore -Djava.io.tmpdir=${test.tmpdir} ${test.timeout.option}</test.jvm.options>
     <!-- Overrides junit-platform.properties. -->
     <test.timeout.option/>
     <test.jvm.heap.max>1g</test.jvm.heap.max>
@@ -57,56 +57,56 @@
     <mongodb.driver.version>5.15.0</mongodb.driver.version>
     <mongo.java.server.version>1.47.0</mongo.java.server.version>
     <h2.version>2.3.232</h2.version>
-    <netty.version>4.2.21.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <ratis.version>3.3.0</ratis.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <guava.version>33.8.0-jre</guava.version>
     <gson.version>2.15.0</gson.version>
     <bloom-filter.version>2.2.5</bloom-filter.version>
-    <re2j.version>1.8</re2j.version>
+    <re2j.version>1.9</re2j.version>
     <caffeine.version>3.3.1</caffeine.version>
     <xmemcached.version>2.4.9</xmemcached.version>
-    <zstd.version>1.5.7-28</zstd.version>
-    <sqlite.version>3.54.1.0</sqlite.version>
+    <zstd.version>1.6.0-3</zstd.version>
+    <sqlite.version>3.55.0.0</sqlite.version>
     <picocli.version>4.7.7</picocli.version>
-    <jackson.version>2.23.0</jackson.version>
-    <fastcsv.version>4.4.0</fastcsv.version>
-    <arrow.version>19.0.0</arrow.version>
+    <jackson.version>2.23.1</jackson.version>
+    <fastcsv.version>4.4.1</fastcsv.version>
+    <arrow.version>20.0.0</arrow.version>
     <!-- The version that generated the classes of arrow-format. -->
     <flatbuffers.version>25.2.10</flatbuffers.version>
     <jhdf.version>0.13.0</jhdf.version>
     <commons-compress.version>1.28.0</commons-compress.version>
-    <commons-lang.version>3.20.0</commons-lang.version>
+    <commons-lang.version>3.22.0</commons-lang.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <httpclient.version>5.6.5</httpclient.version>
-    <xz.version>1.12</xz.version>
+    <httpclient.version>5.7</httpclient.version>
+    <xz.version>1.13</xz.version>
     <fastexcel.version>0.20.2</fastexcel.version>
-    <aalto.version>1.4.0</aalto.version>
+    <aalto.version>1.5.0</aalto.version>
     <parquet.version>1.18.2</parquet.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <micrometer.version>1.17.3</micrometer.version>
-    <logback.version>1.6.8</logback.version>
-    <slf4j.version>2.0.18</slf4j.version>
+    <micrometer.version>1.18.1</micrometer.version>
+    <logback.version>1.6.10</logback.version>
+    <slf4j.version>2.0.20</slf4j.version>
     <pcollections.version>5.0.0</pcollections.version>
-    <jspecify.version>1.0.0</jspecify.version>
+    <jspecify.version>1.0.1</jspecify.version>
     <snakeyaml.version>2.7</snakeyaml.version>
     <commonmark.version>0.33.0</commonmark.version>
     <!-- Also in StaticAssets. -->
     <uplot.version>1.6.30</uplot.version>
-    <junit.version>5.14.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
-    <awaitility.version>4.4.0</awaitility.version>
-    <duckdb.version>1.4.1.0</duckdb.version>
-    <archunit.version>1.5.0</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <duckdb.version>2.0.1.0</duckdb.version>
+    <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
     <jazzer.version>0.30.0</jazzer.version>
     <!-- What fails the build is always looked for. Warnings take four minutes more: -Dlint.warnings= shows them. -->
     <lint.warnings>-XepDisableAllWarnings</lint.warnings>
     <lint.main>-Xplugin:ErrorProne ${lint.warnings} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=org.mesohub -XepOpt:NullAway:UnannotatedSubPackages=grpcComm,mesohub.v1,org.mesohub.proto,org.mesohub.v1</lint.main>
     <lint.test>-Xplugin:ErrorProne ${lint.warnings} -XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/target/generated-(test-)?sources/.* -Xep:NullAway:OFF</lint.test>
-    <errorprone.version>2.42.0</errorprone.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <google.java.format.version>1.28.0</google.java.format.version>
+    <errorprone.version>2.54.0</errorprone.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <google.java.format.version>2.0.0</google.java.format.version>
   </properties>
 
   <dependencyManagement>
@@ -656,18 +656,18 @@
         </plugin>
         <plugin>
           <artifactId>maven-site-plugin</artifactId>
-          <version>3.21.0</version>
+          <version>3.22.0</version>
         </plugin>
         <plugin>
           <artifactId>maven-dependency-plugin</artifactId>
-          <version>3.9.0</version>
+          <version>3.11.0</version>
         </plugin>
       </plugins>
     </pluginManagement>
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>enforce</id>
@@ -677,10 +677,10 @@
             <configuration>
               <rules>
                 <requireJavaVersion>
-                  <version>[17,)</version>
+                  <version>[25,)</version>
                 </requireJavaVersion>
                 <requireMavenVersion>
-                  <version>[3.8,)</version>
+                  <version>[3.10,)</version>
                 </requireMavenVersion>
                 <dependencyConvergence/>
               </rules>
@@ -692,11 +692,11 @@
       <plugin>
         <groupId>io.github.ascopes</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
-        <version>3.10.2</version>
+        <version>5.1.14</version>
         <configuration>
-          <protocVersion>${protobuf.version}</protocVersion>
-          <jvmMavenPlugins>
-            <jvmMavenPlugin>
+          <protoc>${protobuf.version}</protoc>
+          <plugins>
+            <plugin kind="jvm-maven">
               <groupId>io.vertx</groupId>
               <artifactId>vertx-grpc-protoc-plugin2</artifactId>
               <version>${vertx.grpc.version}</version>
@@ -705,8 +705,8 @@
                 <jvmArg>--grpc-client</jvmArg>
                 <jvmArg>--grpc-service</jvmArg>
               </jvmArgs>
-            </jvmMavenPlugin>
-          </jvmMavenPlugins>
+            </plugin>
+          </plugins>
         </configuration>
         <executions>
           <execution>
@@ -719,7 +719,7 @@
 
       <plugin>
         <artifactId>maven-compiler-plugin</artifactId>
-        <version>3.15.0</version>
+        <version>3.16.0</version>
         <configuration>
           <parameters>true</parameters>
           <showWarnings>true</showWarnings>
@@ -781,7 +781,7 @@
 
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <includes>
             <include>**/*Test.java</include>
@@ -841,7 +841,7 @@
       <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
-        <version>3.6.2</version>
+        <version>3.8.1</version>
         <executions>
           <execution>
             <id>shaded-libraries</id>
@@ -1005,7 +1005,7 @@
 
       <plugin>
         <artifactId>maven-failsafe-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <includes>
             <include>**/*IT.java</include>
@@ -1037,7 +1037,7 @@
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
         <artifactId>spotless-maven-plugin</artifactId>
-        <version>3.11.0</version>
+        <version>3.12.0</version>
         <configuration>
           <java>
             <includes>
@@ -1126,7 +1126,7 @@
           </plugin>
           <plugin>
             <artifactId>maven-assembly-plugin</artifactId>
-            <version>3.7.1</version>
+            <version>3.8.0</version>
             <executions>
               <execution>
                 <id>archive</id>
@@ -1403,7 +1403,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>build-helper-maven-plugin</artifactId>
-            <version>3.6.1</version>
+            <version>3.9.1</version>
             <executions>
               <execution>
                 <id>add-jmh-sources</id>
@@ -1439,7 +1439,7 @@
           <plugin>
             <groupId>org.codehaus.mojo</groupId>
             <artifactId>exec-maven-plugin</artifactId>
-            <version>3.6.2</version>
+            <version>3.8.1</version>
             <configuration>
               <executable>java</executable>
               <classpathScope>test</classpathScope>

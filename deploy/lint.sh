@@ -9,7 +9,7 @@ cd "$(dirname "${BASH_SOURCE[0]}")/.."
 . deploy/tools.sh
 
 tools=$PWD/target/tools
-PATH=$tools/linters/bin:$tools/docker-compose/bin:$PATH
+PATH=$tools/linters/bin:$tools/docker-compose/bin:$tools/node/bin:$PATH
 work=$(mktemp -d)
 trap 'rm -r "$work"' EXIT
 
@@ -22,11 +22,12 @@ install_tools() {
     install_forged docker-compose bin/docker-compose MESOHUB_DOCKER_COMPOSE docker-compose=5
   fi
   local program
-  for program in shellcheck yamllint flake8 npm; do
+  for program in shellcheck yamllint flake8; do
     install_program "$program" "$program"
   done
   install_program docker-compose "${MESOHUB_DOCKER_COMPOSE:-docker-compose}"
   install_program systemd systemd-analyze
+  install_node
   if ! js_tools_current; then
     mkdir -p "$tools/js-lint"
     cp deploy/lint/package{,-lock}.json "$tools/js-lint"

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# From a fresh Debian or Ubuntu to a running node with data in it: installs a JDK (17 or newer) and Maven (3.8 or newer) where they are
+# From a fresh Debian or Ubuntu to a running node with data in it: installs a JDK (25 or newer) and Maven (3.10 or newer) where they are
 # missing, builds the jar, starts a node, puts a synthetic network, and keeps the node running and the network reporting until Ctrl-C.
 # The first run writes the configuration, node.yaml in the repository; later runs keep your changes to it.
 #   --federation   run "mesohub demo" instead: a temporary cluster of three nodes with two partners; it ignores the variables below

@@ -17,7 +17,6 @@ install_windninja
 install_alert_receivers
 install_parquet_readers
 install_forged spark bin/python MESOHUB_SPARK_PYTHON python=3.12 pyspark
-install_forged jdk21 bin/java '' openjdk=21
 install_breakers
 install_release 0.4.0
 install_release 0.5.0

@@ -39,6 +39,7 @@ compile_others() {
 }
 
 phase "installation" install_test_tools
+phase "Node.js" install_node
 start install_and_lint "$@"
 # Error Prone sees only what is recompiled. If one class is missing, Maven recompiles all written code, but not the generated.
 rm -f target/classes/org/mesohub/Mesohub.class target/test-classes/org/mesohub/TestReport.class

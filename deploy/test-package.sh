@@ -19,10 +19,12 @@ enter_overlay() { # scratch-folder version
   mount -t tmpfs tmpfs "$root/run"
   mount -t tmpfs tmpfs "$root/tmp"
   cp "target/mesohub_$2_all.deb" "target/mesohub-$2.tar.gz" deploy/test-package.sh "$root/tmp"
+  mkdir "$root/tmp/jdk"
+  mount --bind "$(dirname "$(dirname "$(readlink -f "$(command -v java)")")")" "$root/tmp/jdk"
   # Hide the checkout.
   [ ! -d "$root$PWD" ] || mount -t tmpfs tmpfs "$root$PWD"
   ip link set lo up
-  exec chroot "$root" env -i PATH=/usr/sbin:/usr/bin:/sbin:/bin MESOHUB_JAVA=-XX:TieredStopAtLevel=1 \
+  exec chroot "$root" env -i PATH=/tmp/jdk/bin:/usr/sbin:/usr/bin:/sbin:/bin MESOHUB_JAVA=-XX:TieredStopAtLevel=1 \
     bash /tmp/test-package.sh --inside "$2"
 }
 
@@ -75,7 +77,17 @@ broken_links() {
   done
 }
 
+# The JDK of the build need not be from a package, so an empty one declares it to dpkg.
+declare_java() {
+  mkdir -p java/DEBIAN
+  printf '%s\n' 'Package: test-java' 'Version: 1' 'Architecture: all' 'Provides: java25-runtime-headless' \
+    'Maintainer: The Mesohub Authors' 'Description: the JDK on the PATH' >java/DEBIAN/control
+  dpkg-deb -b java java.deb
+  dpkg -i java.deb
+}
+
 test_install() {
+  declare_java
   # Minimal images tell dpkg to leave documentation out.
   dpkg --path-include '*' -i "$deb"
   expect version "$(mesohub --version)" "mesohub $version"

@@ -1,22 +1,22 @@
 # shellcheck shell=bash
-# Sourced by the scripts beside it: finds a JDK (17 or newer) and Maven (3.8 or newer), or installs them by apt.
+# Sourced by the scripts beside it: finds a JDK (25 or newer) and Maven (3.10 or newer), or installs them.
 # Afterwards JAVA_HOME and PATH name them.
 
 tool_fail() { echo "$(basename "$0"): $*" >&2; exit 1; }
 
-by_hand="install a JDK >= 17 and Maven >= 3.8 manually, then run this again"
-maven_fetched=3.9.9
+by_hand="install a JDK >= 25 and Maven >= 3.10 manually, then run this again"
+maven_fetched=3.10.3
 
-# Major version of a javac: "javac 17.0.15" -> 17; "javac 1.8.0_402" -> 1, which is just as much too old.
+# Major version of a javac: "javac 25.0.3" -> 25; "javac 1.8.0_402" -> 1, which is just as much too old.
 java_major() { "$1" -version 2>&1 | sed -n 's/^javac \([0-9]*\).*/\1/p' | head -n 1; }
 
 # Whether there is a JDK; takes that of JAVA_HOME, else that of PATH, else any installed one.
 find_jdk() {
   local javac major
-  for javac in "${JAVA_HOME:-/nonexistent}/bin/javac" "$(command -v javac || true)" /usr/lib/jvm/*/bin/javac; do
+  for javac in "${JAVA_HOME:-/nonexistent}/bin/javac" "$(command -v javac || true)" /usr/lib/jvm/*/bin/javac target/tools/jdk/bin/javac; do
     [ -x "$javac" ] || continue
     major="$(java_major "$javac")"
-    if [ "${major:-0}" -ge 17 ]; then
+    if [ "${major:-0}" -ge 25 ]; then
       JAVA_HOME="$(dirname "$(dirname "$(readlink -f "$javac")")")"
       export JAVA_HOME PATH="$JAVA_HOME/bin:$PATH"
       return 0
@@ -43,7 +43,7 @@ maven_fits() {
   version="$(mvn -v 2>/dev/null | grep -o 'Apache Maven [0-9]*\.[0-9]*' | head -n 1)"
   case "$version" in
     '') return 1 ;;
-    'Apache Maven '[012].* | 'Apache Maven 3.'[0-7]) return 1 ;;
+    'Apache Maven '[012].* | 'Apache Maven 3.'[0-9]) return 1 ;;
   esac
 }
 
@@ -60,20 +60,18 @@ fetch_maven() {
   export PATH="$home/apache-maven-$maven_fetched/bin:$PATH"
 }
 
+# The JDK of the distribution, else that of conda-forge.
+install_jdk() {
+  install_program openjdk-25-jdk-headless /usr/lib/jvm/java-25-openjdk-*/bin/javac
+  find_jdk && return 0
+  install_forged jdk bin/javac '' openjdk=25
+  find_jdk || tool_fail "neither apt-get nor micromamba could install a JDK >= 25: $by_hand"
+}
+
 install_missing() {
-  local wanted=()
-  find_jdk || wanted+=(openjdk-17-jdk-headless)
-  command -v mvn >/dev/null 2>&1 || wanted+=(maven)
-  if [ "${#wanted[@]}" -gt 0 ]; then
-    command -v apt-get >/dev/null 2>&1 || tool_fail "apt-get not found: $by_hand"
-    echo "$(basename "$0"): installing ${wanted[*]}" >&2
-    as_root apt-get update -q
-    # Releases without version 17 have a newer one as their default.
-    apt_install "${wanted[@]}" || apt_install "${wanted[@]/openjdk-17-jdk-headless/default-jdk-headless}" ||
-      tool_fail "apt-get could not install ${wanted[*]}: see its output above, or $by_hand"
-    find_jdk || tool_fail "no JDK >= 17 found after installation: $by_hand"
-    command -v mvn >/dev/null 2>&1 || tool_fail "Maven not found after installation: $by_hand"
-  fi
+  find_jdk || install_jdk
+  install_program maven mvn
+  command -v mvn >/dev/null 2>&1 || tool_fail "apt-get could not install Maven: $by_hand"
   maven_fits || fetch_maven
 }
 
@@ -180,13 +178,20 @@ install_grpc_clients() {
   install_forged grpc-clients bin/k6 '' python=3.12 grpcio-tools pyarrow-core pandas k6
 }
 
+# Node.js 26 or newer, from conda-forge unless it is on the PATH.
+install_node() {
+  ! node -e 'process.exit(parseInt(process.versions.node) < 26 ? 1 : 0)' 2>/dev/null || return 0
+  install_forged node bin/node '' nodejs=26
+  export PATH="$PWD/target/tools/node/bin:$PATH"
+}
+
 # The JavaScript clients of src/test/clients, in the versions of its lock file.
 install_js_clients() {
   local home="$PWD/target/tools/js-clients"
+  install_node
   if cmp -s src/test/clients/package-lock.json "$home/installed.json"; then
     return 0
   fi
-  install_program npm npm
   mkdir -p "$home"
   cp src/test/clients/package{,-lock}.json "$home"
   (cd "$home" && npm ci --ignore-scripts --no-audit --no-fund && cp package-lock.json installed.json) >&2 ||

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Uses every feature of "mesohub demo" at a light load. Exits with 1 if an operation fails or a resource does not level off.
 #   test-cluster/soak.sh [--minutes 60]
-# Needs Linux, Node.js 20 and a JDK. Environment: MESOHUB_JAR, and MESOHUB_TEST_RUN, whose folder soak receives samples and logs.
+# Needs Linux, Node.js 26 and a JDK. Environment: MESOHUB_JAR, and MESOHUB_TEST_RUN, whose folder soak receives samples and logs.
 set -euo pipefail
 root=$(cd "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 if ! [[ $# = 0 || ($# = 2 && $1 = --minutes && $2 =~ ^([4-9]|[1-9][0-9]+)$) ]]; then

@@ -1,8 +1,8 @@
 # A node in a container. From the root of a clone:  docker build -f deploy/docker/Dockerfile -t mesohub -t mesohub:0.5.0 .
 # Then:  docker run -p 8080:8080 -v mesohub:/var/lib/mesohub mesohub
-ARG JRE_IMAGE=eclipse-temurin:17-jre
+ARG JRE_IMAGE=eclipse-temurin:25-jre
 
-FROM maven:3.9-eclipse-temurin-17 AS build
+FROM maven:3.10-eclipse-temurin-25 AS build
 WORKDIR /src
 COPY pom.xml LICENSE NOTICE ./
 COPY .mvn .mvn

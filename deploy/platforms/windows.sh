@@ -7,7 +7,7 @@ set -euo pipefail
 install_program wine64 wine64 /usr/lib/wine/wine64
 install_program wine wine
 jdk=$tools/jdk-windows/Library/lib/jvm
-[ -f "$jdk/bin/java.exe" ] || micromamba create -q -y -p "$tools/jdk-windows" --platform win-64 -c conda-forge --no-deps openjdk=17
+[ -f "$jdk/bin/java.exe" ] || micromamba create -q -y -p "$tools/jdk-windows" --platform win-64 -c conda-forge --no-deps openjdk=25
 isolate
 
 # Without Mono and Gecko, which Wine would download.

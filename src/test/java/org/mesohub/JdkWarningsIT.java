@@ -33,6 +33,8 @@ class JdkWarningsIT {
       Path.of(System.getProperty("mesohub.jar")).toAbsolutePath().toString();
 
   private static final String LAUNCHER = "'" + Path.of("deploy/mesohub").toAbsolutePath() + "'";
+  private static final String BARE =
+      "java -XX:TieredStopAtLevel=1 --sun-misc-unsafe-memory-access=allow -jar \"$MESOHUB_JAR\"";
   private static final String GET = " get --from 2024-01-01 --to 2024-01-02 -f csv";
 
   /** Warnings of and about the JVM. A node's own, such as of a slow disk, depend on the machine. */
@@ -57,8 +59,8 @@ class JdkWarningsIT {
   @Test
   void theBareJarOnTheNewestJdk() throws Exception {
     Path jdk = jdksByVersion().lastEntry().getValue();
-    Run node = serve(jdk, bare(jdk));
-    putAndGet(jdk, bare(jdk));
+    Run node = serve(jdk, BARE);
+    putAndGet(jdk, BARE);
     stop(node);
   }
 
@@ -66,11 +68,22 @@ class JdkWarningsIT {
   @Test
   void theBareJarMakesCertificates() throws Exception {
     Path jdk = jdksByVersion().lastEntry().getValue();
-    succeed(jdk, bare(jdk) + " cert authority -o ca");
-    succeed(jdk, bare(jdk) + " cert node a --host a.invalid --host ::1 --authority ca -o nodes");
+    succeed(jdk, BARE + " cert authority -o ca");
+    succeed(jdk, BARE + " cert node a --host a.invalid --host ::1 --authority ca -o nodes");
 
     assertThat(succeed(jdk, "openssl verify -x509_strict -CAfile ca/authority.pem nodes/a.pem"))
         .contains("nodes/a.pem: OK");
+  }
+
+  @Test
+  void theLauncherRefusesAnOlderJava() throws Exception {
+    Path old = folder.resolve("old");
+    Files.createDirectories(old.resolve("bin"));
+    Files.writeString(old.resolve("release"), "JAVA_VERSION=\"21.0.4\"\n");
+    assertThat(Files.createFile(old.resolve("bin/java")).toFile().setExecutable(true)).isTrue();
+
+    assertThat(finish(start(old, LAUNCHER + " --version"), 2))
+        .contains("is Java 21: install Java 25 or newer");
   }
 
   @Tag("slow")
@@ -89,7 +102,7 @@ class JdkWarningsIT {
   @ParameterizedTest
   @MethodSource("jdks")
   void aCluster(Path jdk) throws Exception {
-    succeed(jdk, bare(jdk) + " serve --training");
+    succeed(jdk, BARE + " serve --training");
   }
 
   @AfterEach
@@ -104,7 +117,7 @@ class JdkWarningsIT {
   }
 
   private static NavigableMap<Integer, Path> jdksByVersion() throws IOException {
-    var homes = new ArrayList<>(List.of(Path.of("target/tools/jdk21/lib/jvm").toAbsolutePath()));
+    var homes = new ArrayList<Path>();
     Path installed = Path.of("/usr/lib/jvm");
     if (Files.isDirectory(installed)) {
       try (Stream<Path> listed = Files.list(installed)) {
@@ -121,15 +134,7 @@ class JdkWarningsIT {
       }
     }
     jdks.put(Runtime.version().feature(), Path.of(System.getProperty("java.home")));
-    return jdks.tailMap(17, true);
-  }
-
-  private static String bare(Path jdk) throws IOException {
-    String allow =
-        jdksByVersion().tailMap(24).containsValue(jdk)
-            ? "--sun-misc-unsafe-memory-access=allow"
-            : "";
-    return "java -XX:TieredStopAtLevel=1 " + allow + " -jar \"$MESOHUB_JAR\"";
+    return jdks.tailMap(25, true);
   }
 
   private Run serve(Path jdk, String program) throws Exception {

@@ -80,7 +80,7 @@ public final class NewRounds {
             .toList();
     roundStartNanos = System.nanoTime();
     var range =
-        new TimeRange(changed.get(0).startMicros(), changed.get(changed.size() - 1).endMicros());
+        new TimeRange(changed.get(0).startMicros(), changed.getLast().endMicros());
     Selection subscribed = query.selection();
     Selection changedOnly = subscribed.withRange(subscribed.range().intersect(range));
     long after = delivered;

@@ -55,7 +55,7 @@ public final class NoticeHeaders {
       if (longer.length() <= room) {
         value = longer;
       } else {
-        kept.remove(kept.size() - 1);
+        kept.removeLast();
       }
     }
     return value;

@@ -47,7 +47,7 @@ final class ExpiryClock implements LongSupplier {
   static ExpiryClock of(
       NodeEnvironment environment, CatalogueState state, @Nullable ClusterModule cluster) {
     var marks = state.retention().marks();
-    Mark last = marks.isEmpty() ? null : marks.get(marks.size() - 1);
+    Mark last = marks.isEmpty() ? null : marks.getLast();
     return new ExpiryClock(
         environment.clockMicros(),
         environment.steadyNanos(),

@@ -60,7 +60,7 @@ public record Decimal(long unscaled, int state) implements Comparable<Decimal> {
             .round(new MathContext(CellState.SCALE_MAX));
     product =
         product.setScale(
-            Math.max(0, Math.min(product.scale(), CellState.SCALE_MAX)), RoundingMode.HALF_EVEN);
+            Math.clamp(product.scale(), 0, CellState.SCALE_MAX), RoundingMode.HALF_EVEN);
     if (product.precision() > CellState.SCALE_MAX) {
       throw new ArithmeticException(
           this + " times " + factor.toPlainString() + " has more than 18 digits");

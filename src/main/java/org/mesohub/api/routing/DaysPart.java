@@ -42,8 +42,8 @@ public record DaysPart(int firstDay, int lastDay, SortedSet<String> networks) {
     List<DaysPart> parts = new ArrayList<>();
     for (DaysPart next :
         input.stream().sorted(Comparator.comparingInt(DaysPart::firstDay)).toList()) {
-      boolean overlaps = !parts.isEmpty() && next.firstDay <= parts.get(parts.size() - 1).lastDay;
-      DaysPart start = overlaps ? parts.remove(parts.size() - 1) : next;
+      boolean overlaps = !parts.isEmpty() && next.firstDay <= parts.getLast().lastDay;
+      DaysPart start = overlaps ? parts.removeLast() : next;
       parts.add(days(start.firstDay, Math.max(start.lastDay, next.lastDay)));
     }
     return limited(parts);

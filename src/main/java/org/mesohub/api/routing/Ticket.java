@@ -91,7 +91,7 @@ public record Ticket(
 
   /** The last cluster on the path, which sends the query. */
   public String caller() {
-    return path.get(path.size() - 1);
+    return path.getLast();
   }
 
   public boolean hasVisited(String cluster) {

@@ -63,7 +63,7 @@ public final class CuratedReading implements Recall {
           List<FieldChanges.Change> latest =
               own.at(stations.get(0), TimeRange.TIME_END_MICROS - 1).changes();
           if (!latest.isEmpty()) {
-            SensorRecord now = latest.get(latest.size() - 1).sensor();
+            SensorRecord now = latest.getLast().sensor();
             planned.put(identity, now);
             SensorRecord base =
                 described.stream()

@@ -142,7 +142,7 @@ public final class TableRecording {
       write(read.basis() == Basis.SET ? read.withBasis(Basis.DEFINED, false) : read, true);
       return;
     }
-    SensorRecord old = earlier.get(earlier.size() - 1);
+    SensorRecord old = earlier.getLast();
     boolean isNewInterval =
         earlier.stream().noneMatch(one -> one.tableSeconds() == read.tableSeconds());
     if (read.basis() == Basis.SET || old.agreesWith(read)) {

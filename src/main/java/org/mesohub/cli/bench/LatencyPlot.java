@@ -103,7 +103,7 @@ final class LatencyPlot {
   }
 
   private double share(double millis) {
-    return Math.min(1, Math.max(0, (Math.log10(millis) - low) / (high - low)));
+    return Math.clamp((Math.log10(millis) - low) / (high - low), 0, 1);
   }
 
   private static String number(double millis) {

@@ -212,12 +212,12 @@ public final class ReportCommand extends ClientCommand {
       int width = groupWidth(table, first, widths);
       widths[first] += Math.max(0, table.headings().get(first).group().length() + 2 - width);
       width = groupWidth(table, first, widths);
-      if (parts.isEmpty() || (used + width > lineWidth && parts.get(parts.size() - 1).size() > 1)) {
+      if (parts.isEmpty() || (used + width > lineWidth && parts.getLast().size() > 1)) {
         parts.add(new ArrayList<>(List.of(0)));
         used = groupWidth(table, 0, widths);
       }
       if (first > 0) {
-        parts.get(parts.size() - 1).add(first);
+        parts.getLast().add(first);
         used += width;
       }
     }

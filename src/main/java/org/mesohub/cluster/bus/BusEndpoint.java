@@ -273,7 +273,7 @@ public final class BusEndpoint {
       for (Frame fragment : frames.subList(0, frames.size() - 1)) {
         bus.send(address, fragment, options);
       }
-      return bus.request(address, frames.get(frames.size() - 1), options);
+      return bus.request(address, frames.getLast(), options);
     } catch (IllegalStateException e) {
       return Future.failedFuture(e); // the bus is closing
     }

@@ -203,7 +203,7 @@ public final class Scrub implements AutoCloseable {
       if (page.size() < PAGE) {
         return;
       }
-      after = page.get(page.size() - 1);
+      after = page.getLast();
     }
   }
 

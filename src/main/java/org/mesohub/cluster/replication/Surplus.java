@@ -72,7 +72,7 @@ public final class Surplus {
     do {
       page = StoreFutures.await(local.list(after, PAGE), timeoutMs());
       if (!page.isEmpty()) {
-        after = page.get(page.size() - 1);
+        after = page.getLast();
         remove(page);
       }
     } while (page.size() == PAGE);

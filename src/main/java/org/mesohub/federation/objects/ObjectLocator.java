@@ -121,7 +121,7 @@ public record ObjectLocator(
     while (candidates.size() > ticket.fanOutMax()) {
       refused.add(
           new PeerOutcome(
-              candidates.remove(candidates.size() - 1).cluster(),
+              candidates.removeLast().cluster(),
               State.REFUSED,
               0,
               "the fan-out limit for one request was reached"));

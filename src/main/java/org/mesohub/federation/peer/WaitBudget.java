@@ -57,7 +57,7 @@ public final class WaitBudget {
 
   private static long margin(long deadlineNanos) {
     long tenth = (deadlineNanos - System.nanoTime()) / 10;
-    return Math.max(MARGIN_NANOS_MIN, Math.min(tenth, MARGIN_NANOS_MAX));
+    return Math.clamp(tenth, MARGIN_NANOS_MIN, MARGIN_NANOS_MAX);
   }
 
   /** Returns an independent budget that starts with the remaining time of this one. */

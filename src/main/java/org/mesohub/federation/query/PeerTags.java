@@ -102,7 +102,7 @@ final class PeerTags {
     /** The name of a version read covers neither the merge's conditions nor all edits. */
     private String localTag() {
       List<EditBatch> batches = edits.batches();
-      Object lastEdit = batches.isEmpty() ? "" : batches.get(batches.size() - 1).stamp();
+      Object lastEdit = batches.isEmpty() ? "" : batches.getLast().stamp();
       // In the text of a query, the one value "a, b" looks like two.
       List<Integer> valueLengths =
           request.query().selection().where().stream()

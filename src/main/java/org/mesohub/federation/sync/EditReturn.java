@@ -67,7 +67,7 @@ public final class EditReturn implements AutoCloseable {
       return;
     }
     List<Choice> copied = exchange.copiedTo(peer);
-    long restore = restorations.list().get(restorations.list().size() - 1).getCommit();
+    long restore = restorations.list().getLast().getCommit();
     ByteString question = ByteString.copyFrom(Sha256.of(restore + " " + copied));
     String register = ASKED + peer.cluster();
     Registers.Value asked = commits.now().registers().get(register);

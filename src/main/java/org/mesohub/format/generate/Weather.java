@@ -270,6 +270,6 @@ final class Weather {
   }
 
   private static double clamp(double share) {
-    return Math.max(0, Math.min(1, share));
+    return Math.clamp(share, 0, 1);
   }
 }

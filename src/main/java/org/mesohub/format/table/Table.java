@@ -77,8 +77,8 @@ public final class Table {
         names.addAll(units.cells().subList(names.size(), width));
       }
     }
-    while (!names.isEmpty() && names.get(names.size() - 1).isEmpty()) {
-      names.remove(names.size() - 1);
+    while (!names.isEmpty() && names.getLast().isEmpty()) {
+      names.removeLast();
     }
     return names;
   }

@@ -43,7 +43,7 @@ public final class BinaryDecimal {
   /** More digits than a double counts exactly, or nearer to 0 than decimals tell. */
   private int spelled(String text) {
     BigDecimal shortest = new BigDecimal(text);
-    int scale = Math.max(0, Math.min(CellState.SCALE_MAX, shortest.scale()));
+    int scale = Math.clamp(shortest.scale(), 0, CellState.SCALE_MAX);
     unscaled = shortest.setScale(scale, RoundingMode.HALF_EVEN).unscaledValue().longValueExact();
     return unscaled == 0 ? 2 : scale;
   }

@@ -100,7 +100,7 @@ public final class Receipts {
 
   /** The time of the newest receipt; 0 without any. */
   public long newest() {
-    return receipts.isEmpty() ? 0 : receipts.get(receipts.size() - 1).micros;
+    return receipts.isEmpty() ? 0 : receipts.getLast().micros;
   }
 
   /** Records an acknowledged put. */

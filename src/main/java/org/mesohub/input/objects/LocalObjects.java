@@ -65,7 +65,7 @@ public final class LocalObjects implements ObjectApi {
         index,
         parts.catalogue()::linearizable,
         new AsyncSemaphore(
-            (int) Math.max(BLOCKS_MIN, Math.min(BLOCKS_MAX, heapBytesMax / HEAP_BYTES_PER_BLOCK))),
+            Math.clamp(heapBytesMax / HEAP_BYTES_PER_BLOCK, BLOCKS_MIN, BLOCKS_MAX)),
         new Shares(heapBytesMax / HEAP_BYTES_PER_BLOCK_AHEAD),
         new ActiveUploads(
             (int)

@@ -56,7 +56,7 @@ final class RejectPages {
       List<Rejected> rows = await(first.get(i));
       while (!rows.isEmpty()) {
         rows.forEach(this::add);
-        Rejected last = rows.get(rows.size() - 1);
+        Rejected last = rows.getLast();
         rows = await(nodes.get(i).after(last.key()));
       }
       endPage();

@@ -271,7 +271,7 @@ public final class Deletion {
       return new Tombstone(0, selection.range(), selection.networks(), selection.stations());
     }
     var span =
-        new TimeRange(changed.get(0).startMicros(), changed.get(changed.size() - 1).endMicros());
+        new TimeRange(changed.get(0).startMicros(), changed.getLast().endMicros());
     return new Tombstone(
         0,
         selection.range().intersect(span),

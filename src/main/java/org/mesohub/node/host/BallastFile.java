@@ -91,7 +91,7 @@ public final class BallastFile implements AutoCloseable {
     } catch (IOException | RuntimeException e) { // it is tried again
       LOG.debug("{} could not be created or deleted", file, e);
     }
-    return Math.max(LOOK_MS_MIN, Math.min(LOOK_MS_MAX, free / FILL_BYTES_PER_MS));
+    return Math.clamp(free / FILL_BYTES_PER_MS, LOOK_MS_MIN, LOOK_MS_MAX);
   }
 
   /** Noise: some file systems store zeros without taking room. */

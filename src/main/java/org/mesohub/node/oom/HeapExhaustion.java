@@ -18,7 +18,7 @@ import org.mesohub.support.concurrent.Threads;
  * therefore mean that the JVM has thrown, or was saved only by its last resort. If this class
  * itself finds no heap, its thread ends with the error, which has the same effect.
  *
- * <p>This misses one case: the Serial collector of Java 25 refuses a single huge array after one
+ * <p>This misses one case: the Serial collector refuses a single huge array after one
  * full collection. The heap then still has room for other work.
  */
 final class HeapExhaustion {

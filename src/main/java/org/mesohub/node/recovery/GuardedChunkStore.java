@@ -77,7 +77,7 @@ record GuardedChunkStore(
                   .forEach(listed::add);
               return page.size() < limit || listed.size() == limit
                   ? Future.succeededFuture(listed)
-                  : fill(listed, page.get(page.size() - 1), limit, kept);
+                  : fill(listed, page.getLast(), limit, kept);
             });
   }
 }

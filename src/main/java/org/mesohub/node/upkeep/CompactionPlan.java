@@ -185,7 +185,7 @@ final class CompactionPlan {
     }
     if (trims
         || entry.rows() <= needs.wholeRowsMax
-        || runs.get(runs.size() - 1).commitTimeMicros() <= needs.settledMicros) {
+        || runs.getLast().commitTimeMicros() <= needs.settledMicros) {
       return runs;
     }
     return outgrown(day, runs, inline, needs, rowsOf);

@@ -65,7 +65,7 @@ final class CompactionPolicy {
     this.queriesWait = queriesWait;
     this.heapBytes = HeapPlan.COMPACTION.of(heapBytesMax);
     this.runsBusy =
-        (int) Math.max(RUNS_BUSY_MIN, Math.min(RUNS_BUSY_MAX, heapBytes / RUN_HEAP_BYTES));
+        Math.clamp(heapBytes / RUN_HEAP_BYTES, RUNS_BUSY_MIN, RUNS_BUSY_MAX);
   }
 
   /** References from which a day is compacted while commits go on. */

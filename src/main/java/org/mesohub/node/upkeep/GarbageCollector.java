@@ -169,7 +169,7 @@ final class GarbageCollector {
       if (page.size() < PAGE) {
         break;
       }
-      after = page.get(page.size() - 1);
+      after = page.getLast();
     }
     return garbage;
   }

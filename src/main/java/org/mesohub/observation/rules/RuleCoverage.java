@@ -304,7 +304,7 @@ public final class RuleCoverage {
     boolean overlap = false;
     for (Span span : spans(cells.column())) {
       if (span.rule.adjusts() && CellState.anyPresent(cells.states(), span.from, span.to)) {
-        overlap |= !own.isEmpty() && span.from < own.get(own.size() - 1).to;
+        overlap |= !own.isEmpty() && span.from < own.getLast().to;
         own.add(span);
       }
     }

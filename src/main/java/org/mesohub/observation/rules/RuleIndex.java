@@ -102,7 +102,7 @@ final class RuleIndex {
   }
 
   private void add(StationKey id, List<Rule> own) {
-    int entry = stations.isEmpty() ? 0 : stations.get(stations.size() - 1).to;
+    int entry = stations.isEmpty() ? 0 : stations.getLast().to;
     var station = new Station(id, entry, entry + own.size());
     stations.add(station);
     for (StationKey related : renames.related(id)) {

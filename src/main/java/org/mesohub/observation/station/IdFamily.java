@@ -84,7 +84,7 @@ final class IdFamily {
   private Lineage latest(StationKey id) {
     List<Lineage> own =
         uses.computeIfAbsent(id, absent -> new ArrayList<>(List.of(add(id, TimeRange.ALL))));
-    return own.get(own.size() - 1);
+    return own.getLast();
   }
 
   private void rename(Edit edit, Lineage source, Lineage id, Predicate<Edit> inForceAt) {

@@ -98,8 +98,8 @@ public final class JoinedHistory {
               ? filled(predecessor.at(from), successor.at(from))
               : filled(successor.at(from), predecessor.at(from));
 
-      if (!periods.isEmpty() && periods.get(periods.size() - 1).hasFactsOf(facts)) {
-        from = periods.remove(periods.size() - 1).range().fromMicros();
+      if (!periods.isEmpty() && periods.getLast().hasFactsOf(facts)) {
+        from = periods.removeLast().range().fromMicros();
       }
       periods.add(facts.during(new TimeRange(from, to)));
       from = to;

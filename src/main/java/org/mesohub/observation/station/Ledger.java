@@ -43,7 +43,7 @@ public final class Ledger {
     for (Edit edit : sorted) {
       if (distinct.isEmpty()
           || edit.stamp().batch().isEmpty()
-          || !distinct.get(distinct.size() - 1).station().station().equals(edit.station().station())
+          || !distinct.getLast().station().station().equals(edit.station().station())
           || ORDER.compare(distinct.get(distinct.size() - 1), edit) != 0) {
         distinct.add(edit);
       } else {

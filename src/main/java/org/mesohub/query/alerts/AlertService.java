@@ -367,7 +367,7 @@ public final class AlertService implements Alerts {
   private long rest(long restMs) {
     long lesser = Math.min(restMs, lastRestMs);
     lastRestMs = restMs;
-    return Math.max(PERIOD_MS, Math.min(PERIOD_MAX_MS, lesser));
+    return Math.clamp(lesser, PERIOD_MS, PERIOD_MAX_MS);
   }
 
   private void lead() {

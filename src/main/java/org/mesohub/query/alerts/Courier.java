@@ -190,7 +190,7 @@ record Courier(Vertx vertx, MessageText text, @Nullable MailServer server, Proxi
             : date == null
                 ? 0
                 : (date.toInstant().toEpochMilli() - System.currentTimeMillis()) / 1e3;
-    return (long) Math.max(0, Math.min(RETRY_AFTER_MAX_S, Math.ceil(seconds)));
+    return (long) Math.clamp(Math.ceil(seconds), 0, RETRY_AFTER_MAX_S);
   }
 
   private Future<Function<Destination, Result>> mail(

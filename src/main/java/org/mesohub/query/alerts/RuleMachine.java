@@ -275,7 +275,7 @@ final class RuleMachine {
         due.values().stream().mapToLong(one -> one.change().since()).summaryStatistics();
     // The wait at most doubles the time from the first station's last report to its message.
     long waitMax =
-        Math.min(SILENT_BATCH_MAX, Math.max(PAUSE_MIN, facts.now() - waited - reports.getMin()));
+        Math.clamp(facts.now() - waited - reports.getMin(), PAUSE_MIN, SILENT_BATCH_MAX);
     if (waited >= waitMax) {
       return true;
     }

@@ -106,7 +106,7 @@ final class TrackedNetworks {
     var bySize = new ArrayList<>(bytesByGroup.entrySet());
     bySize.sort(Map.Entry.comparingByValue());
     while (heapBytes > capacity.bytes().getAsLong()) {
-      var largest = bySize.remove(bySize.size() - 1);
+      var largest = bySize.removeLast();
       omitted.add(largest.getKey());
       heapBytes -= largest.setValue(0L);
     }

@@ -56,21 +56,16 @@ final class OwnResults {
   }
 
   private Future<StationResults> compute(Question question) {
-    if (question instanceof Question.Statistics statistics) {
-      return statistics(statistics);
-    } else if (question instanceof Question.Report report) {
-      return report(report.request());
-    } else if (question instanceof Question.Workbook workbook) {
-      return workbook(workbook);
-    } else if (question instanceof Question.Check check) {
-      return check.request().run(context, answerer.workspaces(), done);
-    } else if (question instanceof Question.Overview overview) {
-      return overview(overview.request());
-    } else if (question instanceof Question.Table table) {
-      return table(table.query());
-    }
-    throw Owners.declined("its result is rows");
-  }
+return switch (question) {
+case Question.Statistics statistics -> statistics(statistics);
+case Question.Report report -> report(report.request());
+case Question.Workbook workbook -> workbook(workbook);
+case Question.Check check -> check.request().run(context, answerer.workspaces(), done);
+case Question.Overview overview -> overview(overview.request());
+case Question.Table table -> table(table.query());
+case Question.Rows _, Question.Latest _, Question.Count _ -> throw Owners.declined("its result is rows");
+};
+}
 
   private Future<StationResults> statistics(Question.Statistics question) {
     return StatisticsQuery.of(rows, question)

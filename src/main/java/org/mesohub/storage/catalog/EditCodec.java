@@ -61,30 +61,18 @@ public final class EditCodec {
     if (change instanceof Change.Rule rule) {
       message.setDaysZone(rule.daysZone());
     }
-    if (change instanceof Change.Describe describe) {
-      return message.setDescribe(write(describe));
-    } else if (change instanceof Change.Sensor sensor) {
-      return message.setSensor(write(sensor));
-    } else if (change instanceof Change.Note note) {
-      return message.setNote(note.text());
-    } else if (change instanceof Change.Rename rename) {
-      Join join = rename.join();
-      return (join == null ? message : message.setJoin(write(join))).setRename(rename.id());
-    } else if (change instanceof Change.Release release) {
-      return message.setReleaseFromUs(release.fromMicros());
-    } else if (change instanceof Change.Flag flag) {
-      return message.setFlag(
-          ValueFlag.newBuilder()
-              .setVariable(flag.variable())
-              .setGrade(ValueFlag.Grade.valueOf(flag.grade().name()))
-              .setByValue(flag.isByValue()));
-    } else if (change instanceof Change.Adjust adjust) {
-      return message.setAdjust(write(adjust));
-    } else if (change instanceof Change.Withdraw withdraw) {
-      return message.setWithdraw(withdraw.target());
-    }
-    return message.setRemove(true);
-  }
+return switch (change) {
+case Change.Describe describe -> message.setDescribe(write(describe));
+case Change.Sensor sensor -> message.setSensor(write(sensor));
+case Change.Note note -> message.setNote(note.text());
+case Change.Rename(String id, Join join) -> (join == null ? message : message.setJoin(write(join))).setRename(id);
+case Change.Release release -> message.setReleaseFromUs(release.fromMicros());
+case Change.Flag flag -> message.setFlag(ValueFlag.newBuilder().setVariable(flag.variable()).setGrade(ValueFlag.Grade.valueOf(flag.grade().name())).setByValue(flag.isByValue()));
+case Change.Adjust adjust -> message.setAdjust(write(adjust));
+case Change.Withdraw withdraw -> message.setWithdraw(withdraw.target());
+case Change.Remove _ -> message.setRemove(true);
+};
+}
 
   public static Edit read(StationEdit message) {
     return read(message, message.hasStamp() ? read(message.getStamp()) : Stamp.NONE);

@@ -52,7 +52,7 @@ public final class Edits {
 
   /** The commit of the last change; 0 for none. */
   public long commit() {
-    return batches.isEmpty() ? 0 : batches.get(batches.size() - 1).stamp().commit();
+    return batches.isEmpty() ? 0 : batches.getLast().stamp().commit();
   }
 
   /** What they add to every snapshot: all but the content of pages. */

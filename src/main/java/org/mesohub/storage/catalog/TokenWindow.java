@@ -213,8 +213,8 @@ public final class TokenWindow {
     List<TokenRun> next = new ArrayList<>(runs);
     next.add(TokenRun.of(item));
     while (next.size() > 1 && longer(next, 2) < 2 * longer(next, 1)) {
-      TokenRun last = next.remove(next.size() - 1);
-      TokenRun before = next.remove(next.size() - 1);
+      TokenRun last = next.removeLast();
+      TokenRun before = next.removeLast();
       next.add(TokenRun.merge(before, last, cut, forgotten()));
     }
     return new TokenWindow(List.copyOf(next), cut, tokensMax);

@@ -89,7 +89,7 @@ public record Room(long capacityBytes, boolean full, String why) {
   }
 
   private static long reserve(long bytes) {
-    return Math.min(RESERVE_BYTES_MAX, Math.max(RESERVE_BYTES_MIN, bytes / RESERVE_SHARE));
+    return Math.clamp(bytes / RESERVE_SHARE, RESERVE_BYTES_MIN, RESERVE_BYTES_MAX);
   }
 
   private static long diskReserve(long diskBytes) {

@@ -352,7 +352,7 @@ public final class Channels {
     BigDecimal exact = new BigDecimal(Float.toString(value)).stripTrailingZeros();
     BigDecimal plain =
         exact.setScale(
-            Math.max(0, Math.min(exact.scale(), BINARY_SCALE_MAX)), RoundingMode.HALF_EVEN);
+            Math.clamp(exact.scale(), 0, BINARY_SCALE_MAX), RoundingMode.HALF_EVEN);
     return plain.precision() > CellState.SCALE_MAX ? null : plain;
   }
 }

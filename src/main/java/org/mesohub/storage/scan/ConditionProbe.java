@@ -145,7 +145,7 @@ public final class ConditionProbe {
       unit = unit.isEmpty() ? cells.column().unit() : unit;
       if (Units.convertible(cells.column().unit(), unit)) {
         BigDecimal number = number(cells, row, unit);
-        extreme = extreme == null || sign * number.compareTo(extreme) > 0 ? number : extreme;
+        extreme = extreme == null ? number : sign > 0 ? extreme.max(number) : extreme.min(number);
       }
     }
     return new Value(extreme == null ? "" : extreme.toPlainString(), unit);

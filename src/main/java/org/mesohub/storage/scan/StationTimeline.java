@@ -63,7 +63,7 @@ public record StationTimeline(
         recorded.hasMoved()
             ? TimeRange.TIME_END_MICROS
             : places.size() > 1
-                ? places.get(places.size() - 1).sinceMicros()
+                ? places.getLast().sinceMicros()
                 : TimeRange.TIME_MIN_MICROS;
     var periods = new ArrayList<Period>();
     var unplaced = new ArrayList<Period>();
@@ -100,7 +100,7 @@ public record StationTimeline(
       return places;
     }
     var all = new ArrayList<>(places);
-    StationPlace last = all.remove(all.size() - 1);
+    StationPlace last = all.removeLast();
     all.add(new StationPlace(last.sinceMicros(), last.latitude(), last.longitude(), metres));
     return all;
   }

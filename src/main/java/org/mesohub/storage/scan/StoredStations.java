@@ -534,7 +534,7 @@ public final class StoredStations {
   /** Keeps the sum of the segments before the last two days, which a live feed leaves alone. */
   private Map<StationKey, StationSummary> sumSegments(List<Entry> entries) {
     List<StationSegment> all = segments;
-    int newest = entries.isEmpty() ? 0 : entries.get(entries.size() - 1).rank();
+    int newest = entries.isEmpty() ? 0 : entries.getLast().rank();
     long recent = entries.stream().filter(one -> one.rank() >= newest - 1).count();
     int count = all.size();
     while (count > 0 && recent > 0) {

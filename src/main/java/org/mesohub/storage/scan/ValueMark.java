@@ -49,7 +49,7 @@ public record ValueMark(String label, List<String> words) {
 
   /** The value that was removed, in the unit of its column; NaN if the mark does not have it. */
   public double value() {
-    String last = words.get(words.size() - 1);
+    String last = words.getLast();
     return last.startsWith(VALUE) ? Double.parseDouble(last.substring(VALUE.length())) : Double.NaN;
   }
 

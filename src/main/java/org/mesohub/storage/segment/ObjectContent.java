@@ -19,6 +19,6 @@ public record ObjectContent(long size, ChunkId root, int height) {
   }
 
   public int blockBytes(long block) {
-    return (int) Math.min(TreeHash.BLOCK_BYTES, Math.max(0, size - block * TreeHash.BLOCK_BYTES));
+    return Math.clamp(size - block * TreeHash.BLOCK_BYTES, 0, TreeHash.BLOCK_BYTES);
   }
 }

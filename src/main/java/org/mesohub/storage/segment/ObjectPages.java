@@ -54,7 +54,7 @@ public final class ObjectPages {
     ChunkId last = content.root();
     for (int level = content.height(); level > 0; level--) {
       List<ChunkId> ids = ids(read.apply(last));
-      last = ids.get(ids.size() - 1);
+      last = ids.getLast();
       pages.open.get(level - 1).addAll(ids.subList(0, ids.size() - 1));
     }
     pages.open.get(0).add(last);

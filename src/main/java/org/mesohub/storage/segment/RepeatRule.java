@@ -37,7 +37,7 @@ record RepeatRule(RowHistory history, UnaryOperator<String> names) {
     if (own.isEmpty()) {
       return shown != null && wasCorrected(cell, shown) ? Verdict.UNDOES_CORRECTION : Verdict.NEW;
     }
-    StatedCell last = own.get(own.size() - 1);
+    StatedCell last = own.getLast();
     if (!cell.repeats(last) && !cell.mayRepeat(last)) {
       return Verdict.NEW;
     }

@@ -28,8 +28,8 @@ public final class TreeHash {
   /** Adds the hash of the next block. */
   public void add(ChunkId block) {
     var tree = new Tree(1, block);
-    while (!trees.isEmpty() && trees.get(trees.size() - 1).blocks == tree.blocks) {
-      Tree before = trees.remove(trees.size() - 1);
+    while (!trees.isEmpty() && trees.getLast().blocks == tree.blocks) {
+      Tree before = trees.removeLast();
       tree = new Tree(2 * tree.blocks, joined(before.hash, tree.hash));
     }
     trees.add(tree);
@@ -40,7 +40,7 @@ public final class TreeHash {
     if (trees.isEmpty()) {
       return ChunkId.of(new byte[0]);
     }
-    ChunkId hash = trees.get(trees.size() - 1).hash;
+    ChunkId hash = trees.getLast().hash;
     for (int i = trees.size() - 2; i >= 0; i--) {
       hash = joined(trees.get(i).hash, hash);
     }

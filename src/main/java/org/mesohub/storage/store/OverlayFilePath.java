@@ -64,7 +64,7 @@ public final class OverlayFilePath extends FilePathWrapper {
       }
       long start = number * BLOCK;
       block = new byte[BLOCK];
-      var into = ByteBuffer.wrap(block, 0, (int) Math.max(0, Math.min(BLOCK, visible - start)));
+      var into = ByteBuffer.wrap(block, 0, Math.clamp(visible - start, 0, BLOCK));
       while (into.hasRemaining()) {
         if (file.read(into, start + into.position()) < 0) {
           break;

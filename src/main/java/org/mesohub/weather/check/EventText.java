@@ -128,7 +128,7 @@ record EventText(FindingGroup group, Event.Context station) {
                 .map(FindingGroup::instrument)
                 .allMatch(sensors::contains);
     var names = new ArrayList<>(labels.values());
-    String last = names.remove(names.size() - 1);
+    String last = names.removeLast();
     return all ? "all sensors" : names.isEmpty() ? last : String.join(", ", names) + " and " + last;
   }
 

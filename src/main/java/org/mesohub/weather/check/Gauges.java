@@ -404,7 +404,7 @@ final class Gauges {
               && (missed.size() > 1 || !isDaily(site))
               && missed.stream().mapToDouble(day -> at(day).median()).sum() >= AMOUNT_MIN)) {
         // A gauge that has measured no rain since is still blocked.
-        int last = spell.contains(days - 1) ? days - 1 : missed.get(missed.size() - 1);
+        int last = spell.contains(days - 1) ? days - 1 : missed.getLast();
         if (last == days - 1) {
           blocked.add(site);
         }

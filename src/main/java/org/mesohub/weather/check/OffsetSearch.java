@@ -221,7 +221,7 @@ final class OffsetSearch {
         day >= 0 && day < differences.days && sum > highest - 2;
         day += direction) {
       double share = (residual.applyAsDouble(day) - base) / shift;
-      sum += Double.isNaN(share) ? -0.1 : Math.max(-1, Math.min(1.5, share)) - 0.5;
+      sum += Double.isNaN(share) ? -0.1 : Math.clamp(share, -1, 1.5) - 0.5;
       if (sum > highest) {
         highest = sum;
         best = day;

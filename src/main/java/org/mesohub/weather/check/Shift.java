@@ -80,7 +80,7 @@ record Shift(Check check, int from, int to, double amount, List<StationKey> neig
         boolean atEnd = direction > 0 ? series.endHour() <= end : series.firstHour() > end;
         share = (hour >= from && hour < to) || atEnd ? 0.51 : 0.49;
       }
-      sum += Math.max(-1, Math.min(2, share)) - 0.5;
+      sum += Math.clamp(share, -1, 2) - 0.5;
       if (sum > highest) {
         highest = sum;
         best = hour;

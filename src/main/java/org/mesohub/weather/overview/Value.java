@@ -32,7 +32,7 @@ public record Value(Column column, long timeMicros, Decimal number) {
     var shortest = new BigDecimal(Float.toString(((ColumnVector.Floats) cells).values()[row]));
     BigDecimal value =
         shortest.setScale(
-            Math.max(0, Math.min(CellState.SCALE_MAX, shortest.scale())), RoundingMode.HALF_UP);
+            Math.clamp(shortest.scale(), 0, CellState.SCALE_MAX), RoundingMode.HALF_UP);
     return value.precision() > CellState.SCALE_MAX
         ? null
         : new Decimal(value.unscaledValue().longValue(), value.scale());

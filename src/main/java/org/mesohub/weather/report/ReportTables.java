@@ -306,7 +306,7 @@ final class ReportTables {
     if (!figure.isExtreme() || days.isEmpty() || isDry(period, figure)) {
       return Cell.EMPTY;
     }
-    Period last = days.get(days.size() - 1);
+    Period last = days.getLast();
     String month = period.equals(whole) ? " " + ReportText.month(last.label).substring(0, 3) : "";
     return Cell.of(dayOfMonth(last) + month + (days.size() > 1 ? "+" : ""));
   }

@@ -275,7 +275,7 @@ final class ReportText {
                         || !Double.isNaN(one.value(Figure.PRECIPITATION)))
             .map(Period::year)
             .toList();
-    String own = years.size() < 2 ? "" : years.get(0) + "-" + years.get(years.size() - 1);
+    String own = years.size() < 2 ? "" : years.get(0) + "-" + years.getLast();
     return "None, as they need data in %s %% of the years %s.%s"
         .formatted(
             100 * base.yearsOfNormal() / base.years(),

@@ -31,7 +31,7 @@ final class AdjustedRows {
   /** Takes a row after the others; returns whether it begins a run. */
   boolean add(String cell, long time) {
     List<long[]> runs = runsByCell.computeIfAbsent(cell, absent -> new ArrayList<>());
-    long[] run = runs.isEmpty() ? null : runs.get(runs.size() - 1);
+    long[] run = runs.isEmpty() ? null : runs.getLast();
     if (run == null || (run[SIZE] > 1 && time != run[FIRST] + run[SIZE] * run[STEP])) {
       runs.add(new long[] {time, 0, 1});
       return true;

@@ -228,7 +228,7 @@ public final class Aggregation {
     }
     List<Partition> all = partitions();
     var parts = new ArrayList<SeriesResults>();
-    for (int left = count; left > 0; left -= parts.get(parts.size() - 1).size()) {
+    for (int left = count; left > 0; left -= parts.getLast().size()) {
       Partition first = null;
       for (Partition partition : all) {
         if (partition.needsRows()) {

@@ -58,7 +58,7 @@ public final class AmountNotices {
   /** Adds the doubtful steps of a station, in time order. */
   public void add(StationKey station, List<Doubt> doubts) {
     if (!doubts.isEmpty()) {
-      Doubt last = doubts.get(doubts.size() - 1);
+      Doubt last = doubts.getLast();
       String earlier = doubts.size() > 1 ? ", and " + (doubts.size() - 1) + " earlier" : "";
       add(
           Kind.DOUBTFUL,

@@ -44,6 +44,6 @@ public final class RequestZone {
   /** One end of a range, in microseconds since 1970. A year, month or date means its start. */
   public static long bound(String name, String text, ZoneId zone, long nowMicros) {
     long micros = Bound.parse(name, text, nowMicros).in(zone, LocalTime.MIDNIGHT);
-    return Math.max(TimeRange.TIME_MIN_MICROS, Math.min(TimeRange.TIME_END_MICROS, micros));
+    return Math.clamp(micros, TimeRange.TIME_MIN_MICROS, TimeRange.TIME_END_MICROS);
   }
 }

@@ -270,7 +270,7 @@ class RoundTripIT {
     }
   }
 
-  /** HttpClient of Java 17 cannot read trailers. */
+  /** The JDK's HttpClient cannot read trailers. */
   private static URLConnection open(NodeFixture node, String path) throws IOException {
     return URI.create("http://127.0.0.1:" + node.port() + path).toURL().openConnection();
   }

@@ -92,7 +92,7 @@ public final class MonthSorter {
 
   private void flush() throws IOException {
     if (block.size() > 0) {
-      runs.get(runs.size() - 1).blocks.add(spill.append(block.toBytes()));
+      runs.getLast().blocks.add(spill.append(block.toBytes()));
       block.clear();
     }
   }

@@ -95,7 +95,7 @@ public final class LogScan {
     if (snapshots.isEmpty()) {
       return;
     }
-    Path file = snapshots.get(snapshots.size() - 1);
+    Path file = snapshots.getLast();
     SnapshotFile latest;
     try {
       latest = SnapshotFile.read(file);

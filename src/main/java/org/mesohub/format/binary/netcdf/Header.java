@@ -131,7 +131,7 @@ public record Header(long records, List<Variable> variables, Map<String, String>
 
     /** Length of one number or text, bytes. */
     long valueBytes() {
-      return hasTextDimension() ? dimensions.get(dimensions.size() - 1).length : type.bytes;
+      return hasTextDimension() ? dimensions.getLast().length : type.bytes;
     }
 
     private boolean hasTextDimension() {

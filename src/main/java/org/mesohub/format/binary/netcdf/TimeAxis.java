@@ -59,7 +59,7 @@ record TimeAxis(long originMicros, double microsPerUnit) {
     double step = microsPerUnit > MICROS_PER_SECOND ? 1_000 : 1;
     double fraction = Math.rint((value - whole) * microsPerUnit / step) * step;
     // Far outside of any calendar, and far from an overflow.
-    double bounded = Math.max(-1e18, Math.min(1e18, whole * microsPerUnit + fraction));
+    double bounded = Math.clamp(whole * microsPerUnit + fraction, -1e18, 1e18);
     return originMicros + Math.round(bounded);
   }
 

@@ -160,7 +160,7 @@ final class DataSection {
         if (y > 0) {
           widths.add(y);
         } else if (!widths.isEmpty()) {
-          widths.remove(widths.size() - 1);
+          widths.removeLast();
         }
       }
       case 5 -> locate(descriptor, new Element(Kind.TEXT, 0, 0, y * 8));

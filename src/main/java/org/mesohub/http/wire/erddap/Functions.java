@@ -57,7 +57,7 @@ final class Functions {
       return switch (name) {
         case "orderByMean", "orderBySum", "orderByCount" -> true;
         case "orderByMax", "orderByMin", "orderByMinMax" ->
-            arguments.isEmpty() || !arguments.get(arguments.size() - 1).equals("time");
+            arguments.isEmpty() || !arguments.getLast().equals("time");
         default -> false;
       };
     }
@@ -75,7 +75,7 @@ final class Functions {
     /** Whether it leaves the latest row of each group, and no group is a period of time. */
     boolean seeksLatest() {
       return name.equals("orderByMax")
-          && arguments.get(arguments.size() - 1).equals("time")
+          && arguments.getLast().equals("time")
           && arguments.stream().filter(one -> one.split("/", -1)[0].strip().equals("time")).count()
               == 1;
     }
@@ -83,7 +83,7 @@ final class Functions {
     /** Whether it leaves the latest row of each station. */
     boolean isLatest() {
       return name.equals("orderByMax")
-          && arguments.get(arguments.size() - 1).equals("time")
+          && arguments.getLast().equals("time")
           && arguments.contains("station")
           && Set.of("station", "network", "time").containsAll(arguments);
     }

@@ -142,7 +142,7 @@ final class Inputs {
             first + i, StationColumns.decimals(sensors.get(i).column(), depths, read.rows()));
       }
     } else if (kind == Kind.ARRIVAL) {
-      columns.set(first, read.columns().get(read.columns().size() - 1));
+      columns.set(first, read.columns().getLast());
     }
     return cells.withColumns(columns);
   }

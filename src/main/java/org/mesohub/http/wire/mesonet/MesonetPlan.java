@@ -173,7 +173,7 @@ public final class MesonetPlan {
         steps.add(new Statistics(reads, own.isEmpty() ? group.stations : null));
       }
       if (!own.isEmpty()) {
-        Rows last = own.get(own.size() - 1);
+        Rows last = own.getLast();
         steps.addAll(own.subList(0, own.size() - 1));
         steps.add(new Rows(last.query, last.latest, group.stations));
       }

@@ -113,7 +113,7 @@ record QcSegments(TimeRange range, Set<Check> flags, boolean inside) implements 
     boolean open = false;
     for (int row = 0; row < series.rows; row++) {
       if ((series.failures(sensor, row) & check.bit) != 0) {
-        long start = open ? out.remove(out.size() - 1).start : series.time[row];
+        long start = open ? out.removeLast().start : series.time[row];
         out.add(new Segment(check, start, series.time[row]));
         open = true;
       } else if (series.states[sensor][row] >= 0) {

@@ -329,7 +329,7 @@ public final class Meteogram {
   }
 
   private void bars(Graphics2D to, double[] values, Axis x, Axis y) {
-    double width = Math.max(1.5, Math.min(12, 0.7 * (RIGHT - LEFT) / Math.max(1, values.length)));
+    double width = Math.clamp(0.7 * (RIGHT - LEFT) / Math.max(1, values.length), 1.5, 12);
     for (int i = 0; i < values.length; i++) {
       if (values[i] > 0) {
         double top = y.at(values[i]);

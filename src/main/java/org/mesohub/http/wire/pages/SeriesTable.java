@@ -286,7 +286,7 @@ public final class SeriesTable {
       if (values.get(row) != null) {
         boolean marked = doubts.get(row).has(word, column);
         if (marked && open) {
-          runs.get(runs.size() - 1)[1] = row;
+          runs.getLast()[1] = row;
         } else if (marked) {
           runs.add(new int[] {row, row});
         }

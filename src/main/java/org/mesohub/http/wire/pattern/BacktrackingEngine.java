@@ -51,9 +51,9 @@ final class BacktrackingEngine {
           .matches();
     } catch (OutOfSteps | StackOverflowError e) {
       return null;
-    } catch (NullPointerException | IndexOutOfBoundsException e) {
-      // Java 17 fails so on some malformed intersections of classes, and on grapheme boundaries.
-      throw new PatternLimitException("cannot be evaluated; check its use of && and \\b{g}");
+    } catch (IndexOutOfBoundsException e) {
+      // The JDK fails so on some grapheme boundaries.
+      throw new PatternLimitException("cannot be evaluated; check its use of \\b{g}");
     }
   }
 

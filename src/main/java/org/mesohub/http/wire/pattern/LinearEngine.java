@@ -98,8 +98,7 @@ final class LinearEngine {
     try {
       String translated = new Translator(syntax.source()).translate(syntax.root());
       return new LinearEngine(com.google.re2j.Pattern.compile(translated));
-    } catch (StackOverflowError | NullPointerException e) {
-      // Java 17 compiles some malformed intersections of classes and then fails to apply them.
+    } catch (StackOverflowError e) {
       return null;
     }
   }

@@ -70,7 +70,7 @@ public final class TypedTable {
       if (text != null) {
         var exact = new BigDecimal(text);
         BigDecimal value =
-            exact.setScale(Math.max(0, Math.min(DIGITS_MAX, exact.scale())), RoundingMode.HALF_UP);
+            exact.setScale(Math.clamp(exact.scale(), 0, DIGITS_MAX), RoundingMode.HALF_UP);
         if (value.precision() > DIGITS_MAX) {
           throw new InvalidQueryException(
               "the value %s has more than %d digits; use --format csv".formatted(text, DIGITS_MAX));

@@ -53,7 +53,7 @@ record Checkpoint(
     if (kept.size() == steps.size() && !lacksReceipt()) {
       return this;
     }
-    Step last = kept.isEmpty() ? null : kept.get(kept.size() - 1);
+    Step last = kept.isEmpty() ? null : kept.getLast();
     // Only the heading of the current table is known.
     if (last == null || last.tableStart != position.tableStart()) {
       Position start = Position.start(position.inherited() ? position.sample() : "");

@@ -97,7 +97,7 @@ final class PackedRunMerge implements VersionCursor {
       this.rankOf = dictionary.station();
       this.indexInBatch = new int[stations.size()];
       int share = BUFFERS_BYTES / spill.runs().size();
-      int bufferBytes = Math.max(BUFFER_BYTES_MIN, Math.min(BUFFER_BYTES_MAX, share));
+      int bufferBytes = Math.clamp(share, BUFFER_BYTES_MIN, BUFFER_BYTES_MAX);
       for (PackedRuns.Run run : spill.runs()) {
         var head = new Head(new PackedRunReader(file, run, bufferBytes), heap.size());
         head.items.next();

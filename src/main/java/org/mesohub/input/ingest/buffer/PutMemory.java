@@ -48,7 +48,7 @@ public final class PutMemory {
     this.buffers = new Pool(bytesMax);
     this.stations = new Pool(2 * bytesMax);
     this.wideSlots =
-        new Semaphore((int) Math.max(1, Math.min(1_024, bytesMax / WIDE_PUT_BYTES)), true);
+        new Semaphore(Math.clamp(bytesMax / WIDE_PUT_BYTES, 1, 1_024), true);
   }
 
   /**

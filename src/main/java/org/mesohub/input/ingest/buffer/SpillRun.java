@@ -51,7 +51,7 @@ public record SpillRun(Path file, List<ChunkSummary> full, @Nullable RowKey afte
   boolean isContinuedBy(VersionBatch sorted) {
     return afterFull == null
         && !full.isEmpty()
-        && full.get(full.size() - 1).last().compareTo(RowKey.of(sorted.rows(), 0)) <= 0;
+        && full.getLast().last().compareTo(RowKey.of(sorted.rows(), 0)) <= 0;
   }
 
   /** Appends rows to the file and returns the extended run. A failure deletes the file. */

@@ -59,7 +59,7 @@ public record EarlierReading(
 
   /** For a file that may have other rows, so that a revert is not offered. */
   public static Notice conflictWarning(List<EarlierReading> others) {
-    EarlierReading last = others.get(others.size() - 1);
+    EarlierReading last = others.getLast();
     return PutCode.HEADINGS_READ_DIFFERENTLY.of(
         last.source(),
         others.size() > 1 ? " and " + (others.size() - 1) + " more" : "",

@@ -91,7 +91,7 @@ public record FollowerCacheWarmer(
               .toList();
       for (Map.Entry<Day, DayEntry> day : days) {
         List<RunRef> runs = day.getValue().runs().stream().filter(eligible).toList();
-        RunRef newest = runs.get(runs.size() - 1);
+        RunRef newest = runs.getLast();
         try (VersionCursor rows = engine.versions(List.of(newest), day.getKey().range())) {
           VersionBatch first = rows.next();
           if (first != null) {

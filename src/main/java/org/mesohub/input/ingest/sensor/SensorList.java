@@ -172,9 +172,9 @@ record SensorList(
     List<Row> rows = new ArrayList<>();
     for (long from : bounds.headSet(TimeRange.TIME_END_MICROS)) {
       List<FieldChanges.Change> applied = changes.at(station, from).changes();
-      SensorRecord sensor = applied.isEmpty() ? base : applied.get(applied.size() - 1).sensor();
+      SensorRecord sensor = applied.isEmpty() ? base : applied.getLast().sensor();
       var period = new TimeRange(from, Objects.requireNonNull(bounds.higher(from)));
-      if (!rows.isEmpty() && rows.get(rows.size() - 1).sensor.agreesWith(sensor)) {
+      if (!rows.isEmpty() && rows.getLast().sensor.agreesWith(sensor)) {
         period = period.span(rows.remove(rows.size() - 1).period);
       }
       rows.add(new Row(table, station, sensor, period));

@@ -111,7 +111,7 @@ public record ScanTask(
   }
 
   private static int blocks(double share) {
-    return (int) Math.max(BLOCKS, Math.min(BLOCKS_MAX, BLOCKS / share));
+    return (int) Math.clamp(BLOCKS / share, BLOCKS, BLOCKS_MAX);
   }
 
   private static List<ChunkId> firstChunks(MergeGroup unit) {

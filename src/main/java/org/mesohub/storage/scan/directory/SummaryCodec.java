@@ -157,7 +157,7 @@ public final class SummaryCodec {
         variables[i] = text().intern(); // every sum compares them
       }
       lists.add(List.of(variables));
-      return lists.get(lists.size() - 1);
+      return lists.getLast();
     }
 
     private List<StationPlace> places() {
@@ -174,7 +174,7 @@ public final class SummaryCodec {
         return texts.get(number);
       }
       texts.add(new String(bytes(), StandardCharsets.UTF_8));
-      return texts.get(texts.size() - 1);
+      return texts.getLast();
     }
 
     private byte[] bytes() {

@@ -128,7 +128,7 @@ public record KeyScope(
     int days = Day.epochDayOf(chunk.timeMaxMicros()) - Day.epochDayOf(chunk.timeMinMicros()) + 1;
     double rowsOfStations = (double) stations.count() * days * ROWS_PER_STATION_DAY;
     share = Math.min(share, rowsOfStations / chunk.rows());
-    return Math.max(Double.MIN_NORMAL, Math.min(1, share));
+    return Math.clamp(share, Double.MIN_NORMAL, 1);
   }
 
   /** Whether every station of some networks is asked for. */

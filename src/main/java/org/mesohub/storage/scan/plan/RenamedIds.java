@@ -204,7 +204,7 @@ public final class RenamedIds {
 
   private static void append(StoredId next, List<List<StoredId>> chains) {
     for (List<StoredId> chain : chains) {
-      StoredId last = chain.get(chain.size() - 1);
+      StoredId last = chain.getLast();
       if (last.period().equals(next.period()) && last.id().compareTo(next.id()) < 0) {
         chain.add(next);
         return;

@@ -158,7 +158,7 @@ public final class Moves {
       return null;
     }
     var exact = new BigDecimal(text);
-    int scale = Math.max(0, Math.min(exact.scale(), SCALE_MAX));
+    int scale = Math.clamp(exact.scale(), 0, SCALE_MAX);
     var value =
         new Decimal(
             exact.setScale(scale, RoundingMode.HALF_EVEN).unscaledValue().longValueExact(), scale);

@@ -24,10 +24,10 @@ final class CollectedStations {
 
   /** Notes that the next rows, {@code from} to {@code to - 1}, are a station's. */
   void add(StationKey station, int from, int to) {
-    if (runs.isEmpty() || !runs.get(runs.size() - 1).station.equals(station)) {
+    if (runs.isEmpty() || !runs.getLast().station.equals(station)) {
       runs.add(new Run(station, from));
     }
-    runs.get(runs.size() - 1).to = to;
+    runs.getLast().to = to;
   }
 
   /** The runs in the order of their stations. */

@@ -95,7 +95,7 @@ final class TilePeriods {
   private static TilePeriod period(List<Map.Entry<Day, DayEntry>> days) {
     var networks = new HashSet<String>();
     days.forEach(day -> networks.addAll(day.getValue().networks()));
-    long end = days.get(days.size() - 1).getKey().endMicros();
+    long end = days.getLast().getKey().endMicros();
     return new TilePeriod(new TimeRange(days.get(0).getKey().startMicros(), end), networks, null);
   }
 }

@@ -80,7 +80,7 @@ public final class TileLayout {
       entries.add(
           new TileIndex.Entry(
               isKeys ? blocks.get(0).id() : "",
-              isKeys ? blocks.get(blocks.size() - 1).id() : "",
+              isKeys ? blocks.getLast().id() : "",
               position,
               bytes.length,
               Footer.checksum(bytes, 0, bytes.length),

@@ -47,7 +47,7 @@ final class PatternWriter {
     this.pattern = new int[rows];
     this.joined = new boolean[columns.size()];
     this.made = new int[columns.size()][0];
-    int limit = Math.min(PATTERNS_MAX, Math.max(PATTERNS_FREE, rows / ROWS_PER_PATTERN_MIN));
+    int limit = Math.clamp(rows / ROWS_PER_PATTERN_MIN, PATTERNS_FREE, PATTERNS_MAX);
     limit = Math.min(limit, TABLE_CELLS_MAX / Math.max(1, columns.size()));
     var symbols = new byte[rows];
     for (int c = 0; c < columns.size(); c++) {

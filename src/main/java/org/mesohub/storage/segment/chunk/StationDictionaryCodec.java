@@ -73,7 +73,7 @@ public final class StationDictionaryCodec {
     int before = 0;
     for (int station = 0; station < count; ) {
       String network = networks.text(StationKey.ID_BYTES_MAX);
-      if (!names.isEmpty() && names.get(names.size() - 1).compareTo(network) >= 0) {
+      if (!names.isEmpty() && names.getLast().compareTo(network) >= 0) {
         throw ByteReader.corrupt("networks do not ascend");
       }
       int last = station + networks.varint(1, count - station, "a station count");

@@ -36,7 +36,7 @@ public final class MergeInput {
   }
 
   public MergeInputBatch last() {
-    return sources.get(sources.size() - 1);
+    return sources.getLast();
   }
 
   /** Reads one more batch; null at the end. It is to be given back with the ranks it needs. */

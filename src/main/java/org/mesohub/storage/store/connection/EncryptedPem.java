@@ -104,7 +104,7 @@ final class EncryptedPem {
     List<byte[]> pbes2 = parameters(info.get(0), PBES2);
     // Salt, iterations, then optionally a key length (one byte) and a digest.
     List<byte[]> pbkdf2 = parameters(pbes2.get(0), PBKDF2);
-    byte[] last = pbkdf2.get(pbkdf2.size() - 1);
+    byte[] last = pbkdf2.getLast();
     String digest = pbkdf2.size() > 2 && last.length > 1 ? DIGESTS.get(oid(last)) : "SHA1";
     if (digest == null) {
       throw new NoSuchAlgorithmException();

@@ -62,7 +62,7 @@ enum ReferenceEt {
       return new Sun(
           sines,
           cosines,
-          Math.acos(Math.max(-1, Math.min(1, -sines / cosines))),
+          Math.acos(Math.clamp(-sines / cosines, -1, 1)),
           1 + 0.033 * Math.cos(angle),
           0.1645 * Math.sin(2 * b) - 0.1255 * Math.cos(b) - 0.025 * Math.sin(b));
     }
@@ -137,7 +137,7 @@ enum ReferenceEt {
   static double clearness(double solar, double extraterrestrial, double elevation) {
     return extraterrestrial <= 0
         ? CLEARNESS_UNKNOWN
-        : Math.max(0.3, Math.min(1, solar / ((0.75 + 2e-5 * elevation) * extraterrestrial)));
+        : Math.clamp(solar / ((0.75 + 2e-5 * elevation) * extraterrestrial), 0.3, 1);
   }
 
   double daily(Weather weather, double elevation) {

@@ -93,7 +93,7 @@ final class StationDays {
     if (end == rows.from()) {
       return;
     }
-    InputSeries track = tracks.isEmpty() ? null : tracks.get(tracks.size() - 1);
+    InputSeries track = tracks.isEmpty() ? null : tracks.getLast();
     if (track == null || !track.name.equals(rows.variable()) || !track.unit.equals(rows.unit())) {
       track = new InputSeries(rows, request.variables);
       tracks.add(track);

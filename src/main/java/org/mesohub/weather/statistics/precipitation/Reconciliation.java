@@ -146,7 +146,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
           inside.removeIf(this::isImplied); // a reported amount prevails
         }
         lay(over, inside).forEach(this::emit);
-        previous = inside.isEmpty() ? previous : inside.get(inside.size() - 1);
+        previous = inside.isEmpty() ? previous : inside.getLast();
         report = longer.amounts.get();
       }
     }
@@ -162,7 +162,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
     return wet == 0
         ? over.millimetres() > 0
         : excess > 0.5 * (double) wet // SYNOP amounts are in whole millimetres
-            && gaps(inside.get(0).start(), inside.get(inside.size() - 1).end(), inside).stream()
+            && gaps(inside.get(0).start(), inside.getLast().end(), inside).stream()
                 .allMatch(gap -> Micros.length(gap) <= EARLY);
   }
 
@@ -394,7 +394,7 @@ public final class Reconciliation implements Supplier<@Nullable Amount> {
               gap.toMicros(),
               trace ? Amounts.TRACE : remainder * (double) Micros.length(gap) / length,
               over.kind(),
-              new TimeRange(gaps.get(0).fromMicros(), gaps.get(gaps.size() - 1).toMicros())));
+              new TimeRange(gaps.get(0).fromMicros(), gaps.getLast().toMicros())));
     }
     all.sort(Comparator.comparingLong(Amount::end));
     return all;

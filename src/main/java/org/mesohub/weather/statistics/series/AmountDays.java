@@ -134,7 +134,7 @@ final class AmountDays implements AmountSink {
       day = periods.partOfDay(instant);
     }
     // The table needs ascending instants, which a long amount between short ones may not have.
-    long earliest = rows.isEmpty() ? day.fromMicros() : rows.get(rows.size() - 1).instant;
+    long earliest = rows.isEmpty() ? day.fromMicros() : rows.getLast().instant;
     var row = new Row(amount, Math.max(earliest, instant));
     rows.add(row);
     open = amount.isEstimate() || isLong(amount.length()) ? null : row;

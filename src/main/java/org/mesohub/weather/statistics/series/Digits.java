@@ -18,6 +18,6 @@ public final class Digits {
 
   /** To four decimal places, from 0 to 1. */
   public static double share(double value) {
-    return Math.rint(Math.max(0, Math.min(1, value)) * 1e4) / 1e4;
+    return Math.rint(Math.clamp(value, 0, 1) * 1e4) / 1e4;
   }
 }

@@ -32,7 +32,7 @@ final class PeriodDoubts {
 
   /** A step with several causes counts once. */
   void add(int kind, Doubt doubt) {
-    OfKind last = doubts.isEmpty() ? null : doubts.get(doubts.size() - 1);
+    OfKind last = doubts.isEmpty() ? null : doubts.getLast();
     if (last == null || last.kind != kind || last.doubt.end() != doubt.end()) {
       doubts.add(new OfKind(kind, doubt, true));
     }
@@ -119,7 +119,7 @@ final class PeriodDoubts {
     }
     return switch (measure) {
       case DOUBT_FIRST -> (double) some.get(0).end();
-      case DOUBT_LAST -> (double) some.get(some.size() - 1).end();
+      case DOUBT_LAST -> (double) some.getLast().end();
       default ->
           Digits.round(conversion.apply(some.stream().mapToDouble(Doubt::millimetres).sum()));
     };

@@ -12,7 +12,10 @@ export const siteName = site.name || "Mesohub";
 /** @type {(page: string) => string} */
 export const titleOf = (page) => `${page} · ${siteName}`;
 
-/** @type {(name?: string | null) => name is string} */
+/**
+ * @param {string | null} [name]
+ * @returns {name is string}
+ */
 export const isUnits = (name) => Object.hasOwn(SYSTEMS, name ?? "");
 
 export const siteUnits = isUnits(site.units) ? site.units : "metric";

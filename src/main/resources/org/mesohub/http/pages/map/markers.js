@@ -12,7 +12,7 @@ import { SPEEDS } from "../common/units.js";
 /** @typedef {import("./mercator.js").Size & {ratio: number}} Viewport */
 /** @typedef {Record<string, string>} Colours */
 /** @typedef {{i: number, x: number, y: number}} Marker A station in view, by its position in the field. */
-/** @typedef {{text: string, box: import("./labels.js").Box, style: keyof FONTS}} Label */
+/** @typedef {{text: string, box: import("./labels.js").Box, style: keyof typeof FONTS}} Label */
 
 const SYMBOLS = Object.fromEntries(Object.entries(STATES).map(([state, { symbol }]) => [state, new Path2D(symbol)]));
 

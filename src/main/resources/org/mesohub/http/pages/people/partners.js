@@ -169,7 +169,7 @@ async function nodeInvitation(request) {
   const invite = () => call("SettingsService/InviteNode", request);
   const first = await invite();
   if (first.token) return first;
-  for (const deadline = Date.now() + RESTART_WAIT_MS; Date.now() < deadline; ) {
+  for (const deadline = Date.now() + RESTART_WAIT_MS; Date.now() < deadline;) {
     await new Promise((resolve) => {
       setTimeout(resolve, RETRY_MS);
     });

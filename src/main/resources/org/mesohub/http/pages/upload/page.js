@@ -164,7 +164,7 @@ class Upload {
 
   async settle() {
     this.form.flush(); // a tap on a button does not end the editing of a field in every browser
-    for (let awaited; awaited !== this.previewing; ) await (awaited = this.previewing);
+    for (let awaited; awaited !== this.previewing;) await (awaited = this.previewing);
   }
 
   /** The mapping of the corrections. One without a time would describe a station list. */

@@ -41,7 +41,7 @@ public final class PlainHeadings {
     this.table = table;
     this.period = period;
     List<TableRow> above = table.preamble();
-    List<String> cells = above.isEmpty() ? List.of() : above.get(above.size() - 1).cells();
+    List<String> cells = above.isEmpty() ? List.of() : above.getLast().cells();
     this.unitsAbove =
         cells.stream().anyMatch(cell -> UNIT_ROW.contains(cell.toLowerCase(Locale.ROOT)))
             ? cells

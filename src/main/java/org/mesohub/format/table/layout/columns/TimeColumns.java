@@ -250,7 +250,7 @@ public record TimeColumns(List<Integer> indexes, String format) {
       return found;
     }
     List<Integer> indexes = new ArrayList<>(found.indexes);
-    int last = indexes.get(indexes.size() - 1);
+    int last = indexes.getLast();
     int half = table.indexOfKey(List.of("ampm", "meridiem"));
     if (half >= 0
         && table.isMostly(half, cell -> cell.matches("(?i)[ap][.m]*"))

@@ -141,7 +141,7 @@ record TimeParts(Table table) {
   List<Integer> withClock(List<Integer> date) {
     List<Integer> indexes = new ArrayList<>(date);
     for (String part : List.of("hour", "minute", "second")) {
-      int last = indexes.get(indexes.size() - 1);
+      int last = indexes.getLast();
       int index = find(part);
       if (part.equals("hour")) {
         index = index < 0 ? shortHour(date) : index;
@@ -193,7 +193,7 @@ record TimeParts(Table table) {
   private boolean isOtherThanHour(int index, List<Integer> date) {
     String key = table.heading(index).key();
     if (key.equals("hrmin")) {
-      return index != date.get(date.size() - 1) + 1;
+      return index != date.getLast() + 1;
     }
     return key.equals("hr") ? !isClock(index) : key.contains("obs") && !repeats(date);
   }
@@ -206,7 +206,7 @@ record TimeParts(Table table) {
    * The column after a repeated date, if it has hours under a heading such as h or MST; else -1.
    */
   private int shortHour(List<Integer> date) {
-    int index = date.get(date.size() - 1) + 1;
+    int index = date.getLast() + 1;
     boolean isNamedByZone =
         index < table.width()
             && STANDARD_ZONES.contains(table.name(index))

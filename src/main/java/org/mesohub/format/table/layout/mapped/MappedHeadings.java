@@ -22,7 +22,7 @@ final class MappedHeadings {
     if (above.isEmpty()) {
       return lower;
     }
-    TableRow upper = above.get(above.size() - 1);
+    TableRow upper = above.getLast();
     TableRow first = lower.next();
     if (lower.sample().separator() == ' ' && first != null) {
       List<MatchResult> cells = words(first);

@@ -203,7 +203,7 @@ public final class MappingOverrides {
   }
 
   private static MappingLine lastLine(ColumnMapping answer) {
-    return answer.written().get(answer.written().size() - 1);
+    return answer.written().getLast();
   }
 
   /** The columns of a line by position; a name in a long table stays as it is. */

@@ -55,7 +55,7 @@ final class GroupHeadings {
     if (above.isEmpty()) {
       return table;
     }
-    TableRow groups = above.get(above.size() - 1);
+    TableRow groups = above.getLast();
     List<String> words = groups.cells().stream().filter(cell -> !cell.isEmpty()).toList();
     boolean misleads =
         new HashSet<>(table.names()).size() < table.width()

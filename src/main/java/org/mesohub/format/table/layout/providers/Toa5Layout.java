@@ -57,9 +57,9 @@ public final class Toa5Layout implements TableLayout {
   /** The cells of the line that describes the logger; empty if somebody has removed it. */
   private static List<String> logger(Table table) {
     List<TableRow> above = table.preamble();
-    return above.isEmpty() || !above.get(above.size() - 1).firstCell().equalsIgnoreCase("TOA5")
+    return above.isEmpty() || !above.getLast().firstCell().equalsIgnoreCase("TOA5")
         ? List.of()
-        : above.get(above.size() - 1).cells().stream().dropWhile(String::isEmpty).toList();
+        : above.getLast().cells().stream().dropWhile(String::isEmpty).toList();
   }
 
   private static boolean hasTimeUnit(Table table) {

@@ -240,7 +240,7 @@ final class ListPeriods {
     }
     Instant instant = bound.shown.atZone(local == null ? ZoneOffset.UTC : local).toInstant();
     long micros = instant.getEpochSecond() * 1_000_000 + instant.getNano() / 1_000;
-    return Math.max(TimeRange.TIME_MIN_MICROS, Math.min(TimeRange.TIME_END_MICROS, micros));
+    return Math.clamp(micros, TimeRange.TIME_MIN_MICROS, TimeRange.TIME_END_MICROS);
   }
 
   private void reportEnd(String cell, Bound end) {
